@@ -94,6 +94,8 @@
     <lint.newer/>
     <jvm.args>"@${root.dir}/.mvn/member.args"</jvm.args>
     <jvm.args.newer/>
+    <!-- Most tests end before the optimizing compiler has saved the time that it takes. -->
+    <jvm.args.compiler>-XX:TieredStopAtLevel=1</jvm.args.compiler>
     <!-- A module may add its own, such as -Xmx. -->
     <jvm.args.module/>
     <!-- A module that ./binnacle runs sets this to false and gets its run-time jars in target/lib. -->
@@ -428,28 +430,7 @@
                    options (newer compilers warn about release 17). -->
               <arg>-Xlint:all,-processing,-serial,-options${lint.newer}</arg>
               <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <!-- Disabled checks:
-                   ArrayRecordComponent: payloads, keys and values are byte arrays that do not change after construction;
-                   copies would slow down writes.
-                   EnumOrdinal: enums whose ordinal is written to files are documented and tested.
-                   MissingSummary: the components of a record may be its whole documentation.
-                   DoNotCallSuggester: an implementation may always throw. -->
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:DoNotCallSuggester:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true ${errorprone.module}</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
@@ -457,7 +438,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${jvm.args} ${jvm.args.newer} ${jvm.args.module}</argLine>
+            <argLine>${jvm.args} ${jvm.args.newer} ${jvm.args.compiler} -XX:+UseSerialGC ${jvm.args.module}</argLine>
             <includes>
               <include>**/*Test.java</include>
               <include>**/*Properties.java</include>
@@ -476,7 +457,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${jvm.args} ${jvm.args.newer} ${jvm.args.module}</argLine>
+            <argLine>${jvm.args} ${jvm.args.newer} ${jvm.args.compiler} -XX:+UseSerialGC ${jvm.args.module}</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -662,6 +643,50 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Error Prone and NullAway, which triple the time of the compiler. -->
+      <id>lint</id>
+      <activation>
+        <property>
+          <name>!lint.skip</name>
+        </property>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <!-- Disabled checks:
+                       ArrayRecordComponent: payloads, keys and values are byte arrays that do not change after construction;
+                       copies would slow down writes.
+                       EnumOrdinal: enums whose ordinal is written to files are documented and tested.
+                       MissingSummary: the components of a record may be its whole documentation.
+                       DoNotCallSuggester: an implementation may always throw. -->
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:DoNotCallSuggester:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true ${errorprone.module}</arg>
+                </compilerArgs>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${errorprone.version}</version>
+                  </path>
+                  <path>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>${nullaway.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
     <profile>
       <id>jdk-21-lint</id>
       <activation>
