@@ -84,7 +84,8 @@ public record TransportConfig(
             int backoffMaxMs,
             int pingIntervalMs,
             int idleTimeoutMs) {
-        public static final Timing DEFAULT = new Timing(1, 5000, 50, 1000, 1500, 5000);
+        /** The pauses are short, as in etcd: in a rolling restart, a member that has just started is needed at once. */
+        public static final Timing DEFAULT = new Timing(1, 5000, 50, 100, 1500, 5000);
 
         public Timing {
             requirePositive(threadCount, "threadCount");

@@ -47,9 +47,7 @@ public final class PendingProposals {
 
     /** Any thread. Returns the sequence number of the proposal, or {@link #FULL}. */
     public long register(ResponseCallback<StoreResponse> callback, long deadlineNs, int proposalSizeBytes) {
-        long sizeBytesBefore = sizeBytes.getAndAdd(proposalSizeBytes);
-        if (sizeBytesBefore > 0 && sizeBytesBefore + proposalSizeBytes > sizeBytesMax) {
-            sizeBytes.addAndGet(-proposalSizeBytes);
+        if (!reserve(proposalSizeBytes)) {
             return FULL;
         }
         long sequence = nextSequence.getAndIncrement();
@@ -62,6 +60,18 @@ public final class PendingProposals {
         return sequence;
     }
 
+    /** A large proposal that does not fit is never counted, so that it causes no refusal of a small one. */
+    private boolean reserve(int proposalSizeBytes) {
+        long before;
+        do {
+            before = sizeBytes.get();
+            if (before > 0 && before + proposalSizeBytes > sizeBytesMax) {
+                return false;
+            }
+        } while (!sizeBytes.compareAndSet(before, before + proposalSizeBytes));
+        return true;
+    }
+
     /** Any thread. Returns the callback to the first caller only; null if the proposal is not or no longer pending. */
     public @Nullable ResponseCallback<StoreResponse> remove(long sequence) {
         int slot = (int) sequence & MASK;
@@ -72,6 +82,10 @@ public final class PendingProposals {
         removedCount.incrementAndGet();
         sizeBytes.addAndGet(-proposal.sizeBytes);
         return proposal.callback;
+    }
+
+    public long sizeBytesMax() {
+        return sizeBytesMax;
     }
 
     public long memberId() {

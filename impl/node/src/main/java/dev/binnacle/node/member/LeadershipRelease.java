@@ -20,6 +20,8 @@ import org.slf4j.LoggerFactory;
 public final class LeadershipRelease {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipRelease.class);
 
+    private static final int FORWARDING_FRACTION = 4;
+
     private final ConsensusState state;
     private final ConsensusClient consensus;
     private final PeerNetwork peers;
@@ -30,7 +32,10 @@ public final class LeadershipRelease {
         this.peers = peers;
     }
 
-    /** Returns when another member leads, when there is none to lead, or after {@code timeoutMs}. */
+    /**
+     * Waits up to {@code timeoutMs} until another member leads, and then for a quarter of that time: followers that do
+     * not know the new leader yet still send their proposals here, and this member passes them on.
+     */
     public void run(long timeoutMs) throws InterruptedException {
         Optional<Long> successor = state.isLeader() ? successor(state.raftStatus(), peers.stats()) : Optional.empty();
         if (successor.isEmpty()) {
@@ -47,6 +52,9 @@ public final class LeadershipRelease {
         LOG.atInfo()
                 .addKeyValue("to", Long.toHexString(successor.get()))
                 .log(isDone ? "transferred leadership before stopping" : "stopping without a transfer of leadership");
+        if (isDone) {
+            Thread.sleep(timeoutMs / FORWARDING_FRACTION);
+        }
     }
 
     /** The connected voter with the longest log. */

@@ -178,9 +178,10 @@ public final class RaftCore implements Consensus, Input.Handler {
             node.voteHandler().reject(request);
         } else if (message instanceof Message.AppendRequest || message instanceof Message.SnapshotChunk) {
             node.send(new Message.AppendReply(node.headerTo(message.from()), false, 0, 0, 0, 0));
-        } else if (message instanceof Message.ForwardedProposals
-                || message instanceof Message.ForwardedChange
-                || message instanceof Message.VoteReply) {
+        } else if (message instanceof Message.ForwardedProposals forwarded) {
+            // A former leader passes them on. Each further message has a higher term, so they cannot circulate.
+            node.role().propose(forwarded.payloads());
+        } else if (message instanceof Message.ForwardedChange || message instanceof Message.VoteReply) {
             message.deliver(node.role());
         }
     }

@@ -394,6 +394,34 @@ class ReplicationPaperTest {
                 .containsExactly(List.of(90, 90), List.of(90), List.of(500), List.of(10, 10));
     }
 
+    /** Not in the paper: after a leadership transfer, proposals may still be on their way to the former leader. */
+    @Test
+    void proposals_that_were_forwarded_in_an_earlier_term_go_to_the_new_leader() {
+        TestNode follower = TestNode.of(1, 1L, 2L, 3L);
+        follower.receive(Messages.appendRequest(2, 2, 0, 0, 0));
+
+        List<Message> messages =
+                follower.receive(new Message.ForwardedProposals(Messages.header(1, 3), List.of(new byte[1])));
+
+        assertThat(messages)
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Message.ForwardedProposals.class,
+                        message -> assertThat(message.header()).isEqualTo(new Message.Header(2, 1, 2)));
+    }
+
+    @Test
+    void proposals_that_were_forwarded_in_an_earlier_term_are_returned_during_the_election() {
+        TestNode follower = TestNode.of(1, 1L, 2L, 3L);
+        follower.receive(Messages.voteRequest(2, 2, 0, 0));
+
+        follower.receive(new Message.ForwardedProposals(Messages.header(1, 3), List.of(new byte[1])));
+
+        assertThat(follower.outputs(Output.ProposalsDropped.class))
+                .map(Output.ProposalsDropped::reason)
+                .containsExactly(Output.RejectionReason.NO_LEADER);
+    }
+
     /** Not in the paper: of applied entries only the newest are in memory; a follower gets older ones from disk. */
     @Test
     void entries_that_are_only_on_disk_are_read_for_a_follower() {

@@ -50,6 +50,7 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
         // Ticks missed in a pause are not repeated: many at once would look like a leader that sends nothing.
         nextTickNs = Math.max(nextTickNs + tickNs, nowNs + tickNs / 2);
         requests.reads().retryStale(nowNs);
+        requests.proposals().onTick(state.leadership().isLeaderKnown(), nowNs);
         return 1;
     }
 

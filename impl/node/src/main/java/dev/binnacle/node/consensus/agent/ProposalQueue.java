@@ -3,20 +3,23 @@ package dev.binnacle.node.consensus.agent;
 import dev.binnacle.node.consensus.PendingProposals;
 import dev.binnacle.node.consensus.ProposalHeader;
 import dev.binnacle.store.request.RequestFailure;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 
 /** Proposals that the core gets in the next batch, and those that wait for a leader. Consensus thread only. */
 final class ProposalQueue {
-    private static final int AWAITING_LEADER_COUNT_MAX = 1 << 15;
+    private static final int FORWARDED_COUNT_MAX = 1 << 15;
 
     private final PendingProposals pendingProposals;
     private final List<byte[]> next = new ArrayList<>();
-    private final Deque<byte[]> awaitingLeader = new ArrayDeque<>();
+    private final List<byte[]> awaitingLeader = new ArrayList<>(); // of this member
+    private final List<byte[]> forwarded = new ArrayList<>(); // of other members, which took this one for the leader
+    private final long requestTimeoutNs;
+    private long forwardedBytes;
+    private long leaderKnownNs;
 
-    ProposalQueue(PendingProposals pendingProposals) {
+    ProposalQueue(PendingProposals pendingProposals, long requestTimeoutNs) {
+        this.requestTimeoutNs = requestTimeoutNs;
         this.pendingProposals = pendingProposals;
     }
 
@@ -40,15 +43,19 @@ final class ProposalQueue {
     }
 
     /**
-     * Keeps proposals that the core rejected until a leader is known. Those without a proposer are dropped: they are
-     * proposed again.
+     * Keeps proposals that the core rejected until {@link #retry}. Those without a proposer are dropped: they are
+     * proposed again. {@link PendingProposals} limits those of this member; those of others have the same limit in bytes.
      */
     void awaitLeader(List<byte[]> payloads) {
         for (byte[] payload : payloads) {
-            if (awaitingLeader.size() < AWAITING_LEADER_COUNT_MAX
-                    && ProposalHeader.proposerId(payload) != ProposalHeader.NO_PROPOSER) {
+            if (pendingProposals.isOwn(payload)) {
                 awaitingLeader.add(payload);
                 pendingProposals.setTerm(ProposalHeader.sequence(payload), PendingProposals.NOT_PROPOSED);
+            } else if (ProposalHeader.proposerId(payload) != ProposalHeader.NO_PROPOSER
+                    && forwarded.size() < FORWARDED_COUNT_MAX
+                    && forwardedBytes < pendingProposals.sizeBytesMax()) {
+                forwarded.add(payload);
+                forwardedBytes += payload.length;
             }
         }
     }
@@ -57,13 +64,41 @@ final class ProposalQueue {
         payloads.forEach(payload -> pendingProposals.fail(payload, failure));
     }
 
-    /** Adds the proposals that waited for a leader to the next batch, without those that have timed out. */
-    void onLeaderKnown() {
-        byte[] payload;
-        while ((payload = awaitingLeader.poll()) != null) {
-            if (!pendingProposals.isOwn(payload) || pendingProposals.isPending(ProposalHeader.sequence(payload))) {
-                next.add(payload);
+    /**
+     * With a leader, the waiting proposals are tried again: a leadership transfer may have ended without a new leader.
+     * Without one, those that have timed out are released.
+     */
+    void onTick(boolean isLeaderKnown, long nowNs) {
+        if (isLeaderKnown) {
+            leaderKnownNs = nowNs;
+            retry();
+        } else {
+            removeTimedOut();
+            if (nowNs - leaderKnownNs >= requestTimeoutNs) {
+                clearForwarded();
             }
         }
+    }
+
+    /** Adds the proposals that waited for a leader to the next batch, without those that have timed out. */
+    void retry() {
+        removeTimedOut();
+        next.addAll(awaitingLeader);
+        next.addAll(forwarded);
+        awaitingLeader.clear();
+        clearForwarded();
+    }
+
+    int waitingCount() {
+        return awaitingLeader.size() + forwarded.size();
+    }
+
+    private void removeTimedOut() {
+        awaitingLeader.removeIf(payload -> !pendingProposals.isPending(ProposalHeader.sequence(payload)));
+    }
+
+    private void clearForwarded() {
+        forwarded.clear();
+        forwardedBytes = 0;
     }
 }

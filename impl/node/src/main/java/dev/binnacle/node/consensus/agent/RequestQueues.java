@@ -15,7 +15,7 @@ public final class RequestQueues {
     private final ReadQueue reads = new ReadQueue();
     private final MembershipChangeQueue changes;
 
-    /** @param requestTimeoutNs how long a membership change may wait */
+    /** @param requestTimeoutNs how long a request may wait */
     public RequestQueues(
             ConsensusState state,
             StoreAgent store,
@@ -23,7 +23,7 @@ public final class RequestQueues {
             ReconfigurationRules rules,
             long requestTimeoutNs) {
         this.state = state;
-        this.proposals = new ProposalQueue(pendingProposals);
+        this.proposals = new ProposalQueue(pendingProposals, requestTimeoutNs);
         this.changes = new MembershipChangeQueue(state, store, pendingProposals, rules, requestTimeoutNs);
     }
 
@@ -58,7 +58,7 @@ public final class RequestQueues {
 
     /** Requests that waited for a leader are passed to the core with the next {@link #flush}. */
     void onLeaderKnown() {
-        proposals.onLeaderKnown();
+        proposals.retry();
         reads.onLeaderKnown(System.nanoTime());
     }
 }

@@ -1,0 +1,67 @@
+package dev.binnacle.node.consensus.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.node.consensus.PendingProposals;
+import dev.binnacle.node.consensus.ProposalHeader;
+import dev.binnacle.store.request.RequestFailure;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ProposalQueueTest {
+    private static final long MEMBER_ID = 1;
+    private static final long TIMEOUT_NS = 100;
+
+    private final PendingProposals pending = new PendingProposals(MEMBER_ID, 1, 1_000);
+    private final ProposalQueue queue = new ProposalQueue(pending, TIMEOUT_NS);
+
+    private byte[] own() {
+        return ProposalHeader.prepend(
+                MEMBER_ID, pending.register((response, failure) -> {}, TIMEOUT_NS, 1), new byte[1]);
+    }
+
+    private static byte[] forwarded(long sequence) {
+        return ProposalHeader.prepend(MEMBER_ID + 1, sequence, new byte[600]);
+    }
+
+    @Test
+    void without_a_leader_proposals_leave_the_memory_when_they_time_out() {
+        queue.awaitLeader(List.of(own(), forwarded(7)));
+        queue.onTick(false, TIMEOUT_NS - 1);
+        assertThat(queue.waitingCount()).isEqualTo(2);
+
+        pending.failAll(RequestFailure.TIMEOUT);
+        queue.onTick(false, TIMEOUT_NS);
+
+        assertThat(queue.waitingCount()).isZero();
+    }
+
+    @Test
+    void proposals_are_tried_again_when_a_transfer_ends_without_a_new_leader() {
+        List<byte[]> rejected = List.of(own(), forwarded(7));
+        queue.awaitLeader(rejected);
+
+        queue.onTick(true, 1);
+
+        assertThat(queue.removeBatch(1)).isEqualTo(rejected);
+    }
+
+    @Test
+    void waiting_proposals_of_other_members_are_limited_in_bytes() {
+        queue.awaitLeader(List.of(forwarded(7), forwarded(8), forwarded(9)));
+
+        assertThat(queue.waitingCount()).isEqualTo(2);
+    }
+
+    @Test
+    void a_proposal_of_another_member_is_not_taken_for_an_own_one_with_the_same_number() {
+        byte[] own = own();
+        queue.add(own);
+        queue.removeBatch(1);
+
+        queue.awaitLeader(List.of(forwarded(ProposalHeader.sequence(own))));
+        pending.failOlderTerms(2, RequestFailure.TIMEOUT_LEADER_LOST);
+
+        assertThat(pending.count()).isZero();
+    }
+}
