@@ -75,10 +75,7 @@ public final class SnapshotWorker implements AutoCloseable {
     private @Nullable ReceivedSnapshot received;
     private boolean isCleanUpScheduled;
 
-    private volatile LogRetention retention = new LogRetention(Long.MAX_VALUE, System.nanoTime());
-
-    /** The log keeps the entries after {@code index} until {@code untilNs}. */
-    private record LogRetention(long index, long untilNs) {}
+    private final LogRetention retention = new LogRetention(RETENTION_NS);
 
     /** @param directory of the database */
     public SnapshotWorker(
@@ -148,7 +145,7 @@ public final class SnapshotWorker implements AutoCloseable {
         OutgoingSnapshot snapshot = snapshotFor(request);
         if (snapshot != null) {
             try {
-                retainLogAfter(snapshot.index());
+                retention.onChunkRequested(snapshot.index(), request.offset(), System.nanoTime());
                 boolean wasComplete = snapshot.isComplete();
                 Input.SnapshotChunkRead chunk = snapshot.read(request);
                 if (!wasComplete && snapshot.isComplete()) {
@@ -188,7 +185,7 @@ public final class SnapshotWorker implements AutoCloseable {
     }
 
     private void openSnapshot(StoreAgent agent, long followerId) {
-        retainLogAfter(agent.keySpace().appliedIndex());
+        retention.onSnapshotOpened(agent.keySpace().appliedIndex(), System.nanoTime());
         Membership membership =
                 MembershipCodec.membershipOf(agent.keySpace().view().members());
         byte[] header =
@@ -229,12 +226,7 @@ public final class SnapshotWorker implements AutoCloseable {
      * that it receives. Without that, a follower would need one snapshot after the other under steady load. Any thread.
      */
     public long retainedAfterIndex() {
-        LogRetention current = retention;
-        return current.untilNs - System.nanoTime() > 0 ? current.index : Long.MAX_VALUE;
-    }
-
-    private void retainLogAfter(long index) {
-        retention = new LogRetention(index, System.nanoTime() + RETENTION_NS);
+        return retention.retainedAfterIndex(System.nanoTime());
     }
 
     // ---- on a follower
