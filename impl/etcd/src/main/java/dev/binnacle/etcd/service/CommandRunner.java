@@ -40,10 +40,12 @@ public final class CommandRunner {
             return;
         }
         pending.increment();
+        // The callback must not keep the command: it has a further copy of the values.
+        Class<? extends Command> type = command.unwrapped().getClass();
         long startNs = System.nanoTime();
         replicator.replicate(encoded, (storeResponse, failure) -> {
             pending.decrement();
-            metrics.recordCommand(command, failure == null, startNs);
+            metrics.recordCommand(type, failure == null, startNs);
             if (failure != null) {
                 failed.increment();
             }

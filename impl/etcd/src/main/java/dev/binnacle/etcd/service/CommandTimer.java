@@ -46,9 +46,12 @@ public final class CommandTimer {
         this.histograms = histograms;
     }
 
-    /** @param startNs from {@link System#nanoTime} */
-    public void record(Command command, boolean isSuccessful, long startNs) {
-        Class<?> type = command.unwrapped().getClass();
+    /**
+     * @param type of the unwrapped command
+     * @param startNs from {@link System#nanoTime}
+     */
+    public void record(Class<? extends Command> type, boolean isSuccessful, long startNs) {
+
         String name = NAMES.get(type);
         if (name != null) {
             (isSuccessful ? successes : failures)

@@ -29,8 +29,8 @@ public final class RequestMetrics {
         commands = new CommandTimer(requests::labelValues);
     }
 
-    void recordCommand(Command command, boolean isSuccessful, long startNs) {
-        commands.record(command, isSuccessful, startNs);
+    void recordCommand(Class<? extends Command> type, boolean isSuccessful, long startNs) {
+        commands.record(type, isSuccessful, startNs);
     }
 
     /** Reads a range and measures that. */

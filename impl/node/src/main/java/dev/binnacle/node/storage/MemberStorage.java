@@ -6,6 +6,7 @@ import dev.binnacle.backend.LmdbBackend;
 import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.config.StartException;
+import dev.binnacle.node.consensus.MemoryLimits;
 import dev.binnacle.node.membership.Bootstrap;
 import dev.binnacle.node.membership.Bootstrap.InitialState;
 import dev.binnacle.node.membership.ForcedNewCluster;
@@ -186,7 +187,7 @@ public record MemberStorage(
                 defaults.mapSizeBytes(),
                 config.storage().backend().commitIntervalMs(),
                 config.storage().backend().commitCount(),
-                defaults.writeBufferSizeBytesMax(),
+                MemoryLimits.ofHeap(Runtime.getRuntime().maxMemory()).writeBufferSizeBytesMax(),
                 defaults.readersMax(),
                 defaults.stallTimeoutMs());
     }

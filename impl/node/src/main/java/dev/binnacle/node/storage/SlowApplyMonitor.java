@@ -40,7 +40,7 @@ public final class SlowApplyMonitor {
     void recordCommand(Command command, StoreResponse response, long startNs) {
         boolean isSuccessful =
                 !(response.result() instanceof Result.Refused refused) || refused.error() == StoreError.COMPACTED;
-        commands.record(command, isSuccessful, startNs);
+        commands.record(command.unwrapped().getClass(), isSuccessful, startNs);
     }
 
     void recordBatch(long durationNs, int entryCount) {
