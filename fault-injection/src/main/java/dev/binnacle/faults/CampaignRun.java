@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -153,6 +154,7 @@ final class CampaignRun {
             List<FaultRecord> faultRecords = Objects.requireNonNull(nemesis).faultRecords();
             results.addAll(0, checkHistory());
             results.add(RunChecks.logs(config.logs(), faultRecords));
+            results.add(checkExits(cluster, initialMembers, faultRecords));
             results.add(RunChecks.harness(harnessErrors));
             List<String> members = new ArrayList<>(initialMembers);
             cluster.allNamesEver().stream()
@@ -167,6 +169,16 @@ final class CampaignRun {
             return new RunResult(
                     directory, results, faultRecords, statistics.total().ok());
         }
+    }
+
+    /** Only of the initial members: a joining member gives up if a fault keeps it from reaching the others. */
+    private static ValidatorResult checkExits(
+            CampaignCluster cluster, List<String> initialMembers, List<FaultRecord> faultRecords) throws IOException {
+        Map<String, Path> logsOfEnded = new TreeMap<>();
+        initialMembers.stream()
+                .filter(cluster::hasEndedByItself)
+                .forEach(member -> logsOfEnded.put(member, cluster.log(member)));
+        return RunChecks.exits(initialMembers.size(), logsOfEnded, faultRecords);
     }
 
     private boolean needs(Capability capability) {
@@ -200,6 +212,7 @@ final class CampaignRun {
                     okCount, minimum, seconds, HostCapabilities.cpuPressureSeconds() - cpuPressureBeforeSeconds));
             results.add(RunChecks.coverage(
                     activeNemesis.faultRecords(), scenario.faults().size()));
+            results.add(RunChecks.faultRequests(scenario.faults().size(), activeNemesis.failedRequests()));
             harnessErrors.addAll(activeNemesis.healingErrors());
             if (runner.failure() != null) {
                 harnessErrors.add("a client stopped: " + runner.failure());
@@ -227,6 +240,11 @@ final class CampaignRun {
                 results.add(
                         RunChecks.workloadViolations(workload.name(), workload.checkCount(), workload.violations()));
             }
+        }
+        boolean hasGrants =
+                scenario.faults().stream().anyMatch(fault -> fault.words().contains(FaultParser.KILL_DURING_GRANTS));
+        if (hasGrants && workloads.stream().noneMatch(LeaseWorkload.class::isInstance)) {
+            results.add(LeaseCheck.check(List.of(), recovery.awaitLeaseExpiry()));
         }
         results.add(recovery.compareReplicas());
     }

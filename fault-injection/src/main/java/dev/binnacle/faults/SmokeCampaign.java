@@ -7,7 +7,15 @@ import java.util.List;
 /** The short campaign for every change. It contains each workload and nearly each fault. */
 final class SmokeCampaign {
     static final List<String> SCENARIO_NAMES = List.of(
-            "kills", "partitions", "pauses", "bad-links", "leases-and-locks", "operations", "disks", "membership");
+            "kills",
+            "partitions",
+            "pauses",
+            "bad-links",
+            "leases-and-locks",
+            "operations",
+            "disks",
+            "membership",
+            "pressure");
 
     private SmokeCampaign() {}
 

@@ -251,7 +251,58 @@ enum ProcessMutant {
                     "at 2s partition isolate follower for 5s",
                     "at 7s partition isolate leader for 3500ms",
                     "at 10500ms partition isolate leader for 4500ms",
-                    "at 15s partition isolate leader for 4s"));
+                    "at 15s partition isolate leader for 4s")),
+    BACKUP_NEEDS_A_COPY(
+            "a backup needs disk space for a copy of the database",
+            new SourceEdit("backend/Database", "return new ReadSnapshot(current, isCancelled);", """
+                    if (directory.toFile().getUsableSpace() < size.usedBytes()) {
+                        throw new java.io.UncheckedIOException(new IOException("No space left on device"));
+                    }
+                    return new ReadSnapshot(current, isCancelled);
+                    """),
+            new DetectionScenario(2, "workloads register", "at 2s small-disk all")),
+    FAILED_SNAPSHOT_NOT_REPORTED(
+            "a follower that could not store a snapshot waits forever",
+            new SourceEdit(
+                    "node/snapshot/SnapshotWorker",
+                    "report(store(chunk));",
+                    "if (store(chunk) instanceof Input.SnapshotChunkStored stored) { report(stored); }"),
+            new DetectionScenario(4, "workloads register", "at 2s small-disk all")),
+    LOG_LIMITED_BY_COUNT(
+            "the log in memory is limited by entries, not by bytes",
+            new SourceEdit(
+                    "node/consensus/MemoryLimits",
+                    "2 * unitBytes, unitBytes, unitBytes)",
+                    "1L << 40, unitBytes, unitBytes)"),
+            new DetectionScenario(3, "workloads register", "rate 50", "at 2s small-heap one")),
+    WATCH_QUEUE_LIMITED_BY_COUNT(
+            "the responses for a watch client are limited by number, not by bytes",
+            new SourceEdit("etcd/watch/WatchResponseQueue", "? events.sizeBytes() : 0;", "? 0 : 0;"),
+            new DetectionScenario(2, "workloads register", "at 2s suspend-clients follower for 10s")),
+    LOG_LIMITED_BY_OWN_FLAG(
+            "a member ends at an entry above its own --max-request-bytes",
+            new SourceEdit("node/storage/WalAgent", "log.append(hardState, persist.entries());", """
+                    if (persist.entries().stream().anyMatch(entry -> entry.payload().length > 1_600_000)
+                            && !System.getProperty("sun.java.command").contains("--max-request-bytes")) {
+                        throw new IllegalArgumentException("the entry is too large");
+                    }
+                    log.append(hardState, persist.entries());
+                    """),
+            new DetectionScenario(3, "workloads register", "at 2s other-flags one")),
+    LEADER_STOPS_WITHOUT_TRANSFER(
+            "SIGTERM ends a leader without a transfer of leadership",
+            new SourceEdit("node/member/LeadershipRelease", "if (successor.isEmpty()) {", "if (timeoutMs > 0) {"),
+            new DetectionScenario(2, "workloads register", "at 2s rolling-restart")),
+    LEASE_CLOCK_FROM_OLD_VIEW(
+            "a new leader starts no clock for the leases that it applied last",
+            new SourceEdit(
+                    "node/background/LeaderLeases",
+                    "public void published(View view, long appliedTerm) {",
+                    "View last; public void published(View newest, long appliedTerm) {"
+                            + " View view = last == null ? newest : last; last = newest;",
+                    "@Override\n    View last;",
+                    "View last;"),
+            new DetectionScenario(4, "workloads register", "at 3s kill-during-grants all"));
 
     /** A description for the results table. */
     final String description;

@@ -40,8 +40,9 @@ public final class LeaseCheck {
                 }
             }
         }
-        if (events.isEmpty()) {
-            return ValidatorResult.of("leases", RunVerdict.NOT_APPLICABLE, "The run has no leases.", 0);
+        if (events.isEmpty() && violations.isEmpty()) {
+            return ValidatorResult.of(
+                    "leases", RunVerdict.NOT_APPLICABLE, "No lease was observed, and none is left.", 0);
         }
         return ValidatorResult.ofViolations("leases", "All leases expired, and none too early.", checked, violations);
     }

@@ -21,6 +21,9 @@ public final class RunChecks {
     private static final Pattern FAILURE_PATTERN = Pattern.compile(
             "^panic:|goroutine \\d+ \\[running\\]|\\bFATAL\\b|AssertionError|Exception in thread|OutOfMemoryError"
                     + "|A fatal error has been detected|invariant (?:is )?broken");
+    private static final Pattern OWN_REMOVAL_PATTERN =
+            Pattern.compile("(this member was|the member has been permanently) removed from the cluster");
+
     /** Three members and their clients alone cause less pressure on two processors. */
     private static final long CPU_PRESSURE_PERCENT_HIGH = 80;
 
@@ -139,6 +142,35 @@ public final class RunChecks {
                         "logs", RunVerdict.NOT_APPLICABLE, summary + "; allowed after a disk fault.", files)
                 : ValidatorResult.of("logs", RunVerdict.INVALID, summary, files);
         return result.withEvidence(evidence);
+    }
+
+    /**
+     * Checks that a member ends by itself only after a fault of its own disk, or after its removal.
+     *
+     * @param logsOfEnded the log of each member that ended without a signal from the harness
+     */
+    public static ValidatorResult exits(int memberCount, Map<String, Path> logsOfEnded, List<FaultRecord> faultRecords)
+            throws IOException {
+        List<String> violations = new ArrayList<>();
+        for (Map.Entry<String, Path> ended : logsOfEnded.entrySet()) {
+            boolean hasDiskFault = faultRecords.stream()
+                    .map(FaultRecord::affected)
+                    .anyMatch(each ->
+                            DISK_FAULTS.contains(each.fault()) && each.targets().contains(ended.getKey()));
+            String log = new String(Files.readAllBytes(ended.getValue()), StandardCharsets.UTF_8);
+            if (!hasDiskFault && !OWN_REMOVAL_PATTERN.matcher(log).find()) {
+                violations.add(ended.getKey() + " ended by itself; see "
+                        + ended.getValue().getFileName() + ".");
+            }
+        }
+        return ValidatorResult.ofViolations(
+                "exits", "No member ended that could have continued.", memberCount, violations);
+    }
+
+    /** @param failures backups and writes of the faults themselves that failed while no other fault was active */
+    public static ValidatorResult faultRequests(int faultCount, List<String> failures) {
+        return ValidatorResult.ofViolations(
+                "fault-requests", "No backup or write failed that had to succeed.", faultCount, failures);
     }
 
     /** The violations that a workload found itself. */

@@ -15,11 +15,16 @@ import dev.binnacle.faults.api.MaintenanceGrpc;
 import dev.binnacle.faults.api.ResponseHeader;
 import dev.binnacle.faults.api.TxnRequest;
 import dev.binnacle.faults.api.WatchGrpc;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -171,6 +176,34 @@ public final class MemberClient implements AutoCloseable {
     /** Without a deadline: a watch lasts until it is cancelled. */
     public WatchGrpc.WatchStub watchStub() {
         return WatchGrpc.newStub(channel);
+    }
+
+    /**
+     * Starts a streaming call and reads none of its responses, as a suspended process. It lasts until {@link #close}.
+     *
+     * @return whether the member has begun to respond; false if the call ended before that
+     */
+    public <Q, R> CompletableFuture<Boolean> callWithoutReading(MethodDescriptor<Q, R> method, Q request) {
+        CompletableFuture<Boolean> isAccepted = new CompletableFuture<>();
+        ClientCall<Q, R> call = channel.newCall(method, CallOptions.DEFAULT);
+        call.start(
+                new ClientCall.Listener<R>() {
+                    @Override
+                    public void onHeaders(Metadata headers) {
+                        isAccepted.complete(true);
+                    }
+
+                    @Override
+                    public void onClose(Status status, Metadata trailers) {
+                        isAccepted.complete(false);
+                    }
+                },
+                new Metadata());
+        call.sendMessage(request);
+        if (method.getType().clientSendsOneMessage()) {
+            call.halfClose();
+        }
+        return isAccepted;
     }
 
     /** Ends gRPC's back-off, so that a restarted member is reached at once. */

@@ -19,9 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +45,8 @@ public final class CampaignCluster implements AutoCloseable {
     private final Map<String, Volume> volumes = new HashMap<>();
     private final Map<Object, Map<Link, LinkImpairment>> impairmentsByFault =
             new LinkedHashMap<>(); // by the fault that caused them
+    private final Map<String, SystemUnderTest> changedSystems = new HashMap<>(); // by member
+    private final Set<String> restartedAfterOwnExit = new TreeSet<>();
     private int lastMemberNumber;
 
     /** Creates a cluster without members. */
@@ -87,7 +92,8 @@ public final class CampaignCluster implements AutoCloseable {
     }
 
     private void launch(String member, String initialCluster, String state) throws IOException {
-        List<String> command = new ArrayList<>(system.command());
+        SystemUnderTest memberSystem = changedSystems.getOrDefault(member, system);
+        List<String> command = new ArrayList<>(memberSystem.command());
         command.addAll(List.of(
                 "--name=" + member,
                 "--data-dir=" + volume(member).dataDirectory(),
@@ -98,7 +104,7 @@ public final class CampaignCluster implements AutoCloseable {
                 "--initial-cluster=" + initialCluster,
                 "--initial-cluster-state=" + state,
                 "--snapshot-count=" + config.snapshotCount()));
-        command.addAll(system.extraFlags());
+        command.addAll(memberSystem.extraFlags());
         Path memberDirectory = volume(member).directory();
         processes.put(
                 member,
@@ -217,8 +223,21 @@ public final class CampaignCluster implements AutoCloseable {
     /** Starts the member again with its data. */
     public void restart(String member) throws IOException {
         if (!isRunning(member)) {
+            if (process(member).hasEndedByItself()) {
+                restartedAfterOwnExit.add(member);
+            }
             launch(member, initialCluster(members), "existing");
         }
+    }
+
+    /** Changes the command or the flags of one member from its next start on. */
+    public void reconfigure(String member, UnaryOperator<SystemUnderTest> change) {
+        changedSystems.put(member, change.apply(changedSystems.getOrDefault(member, system)));
+    }
+
+    /** Whether a process of this member has ever ended without a signal from the harness. */
+    public boolean hasEndedByItself(String member) {
+        return restartedAfterOwnExit.contains(member) || process(member).hasEndedByItself();
     }
 
     /** Sends a signal to all processes with one command. */

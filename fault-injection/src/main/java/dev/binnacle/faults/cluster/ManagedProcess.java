@@ -10,6 +10,7 @@ import java.util.concurrent.TimeoutException;
 /** A process of a member, in a container or not. A restarted member has a new one. */
 public final class ManagedProcess {
     private final ProcessHandle process;
+    private volatile boolean isEndedByHarness;
 
     ManagedProcess(ProcessHandle process) {
         this.process = process;
@@ -23,14 +24,20 @@ public final class ManagedProcess {
         return process.isAlive();
     }
 
+    boolean hasEndedByItself() {
+        return !process.isAlive() && !isEndedByHarness;
+    }
+
     /** Sends SIGKILL and returns when the process has ended. */
     void kill() {
+        isEndedByHarness |= process.isAlive();
         process.destroyForcibly();
         process.onExit().join();
     }
 
     /** Sends SIGTERM, and SIGKILL after a time-out. */
     void terminate(long timeoutMs) {
+        isEndedByHarness |= process.isAlive();
         process.destroy();
         try {
             process.onExit().get(timeoutMs, TimeUnit.MILLISECONDS);

@@ -40,7 +40,9 @@ public record SystemUnderTest(
     public static SystemUnderTest binnacle(Path root, List<String> extraFlags) throws IOException {
         BinnacleBuild checkout = BinnacleBuild.build(root);
         // Members run for about a minute on few shared processors, where the C2 compiler costs more than it saves.
-        List<String> command = checkout.command(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        List<String> command = new ArrayList<>(checkout.command(
+                List.of("-Xmx512m", "-XX:+ExitOnOutOfMemoryError", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")));
+        command.add("--snapshot-catchup-entries=100"); // a member that was away for seconds needs a snapshot
         List<Path> files = List.of(root.resolve(".mvn"), root.resolve("impl/node/target"));
         return new SystemUnderTest("binnacle", checkout.version(), command, files, extraFlags, Map.of());
     }
@@ -54,6 +56,7 @@ public record SystemUnderTest(
         String versionOutput = Shell.run(binary.toString(), "--version");
         Map<Capability, String> missing = new EnumMap<>(Capability.class);
         missing.put(Capability.CLOCKS, "libfaketime has no effect on programs written in Go");
+        missing.put(Capability.HEAP, "programs written in Go have no hard limit for their heap");
         Path file = binary.toRealPath();
         return new SystemUnderTest(
                 "etcd", firstVersion(versionOutput), List.of(file.toString()), List.of(file), extraFlags, missing);
@@ -64,6 +67,19 @@ public record SystemUnderTest(
         List<String> flags = new ArrayList<>(extraFlags);
         flags.addAll(moreFlags);
         return new SystemUnderTest(name, version, command, files, flags, missing);
+    }
+
+    /** Returns a copy with another limit for the heap; see {@link Capability#HEAP}. */
+    public SystemUnderTest withHeap(int sizeMegabytes) {
+        List<String> limited = command.stream()
+                .map(word -> word.startsWith("-Xmx") ? "-Xmx" + sizeMegabytes + "m" : word)
+                .toList();
+        return new SystemUnderTest(name, version, limited, files, extraFlags, missing);
+    }
+
+    /** Whether writes through other members succeed while one stops. etcd drops those that reach a leader during its transfer. */
+    public boolean stopsWithoutFailedWrites() {
+        return name.equals("binnacle");
     }
 
     /** Returns a copy whose members load these classes before their own; used to run mutants. */

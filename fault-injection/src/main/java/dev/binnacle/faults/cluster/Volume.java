@@ -75,6 +75,14 @@ public final class Volume {
         }
     }
 
+    /** Leaves at most {@code freeBytes} of free space, until {@link #freeSpace}. */
+    public void limitFreeSpace(long freeBytes) throws IOException {
+        long surplusBytes = Files.getFileStore(directory).getUsableSpace() - freeBytes;
+        if (surplusBytes > 0) {
+            Shell.run("fallocate", "-l", Long.toString(surplusBytes), ballast(0).toString());
+        }
+    }
+
     private Path ballast(int fileNumber) {
         return directory.resolve("ballast-" + fileNumber);
     }

@@ -21,6 +21,7 @@ public enum Capability {
     /** The files of a stopped member can be changed. */
     FILES("flip bits in files"),
     CLOCKS("change a member's clock"),
+    HEAP("limit a member's heap"),
     /** Members can be added and removed through the API. */
     MEMBERSHIP("add, remove and replace members"),
     ADMIN("transfer leadership, defragment, compact");

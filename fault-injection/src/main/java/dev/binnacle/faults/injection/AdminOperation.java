@@ -12,13 +12,24 @@ final class AdminOperation implements Fault {
         CompletedAction execute(FaultContext context) throws IOException;
     }
 
-    record CompletedAction(List<String> members, String evidence) {}
+    /** @param failedRequests see {@link Fault#failedRequests} */
+    record CompletedAction(List<String> members, String evidence, List<String> failedRequests) {
+        CompletedAction(List<String> members, String evidence) {
+            this(members, evidence, List.of());
+        }
+    }
 
     private final String name;
     private final AdminAction action;
-    private String evidence = "";
+    private final Set<Capability> requiredCapabilities;
+    private CompletedAction completed = new CompletedAction(List.of(), "");
 
     AdminOperation(String name, AdminAction action) {
+        this(name, Set.of(Capability.ADMIN), action);
+    }
+
+    AdminOperation(String name, Set<Capability> requiredCapabilities, AdminAction action) {
+        this.requiredCapabilities = requiredCapabilities;
         this.name = name;
         this.action = action;
     }
@@ -30,19 +41,18 @@ final class AdminOperation implements Fault {
 
     @Override
     public Set<Capability> requiredCapabilities() {
-        return Set.of(Capability.ADMIN);
+        return requiredCapabilities;
     }
 
     @Override
     public List<String> inject(FaultContext context) throws IOException {
-        CompletedAction completed = action.execute(context);
-        evidence = completed.evidence();
+        completed = action.execute(context);
         return completed.members();
     }
 
     @Override
     public Verification verifyInjected(FaultContext context) {
-        return Verification.verified(evidence);
+        return Verification.verified(completed.evidence());
     }
 
     @Override
@@ -51,5 +61,10 @@ final class AdminOperation implements Fault {
     @Override
     public Verification verifyHealed(FaultContext context) {
         return Verification.verified("needs no healing");
+    }
+
+    @Override
+    public List<String> failedRequests() {
+        return completed.failedRequests();
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** The administrative operations of a cluster in normal use. */
 final class AdminOperations {
     private static final long CALL_TIMEOUT_MS = 5_000;
-    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private AdminOperations() {}
@@ -83,21 +83,42 @@ final class AdminOperations {
     static Fault rollingRestart() {
         return new AdminOperation("rolling-restart", context -> {
             List<String> completion = new ArrayList<>();
+            List<String> failures = new ArrayList<>();
             for (String member : context.cluster().members()) {
                 if (context.cluster().isRunning(member)) {
-                    context.cluster().terminate(member);
+                    failures.addAll(terminateUnderWrites(context.cluster(), member));
                     context.cluster().restart(member);
                     awaitServing(context.cluster(), member);
                     completion.add(member);
                 }
             }
-            return new AdminOperation.CompletedAction(completion, "every restarted member has a leader");
+            return new AdminOperation.CompletedAction(completion, "every restarted member has a leader", failures);
         });
     }
 
-    private static void awaitServing(CampaignCluster cluster, String member) throws IOException {
+    /** Returns the writes through other members that failed, if these members are a majority and served before. */
+    private static List<String> terminateUnderWrites(CampaignCluster cluster, String member) {
+        List<String> others = new ArrayList<>(cluster.members());
+        others.remove(member);
+        boolean mustSucceed = cluster.system().stopsWithoutFailedWrites()
+                && others.size() >= 2
+                && others.stream()
+                        .allMatch(other -> FaultWrites.withoutEffect(cluster.client(other), 0)
+                                .isOk());
+        ConcurrentRequests writes = ConcurrentRequests.start(
+                mustSucceed ? others : List.of(),
+                Integer.MAX_VALUE,
+                other -> FaultWrites.withoutEffect(cluster.client(other), 0));
+        cluster.terminate(member);
+        return writes.stop().stream()
+                .map(failure -> "a write while " + member + " stopped, through " + failure)
+                .toList();
+    }
+
+    static void awaitServing(CampaignCluster cluster, String member) throws IOException {
         long startNs = System.nanoTime();
         while (System.nanoTime() - startNs < TIMEOUT_NS
+                && cluster.isRunning(member)
                 && !Thread.currentThread().isInterrupted()) {
             @Nullable StatusResponse status = cluster.status(member);
             if (status != null && status.getLeader() != 0) {
@@ -105,7 +126,7 @@ final class AdminOperations {
             }
             LockSupport.parkNanos(POLL_INTERVAL_NS);
         }
-        throw new IOException(member + " did not find a leader within 10 s of its restart");
+        throw new IOException(member + " ended, or did not find a leader within 20 s of its restart");
     }
 
     private static void call(String member, Runnable call) throws IOException {

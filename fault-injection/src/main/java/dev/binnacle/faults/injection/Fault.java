@@ -31,4 +31,9 @@ public interface Fault {
 
     /** Checks that the fault has ended completely. */
     Verification verifyHealed(FaultContext context) throws IOException;
+
+    /** The requests of the fault itself that failed, although a cluster without other faults must serve them. */
+    default List<String> failedRequests() {
+        return List.of();
+    }
 }

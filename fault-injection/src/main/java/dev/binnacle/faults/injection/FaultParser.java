@@ -31,9 +31,13 @@ public final class FaultParser {
             flip-bit TARGET                  transfer                       defragment TARGET
             compact                          grow                           learner
             replace TARGET                   shrink TARGET                  shrink concurrently TARGET
-            rolling-restart
+            rolling-restart                  small-disk TARGET              small-heap TARGET
+            suspend-clients TARGET           other-flags TARGET             kill-during-grants TARGET
             TARGET is leader, follower, one, minority, majority, all, a name such as n2, or a list: leader,n3.
             """;
+
+    /** The fault that leaves leases behind, which must expire. */
+    public static final String KILL_DURING_GRANTS = "kill-during-grants";
 
     /** Names that older scenarios contain, with the current ones. */
     private static final Map<String, String> FORMER_NAMES = Map.of(
@@ -81,6 +85,11 @@ public final class FaultParser {
             case "defragment" -> AdminOperations.defragment(parseTarget(remaining));
             case "compact" -> AdminOperations.compact();
             case "rolling-restart" -> AdminOperations.rollingRestart();
+            case "small-disk" -> PressureFaults.smallDisk(parseTarget(remaining));
+            case "small-heap" -> PressureFaults.smallHeap(parseTarget(remaining));
+            case "suspend-clients" -> new SuspendedClientsFault(parseTarget(remaining));
+            case "other-flags" -> PressureFaults.otherFlags(parseTarget(remaining));
+            case KILL_DURING_GRANTS -> PressureFaults.killDuringGrants(parseTarget(remaining));
             case "grow" -> new MembershipFault(MembershipFault.Change.GROW, new TargetSelector("one"));
             case "learner" -> new MembershipFault(MembershipFault.Change.LEARNER, new TargetSelector("one"));
             case "shrink" -> parseShrink(remaining);

@@ -46,7 +46,10 @@ public final class Nemesis {
         }
     }
 
-    private final FaultContext arena;
+    /** Connections that a fault has impaired may need this long after its end to work again. */
+    private static final long RECOVERY_NS = 5_000_000_000L;
+
+    private final FaultContext context;
     private final RunClock clock;
     private final Map<Capability, String> missing;
     private final PriorityQueue<ActiveFault> activeFaults =
@@ -54,11 +57,13 @@ public final class Nemesis {
     private final List<ActiveFault> postponed = new ArrayList<>();
     private final List<FaultRecord> faultRecords = Collections.synchronizedList(new ArrayList<>());
     private final List<String> healingErrors = Collections.synchronizedList(new ArrayList<>());
+    private final List<String> failedRequests = new ArrayList<>();
+    private long recoveredNs;
     private volatile String description = "";
 
     /** @param missing unavailable capabilities with the reasons */
     public Nemesis(FaultContext context, RunClock clock, Map<Capability, String> missing) {
-        this.arena = context;
+        this.context = context;
         this.clock = clock;
         this.missing = Map.copyOf(missing);
     }
@@ -100,10 +105,13 @@ public final class Nemesis {
         }
         List<String> targets;
         try {
-            targets = fault.inject(arena);
+            targets = fault.inject(context);
         } catch (IOException e) {
             skip(scheduled, fault, String.valueOf(e.getMessage()));
             return;
+        }
+        if (activeFaults.isEmpty() && injectedNs >= recoveredNs) {
+            fault.failedRequests().forEach(failure -> failedRequests.add(scheduled + ": " + failure));
         }
         FaultRecord.AffectedTargets affected = new FaultRecord.AffectedTargets(fault.name(), targets, roles(targets));
         ActiveFault activeFault = new ActiveFault(scheduled, fault, affected, injectedNs, verify(fault, true));
@@ -128,7 +136,7 @@ public final class Nemesis {
     }
 
     private List<String> roles(List<String> targets) {
-        String leader = arena.leader().get().orElse("");
+        String leader = context.leader().get().orElse("");
         return targets.stream()
                 .map(target -> target.contains(">")
                         ? "link"
@@ -138,7 +146,8 @@ public final class Nemesis {
 
     private void heal(ActiveFault ended) {
         try {
-            ended.fault.heal(arena);
+            ended.fault.heal(context);
+            recoveredNs = clock.nowNs() + RECOVERY_NS;
         } catch (IOException e) {
             if (!activeFaults.isEmpty()) {
                 // Another fault may prevent it, for example a slow link to a member that is to be removed.
@@ -156,7 +165,7 @@ public final class Nemesis {
 
     private Verification verify(Fault fault, boolean isInjected) {
         try {
-            return isInjected ? fault.verifyInjected(arena) : fault.verifyHealed(arena);
+            return isInjected ? fault.verifyInjected(context) : fault.verifyHealed(context);
         } catch (IOException e) {
             return new Verification(false, "check failed: " + e.getMessage());
         }
@@ -184,5 +193,10 @@ public final class Nemesis {
     /** The faults that could not be healed: failures of the harness. */
     public List<String> healingErrors() {
         return List.copyOf(healingErrors);
+    }
+
+    /** The {@link Fault#failedRequests} that no other fault explains. Only for the thread of {@link #run}. */
+    public List<String> failedRequests() {
+        return List.copyOf(failedRequests);
     }
 }

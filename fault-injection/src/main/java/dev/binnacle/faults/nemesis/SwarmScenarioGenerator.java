@@ -48,10 +48,32 @@ public final class SwarmScenarioGenerator {
             List.of("freeze-disk leader", "freeze-disk one", "slow-disk one", "slow-disk leader"),
             List.of("fill-disk one"),
             List.of("fail-disk one"),
+            List.of("small-disk all", "small-disk leader"),
+            List.of("small-heap one", "small-heap all"),
+            List.of("suspend-clients leader", "suspend-clients follower"),
+            List.of("other-flags one"),
+            List.of("kill-during-grants leader", "kill-during-grants all"),
             List.of("clock +60s one", "clock -1h leader", "clock x2 leader", "clock +250ms one"));
 
-    private static final Set<String> INSTANTANEOUS =
-            Set.of("transfer", "compact", "defragment", "rolling-restart", "replace");
+    private static final Set<String> INSTANTANEOUS = Set.of(
+            "transfer",
+            "compact",
+            "defragment",
+            "rolling-restart",
+            "replace",
+            "small-disk",
+            "small-heap",
+            "other-flags",
+            "kill-during-grants");
+
+    /** Faults that begin with writes of their own. They start when all others are healed, and take some seconds. */
+    private static final Set<String> WRITING =
+            Set.of("small-disk", "small-heap", "suspend-clients", "other-flags", "kill-during-grants");
+
+    private static final long WRITING_NS = 8 * SECOND_NS;
+
+    /** Without this time for each, several rolling restarts would make a run much longer than planned. */
+    private static final long ROLLING_RESTART_NS = 10 * SECOND_NS;
 
     private SwarmScenarioGenerator() {}
 
@@ -101,15 +123,29 @@ public final class SwarmScenarioGenerator {
             List<String> faultGroup = enabled.get(random.nextInt(enabled.size()));
             List<String> words =
                     List.of(faultGroup.get(random.nextInt(faultGroup.size())).split(" ", -1));
-            long durationNs =
-                    truncateToMs(Math.min(endNs - atNs, SECOND_NS / 5 + (long) (random.nextDouble() * durationNsMax)));
+            long writingNs = WRITING.contains(words.get(0)) ? WRITING_NS : 0;
+            atNs = writingNs > 0 ? Math.max(atNs, healedNs(faults)) : atNs;
+            if (atNs >= endNs) {
+                break;
+            }
+            long durationNs = truncateToMs(
+                    Math.min(endNs - atNs, SECOND_NS / 5 + writingNs + (long) (random.nextDouble() * durationNsMax)));
             faults.add(new ScheduledFault(
                     atNs, words, INSTANTANEOUS.contains(words.get(0)) ? 0 : Math.max(100_000_000L, durationNs)));
             // Some faults overlap.
-            atNs += truncateToMs(
-                    SECOND_NS / 2 + (long) (random.nextDouble() * gapNsMax) + (random.nextInt(4) > 0 ? durationNs : 0));
+            atNs += truncateToMs(SECOND_NS / 2
+                    + (long) (random.nextDouble() * gapNsMax)
+                    + (random.nextInt(4) > 0 ? durationNs : writingNs));
+            atNs += words.contains("rolling-restart") ? ROLLING_RESTART_NS : 0;
         }
         return faults;
+    }
+
+    private static long healedNs(List<ScheduledFault> faults) {
+        return faults.stream()
+                .mapToLong(fault -> fault.atNs() + fault.durationNs())
+                .max()
+                .orElse(0);
     }
 
     private static long truncateToMs(long ns) {

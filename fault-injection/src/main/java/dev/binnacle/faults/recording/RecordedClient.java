@@ -49,6 +49,12 @@ public final class RecordedClient implements AutoCloseable {
         this.client = recorder.nextClientNumber();
     }
 
+    /** Creates another client of the same workload for one of the current members. */
+    public RecordedClient newClientOf(String name) {
+        return new RecordedClient(
+                recorder, members, workload, members.names().get().indexOf(name), random.nextLong());
+    }
+
     public Random random() {
         return random;
     }

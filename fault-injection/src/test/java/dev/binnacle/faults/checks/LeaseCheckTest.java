@@ -60,4 +60,10 @@ class LeaseCheckTest {
     void without_leases_the_check_does_not_apply() {
         assertThat(verdict()).isEqualTo(RunVerdict.NOT_APPLICABLE);
     }
+
+    @Test
+    void a_lease_that_no_workload_observed_must_expire_too() {
+        assertThat(LeaseCheck.check(List.of(), List.of("Lease 7 still exists.")).verdict())
+                .isEqualTo(RunVerdict.INVALID);
+    }
 }

@@ -95,6 +95,21 @@ class RunChecksTest {
     }
 
     @Test
+    void a_member_may_end_by_itself_only_after_a_fault_of_its_own_disk_or_its_removal() throws IOException {
+        assertThat(exit("n1", "fill-disk", "No space left on device")).isEqualTo(RunVerdict.VALID);
+        assertThat(exit("n2", "shrink", "stopping: this member was removed from the cluster"))
+                .isEqualTo(RunVerdict.VALID);
+        assertThat(exit("n2", "fill-disk", "No space left on device")).isEqualTo(RunVerdict.INVALID);
+        assertThat(exit("n1", "small-disk", "No space left on device")).isEqualTo(RunVerdict.INVALID);
+    }
+
+    private RunVerdict exit(String member, String faultOfN1, String logLine) throws IOException {
+        Path log = Files.writeString(logs.resolve(member + ".log"), logLine);
+        return RunChecks.exits(3, Map.of(member, log), List.of(faultRecord(faultOfN1, "", VERIFIED, VERIFIED)))
+                .verdict();
+    }
+
+    @Test
     void a_panic_in_a_log_is_invalid() throws IOException {
         Files.writeString(
                 logs.resolve("n1.log"), "{\"level\":\"info\",\"msg\":\"ready\"}\npanic: tocommit(9) is out of range\n");

@@ -63,7 +63,8 @@ class SwarmScenarioGeneratorProperties {
                 .contains(
                         "kill", "pause", "partition", "loss", "reset", "delay", "bandwidth", "duplicate", "disconnect")
                 .contains("starve", "transfer", "compact", "rolling-restart", "grow", "shrink", "replace", "power-cut")
-                .contains("freeze-disk", "slow-disk", "fill-disk", "fail-disk", "clock", "reorder", "corrupt");
+                .contains("freeze-disk", "slow-disk", "fill-disk", "fail-disk", "clock", "reorder", "corrupt")
+                .contains("small-disk", "small-heap", "suspend-clients", "other-flags", "kill-during-grants");
     }
 
     @Example

@@ -1,0 +1,92 @@
+package dev.binnacle.faults.injection;
+
+import com.google.protobuf.ByteString;
+import dev.binnacle.faults.api.MaintenanceGrpc;
+import dev.binnacle.faults.api.SnapshotRequest;
+import dev.binnacle.faults.api.WatchCreateRequest;
+import dev.binnacle.faults.api.WatchGrpc;
+import dev.binnacle.faults.api.WatchRequest;
+import dev.binnacle.faults.client.Endpoint;
+import dev.binnacle.faults.client.MemberClient;
+import dev.binnacle.faults.host.Capability;
+import io.grpc.MethodDescriptor;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Dozens of clients watch a history of large values, or request a backup, and read nothing. */
+final class SuspendedClientsFault implements Fault {
+    private static final int WATCH_COUNT = 48;
+    private static final int BACKUP_COUNT = 2;
+
+    /** For all watches together, more than the heap of a member. */
+    private static final int VALUE_COUNT = 20;
+
+    private final TargetSelector target;
+    private final List<MemberClient> clients = new ArrayList<>();
+    private int acceptedCount;
+
+    SuspendedClientsFault(TargetSelector target) {
+        this.target = target;
+    }
+
+    @Override
+    public String name() {
+        return "suspend-clients";
+    }
+
+    @Override
+    public Set<Capability> requiredCapabilities() {
+        return Set.of(Capability.ADMIN);
+    }
+
+    @Override
+    public List<String> inject(FaultContext context) throws IOException {
+        List<String> members = PressureFaults.selectServing(context, target);
+        long revision = FaultWrites.putValues(context, members.get(0), VALUE_COUNT, FaultWrites.LARGE_BYTES);
+        ByteString allKeys = ByteString.copyFrom(new byte[1]);
+        WatchRequest watch = WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder()
+                        .setKey(allKeys)
+                        .setRangeEnd(allKeys)
+                        .setStartRevision(revision)
+                        .setPrevKv(true))
+                .build();
+        for (String member : members) {
+            Endpoint endpoint = context.cluster().backend().clientEndpoint(member);
+            suspend(endpoint, WATCH_COUNT, WatchGrpc.getWatchMethod(), watch);
+            suspend(endpoint, BACKUP_COUNT, MaintenanceGrpc.getSnapshotMethod(), SnapshotRequest.getDefaultInstance());
+        }
+        return members;
+    }
+
+    /** One client after the other, so that the member cannot serve them all with one read. */
+    private <Q> void suspend(Endpoint endpoint, int count, MethodDescriptor<Q, ?> method, Q request) {
+        for (int i = 0; i < count && acceptedCount == clients.size(); i++) {
+            MemberClient client = new MemberClient(endpoint);
+            clients.add(client);
+            boolean isAccepted = client.callWithoutReading(method, request)
+                    .completeOnTimeout(false, FaultWrites.TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                    .join();
+            acceptedCount += isAccepted ? 1 : 0;
+        }
+    }
+
+    @Override
+    public Verification verifyInjected(FaultContext context) {
+        return Verification.of(
+                acceptedCount == clients.size(), acceptedCount + " of " + clients.size() + " streams were opened");
+    }
+
+    @Override
+    public void heal(FaultContext context) {
+        clients.forEach(MemberClient::close);
+    }
+
+    @Override
+    public Verification verifyHealed(FaultContext context) {
+        return Verification.verified("the connections are closed");
+    }
+}
