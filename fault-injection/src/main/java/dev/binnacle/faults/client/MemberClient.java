@@ -25,6 +25,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -33,6 +34,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class MemberClient implements AutoCloseable {
     private final ManagedChannel channel;
+    private final List<ClientCall<?, ?>> unreadCalls = new CopyOnWriteArrayList<>();
 
     /** Connects with the first request. */
     public MemberClient(Endpoint endpoint) {
@@ -203,6 +205,7 @@ public final class MemberClient implements AutoCloseable {
         if (method.getType().clientSendsOneMessage()) {
             call.halfClose();
         }
+        unreadCalls.add(call);
         return isAccepted;
     }
 
@@ -213,6 +216,7 @@ public final class MemberClient implements AutoCloseable {
 
     @Override
     public void close() {
+        unreadCalls.forEach(call -> call.cancel("the client is closed", null)); // releases their buffers
         channel.shutdownNow();
     }
 }

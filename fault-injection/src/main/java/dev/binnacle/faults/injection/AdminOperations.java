@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** The administrative operations of a cluster in normal use. */
 final class AdminOperations {
     private static final long CALL_TIMEOUT_MS = 5_000;
-    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final long RESTART_SECONDS_MAX = 20;
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private AdminOperations() {}
@@ -88,7 +88,7 @@ final class AdminOperations {
                 if (context.cluster().isRunning(member)) {
                     failures.addAll(terminateUnderWrites(context.cluster(), member));
                     context.cluster().restart(member);
-                    awaitServing(context.cluster(), member);
+                    awaitServing(context.cluster(), member, RESTART_SECONDS_MAX);
                     completion.add(member);
                 }
             }
@@ -115,9 +115,9 @@ final class AdminOperations {
                 .toList();
     }
 
-    static void awaitServing(CampaignCluster cluster, String member) throws IOException {
+    static void awaitServing(CampaignCluster cluster, String member, long timeoutSeconds) throws IOException {
         long startNs = System.nanoTime();
-        while (System.nanoTime() - startNs < TIMEOUT_NS
+        while (System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(timeoutSeconds)
                 && cluster.isRunning(member)
                 && !Thread.currentThread().isInterrupted()) {
             @Nullable StatusResponse status = cluster.status(member);
@@ -126,7 +126,7 @@ final class AdminOperations {
             }
             LockSupport.parkNanos(POLL_INTERVAL_NS);
         }
-        throw new IOException(member + " ended, or did not find a leader within 20 s of its restart");
+        throw new IOException(member + " ended, or did not find a leader within " + timeoutSeconds + " s");
     }
 
     private static void call(String member, Runnable call) throws IOException {

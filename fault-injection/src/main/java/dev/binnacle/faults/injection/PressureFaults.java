@@ -23,6 +23,7 @@ final class PressureFaults {
     /** A leader needs up to two election timeouts to send the first chunk of a snapshot. */
     private static final long SNAPSHOT_ATTEMPT_MS = 2_500;
 
+    private static final long START_SECONDS_MAX = 60;
     private static final int HEAP_MEGABYTES = 128;
     private static final int ABOVE_DEFAULT_LIMIT_BYTES = 3_000_000;
     private static final List<String> OTHER_FLAGS = List.of(
@@ -59,7 +60,7 @@ final class PressureFaults {
                 cluster.restart(follower);
                 others.forEach(member -> Backup.failureOf(cluster.client(member))
                         .ifPresent(failure -> failures.add("a backup of " + member + ": " + failure)));
-                AdminOperations.awaitServing(cluster, follower);
+                AdminOperations.awaitServing(cluster, follower, START_SECONDS_MAX);
                 context.admin().clock().waitMs(SNAPSHOT_ATTEMPT_MS);
             } finally {
                 for (String member : members) {
@@ -121,7 +122,7 @@ final class PressureFaults {
     /** Waits for the members that an earlier fault has restarted, and then selects the targets. */
     static List<String> selectServing(FaultContext context, TargetSelector target) throws IOException {
         for (String member : context.cluster().members()) {
-            AdminOperations.awaitServing(context.cluster(), member);
+            AdminOperations.awaitServing(context.cluster(), member, START_SECONDS_MAX);
         }
         return target.select(context);
     }
@@ -136,7 +137,7 @@ final class PressureFaults {
             cluster.restart(member);
         }
         for (String member : members) {
-            AdminOperations.awaitServing(cluster, member);
+            AdminOperations.awaitServing(cluster, member, START_SECONDS_MAX);
         }
         return members;
     }
