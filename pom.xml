@@ -15,7 +15,7 @@
     </license>
   </licenses>
 
-  <!-- A module may depend only on modules above it in this list; impl/node's LayersTest holds the finer rules. -->
+  <!-- A module may depend only on modules above it in this list; impl/testing's LayersTest holds the finer rules. -->
   <modules>
     <module>impl/cli</module>
     <module>impl/raft</module>
@@ -32,6 +32,7 @@
     <module>reports</module>
     <module>fault-injection</module>
     <module>impl/node</module>
+    <module>impl/testing</module>
     <module>impl/distribution</module>
   </modules>
 

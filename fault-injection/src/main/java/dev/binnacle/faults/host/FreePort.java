@@ -8,8 +8,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Allocates ports for members that start later or restart. The ports are below the ephemeral range: an outgoing
  * connection, for example between members, could otherwise occupy the port when its owner starts to listen.
- *
- * <p>The tests of {@code impl/node} have a copy of this class, since neither module may depend on the other.
  */
 public final class FreePort {
     private static final int FIRST = 10_000;

@@ -24,7 +24,7 @@ public final class ConnectionOwners {
     }
 
     /** @param port the local port of the connecting member */
-    Optional<String> memberOf(int port) throws IOException {
+    public Optional<String> memberOf(int port) throws IOException {
         Optional<String> inode = inodeOf(port);
         if (inode.isEmpty()) {
             return Optional.empty();

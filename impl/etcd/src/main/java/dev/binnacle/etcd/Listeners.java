@@ -27,8 +27,6 @@ import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 
 /** The listening sockets and their threads: one gRPC server per address, all on the same event loops. */
 final class Listeners {
@@ -42,16 +40,6 @@ final class Listeners {
 
     /** The default of Go's gRPC library, which etcd uses. */
     private static final int METADATA_BYTES_MAX = 16 << 20;
-
-    /**
-     * gRPC logs client errors with stack traces. The field keeps a strong reference because the level is lost when the
-     * logger is garbage-collected.
-     */
-    private static final Logger GRPC_LOG = Logger.getLogger("io.grpc");
-
-    static {
-        GRPC_LOG.setLevel(Level.SEVERE);
-    }
 
     private final ServerConfig config;
     private final ServerStreamTracer.Factory byteCounter;

@@ -75,6 +75,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -122,7 +123,7 @@ public final class Node implements AutoCloseable {
     /** Why a member stopped, and the exit code for its process. */
     public record Termination(int exitCode, String reason) {}
 
-    private Node(MemberConfig config, MemberStorage storage, TraceFile trace) {
+    private Node(MemberConfig config, MemberStorage storage, TraceFile trace, LongSupplier leaseClockNs) {
         this.config = config;
         this.storage = storage.withoutEntries();
         long memberId = storage.identity().memberId();
@@ -161,7 +162,7 @@ public final class Node implements AutoCloseable {
                 consensusState,
                 new SnapshotMetrics(registry));
         this.consensusAgent = createConsensusAgent(core);
-        this.localMember = createLocalMember();
+        this.localMember = createLocalMember(leaseClockNs);
         this.corruptionChecks =
                 new CorruptionChecks(localMember, peers, config.storage().corruptionChecks(), this::proposeAsRoot);
         this.publisher = new MemberPublisher(
@@ -181,13 +182,18 @@ public final class Node implements AutoCloseable {
      * step is {@link #published}. Whatever can be wrong in the configuration is reported before the member joins.
      */
     public static Node start(MemberConfig config) throws StartException {
+        return start(config, System::nanoTime);
+    }
+
+    /** Like {@link #start(MemberConfig)}, with the monotonic clock by which leases expire. */
+    public static Node start(MemberConfig config, LongSupplier leaseClockNs) throws StartException {
         TransportConfig transportConfig = TlsConfigMapper.transportConfig(config, 0, 0);
         AuthenticationConfig authentication = AuthenticationFactory.create(config);
         ServerConfig serverConfig = EtcdServerFactory.serverConfig(config);
         PortCheck.requireFree(config);
         TraceFile trace = TraceFile.open();
         MemberStorage storage = MemberStorage.open(config, transportConfig);
-        Node node = new Node(config, storage, trace);
+        Node node = new Node(config, storage, trace, leaseClockNs);
         try {
             node.defragmentIfWorthIt();
             node.startPeerNetwork();
@@ -262,8 +268,9 @@ public final class Node implements AutoCloseable {
         return new ConsensusAgent(driver, requests, inbox, consensusState, tickNs());
     }
 
-    private LocalMember createLocalMember() {
+    private LocalMember createLocalMember(LongSupplier leaseClockNs) {
         LeaderLeases leases = new LeaderLeases(
+                leaseClockNs,
                 config.timing().electionMs(),
                 (term, revoke) -> consensus.proposeOnceInTerm(
                         term, store.view().authState().asRoot(revoke)));
@@ -459,8 +466,18 @@ public final class Node implements AutoCloseable {
     public void close() {
         termination.complete(new Termination(0, "asked to stop"));
         releaseLeadership();
+        stop(Duration.ofNanos(requestTimeoutNs())); // as in etcd
+    }
+
+    /** Stops without transferring leadership, and cancels the calls in progress. */
+    public void closeNow() {
+        termination.complete(new Termination(0, "asked to stop"));
+        stop(Duration.ZERO);
+    }
+
+    private void stop(Duration gracePeriod) {
         if (etcdServer != null) {
-            etcdServer.stop(Duration.ofNanos(requestTimeoutNs())); // as in etcd
+            etcdServer.stop(gracePeriod);
         }
         corruptionChecks.close();
         peers.close();

@@ -105,7 +105,7 @@ public final class ServerCommand extends Subcommand {
         }
         CountDownLatch closed = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> closeOnSignal(node, closed), "stop"));
-        Node.Termination termination = serve(node, config);
+        Node.Termination termination = serve(node, () -> reportReady(config));
         if (isStoppedBySignal) {
             closed.await(); // the shutdown hook closes the node, and the process ends with the exit code of the signal
             return ExitCodes.SUCCESS;
@@ -135,7 +135,7 @@ public final class ServerCommand extends Subcommand {
      * leader accepts them after some seconds, too: serializable reads and snapshots need no quorum. One that has still to
      * receive the data of its cluster does not.
      */
-    private static Node.Termination serve(Node node, MemberConfig config) {
+    public static Node.Termination serve(Node node, Runnable onReady) {
         CompletableFuture<Node.Termination> termination = node.termination().toCompletableFuture();
         CompletableFuture<Object> published =
                 CompletableFuture.anyOf(node.published().toCompletableFuture(), termination);
@@ -152,14 +152,14 @@ public final class ServerCommand extends Subcommand {
         }
         if (!termination.isDone()) {
             node.acceptCalls();
-            reportReady(config);
+            LOG.info("ready to serve client requests");
+            onReady.run();
         }
         return termination.join();
     }
 
     private static void reportReady(MemberConfig config) {
         boolean isSecure = config.urls().listenClient().stream().anyMatch(url -> "https".equals(url.getScheme()));
-        LOG.info("ready to serve client requests");
         LOG.atInfo()
                 .addKeyValue("address", config.urls().listenClient().toString())
                 .log(

@@ -9,6 +9,7 @@ import dev.binnacle.etcd.service.CommandRunner;
 import dev.binnacle.store.Alarm;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
+import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.lang.management.ManagementFactory;
 
@@ -17,6 +18,13 @@ import java.lang.management.ManagementFactory;
  * _total}.
  */
 public final class MemberMetrics {
+    /** {@link JvmMetrics} keeps its registry for ever. That of a member would keep the member in memory after its end. */
+    private static final PrometheusRegistry JVM_METRICS = new PrometheusRegistry();
+
+    static {
+        JvmMetrics.builder().register(JVM_METRICS);
+    }
+
     private final PrometheusRegistry registry;
     private final MetricFactory factory;
 
@@ -118,7 +126,7 @@ public final class MemberMetrics {
     }
 
     private void process() {
-        JvmMetrics.builder().register(registry);
+        registry.register((MultiCollector) JVM_METRICS::scrape);
         factory.counter(
                 "process_network_receive_bytes_total",
                 "Bytes received from the network by the system or container of the process.",

@@ -13,6 +13,7 @@ import dev.binnacle.store.mvcc.View.LeaseInfo;
 import dev.binnacle.store.request.LeaseTimes;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 
 /**
  * The remaining time of each lease, which only the leader knows. It renews leases, and proposes to revoke those that
@@ -24,6 +25,7 @@ public final class LeaderLeases implements StoreObserver {
     private static final int REVOKES_PER_SCAN_MAX = 500;
 
     private final LeaseClock clock = new LeaseClock();
+    private final LongSupplier clockNs;
     private final long electionMs;
     private final RevokeProposer revokeProposer;
     private boolean isPrimary;
@@ -43,7 +45,9 @@ public final class LeaderLeases implements StoreObserver {
         void propose(long term, Command.LeaseRevoke revoke);
     }
 
-    public LeaderLeases(long electionMs, RevokeProposer revokeProposer) {
+    /** @param clockNs such as {@link System#nanoTime} */
+    public LeaderLeases(LongSupplier clockNs, long electionMs, RevokeProposer revokeProposer) {
+        this.clockNs = clockNs;
         this.electionMs = electionMs;
         this.revokeProposer = revokeProposer;
     }
@@ -149,7 +153,7 @@ public final class LeaderLeases implements StoreObserver {
     public void runPeriodic(long nowNs, View view) {
         nextScanNs = nowNs + SCAN_INTERVAL_NS;
         if (isPrimary) {
-            for (long leaseId : clock.expired(nowNs / NS_PER_MS, REVOKES_PER_SCAN_MAX)) {
+            for (long leaseId : clock.expired(nowMs(), REVOKES_PER_SCAN_MAX)) {
                 revokeProposer.propose(term, new Command.LeaseRevoke(leaseId));
             }
         }
@@ -160,7 +164,7 @@ public final class LeaderLeases implements StoreObserver {
         return isPrimary ? nextScanNs : nowNs + NEVER_NS;
     }
 
-    private static long nowMs() {
-        return System.nanoTime() / NS_PER_MS;
+    private long nowMs() {
+        return clockNs.getAsLong() / NS_PER_MS;
     }
 }

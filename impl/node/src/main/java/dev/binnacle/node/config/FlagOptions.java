@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgGroupSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -67,6 +68,18 @@ public final class FlagOptions {
             });
         }
         return option;
+    }
+
+    /** The flags in the arguments of the command {@code server}, by name. The last value of a flag counts. */
+    public static Map<String, String> parse(String... arguments) throws ConfigException {
+        CommandSpec spec = CommandSpec.create().name("server");
+        addTo(spec, name -> false);
+        try {
+            return values(
+                    new CommandLine(spec).setOverwrittenOptionsAllowed(true).parseArgs(arguments));
+        } catch (ParameterException e) {
+            throw errorOf(e);
+        }
     }
 
     /** The flags that were given, by name. */

@@ -11,7 +11,7 @@ import java.util.List;
 import org.slf4j.event.KeyValuePair;
 
 /** {@code {"level":"info","ts":"…","caller":"node.Node","msg":"…","key":"value"}} and a line end. */
-final class JsonLayout extends LayoutBase<ILoggingEvent> {
+public final class JsonLayout extends LayoutBase<ILoggingEvent> {
     /** RFC 3339. */
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSXXX").withZone(ZoneId.systemDefault());

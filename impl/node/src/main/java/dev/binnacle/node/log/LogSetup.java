@@ -25,14 +25,29 @@ public final class LogSetup {
     private static final int FILES_KEPT_DEFAULT = 10;
     private static final long FILE_MB_DEFAULT = 100;
 
+    /**
+     * gRPC logs client errors with stack traces. The field keeps a strong reference because the level is lost when the
+     * logger is garbage-collected.
+     */
+    private static final java.util.logging.Logger GRPC_LOG = java.util.logging.Logger.getLogger("io.grpc");
+
     private LogSetup() {}
 
     /** Replaces the current setup. */
     public static void apply(LogSettings logging) {
+        GRPC_LOG.setLevel(java.util.logging.Level.SEVERE);
+        Logger root = reset(logging.level());
+        for (String output : logging.outputs()) {
+            root.addAppender(appender(root.getLoggerContext(), logging, output));
+        }
+    }
+
+    /** Removes all appenders and sets the levels. Returns the root logger. */
+    public static Logger reset(String level) {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         context.reset();
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
-        root.setLevel(level(logging.level()));
+        root.setLevel(level(level));
         // Of libraries only warnings and errors are useful.
         for (String library : new String[] {"net.openhft", "io.netty", "io.grpc", "org.lmdbjava"}) {
             context.getLogger(library).setLevel(Level.WARN);
@@ -41,9 +56,7 @@ public final class LogSetup {
         context.getLogger("net.openhft.affinity").setLevel(Level.ERROR);
         // Netty warns about each connection to a unix socket that it has no TCP options.
         context.getLogger("io.netty.bootstrap").setLevel(Level.ERROR);
-        for (String output : logging.outputs()) {
-            root.addAppender(appender(context, logging, output));
-        }
+        return root;
     }
 
     private static Level level(String name) {

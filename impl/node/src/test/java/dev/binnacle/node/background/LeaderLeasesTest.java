@@ -12,6 +12,7 @@ import dev.binnacle.store.mvcc.View;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class LeaderLeasesTest {
@@ -22,7 +23,7 @@ class LeaderLeasesTest {
 
     private static final long AFTER_EXPIRY_NS = Long.MAX_VALUE / 2;
 
-    private final LeaderLeases leases = new LeaderLeases(1_000, (term, revoke) -> {});
+    private final LeaderLeases leases = new LeaderLeases(() -> 0, 1_000, (term, revoke) -> {});
 
     private static LeadershipStatus leaderIn(long term) {
         return new LeadershipStatus(RoleName.LEADER, term, 1, 0);
@@ -68,10 +69,12 @@ class LeaderLeasesTest {
                 View.class.getClassLoader(),
                 new Class<?>[] {View.class},
                 (proxy, method, arguments) -> List.of(new View.LeaseInfo(7, 2, 0, List.of())));
-        LeaderLeases expiredLeases = new LeaderLeases(1_000, (term, revoke) -> terms.add(term));
+        AtomicLong clockNs = new AtomicLong();
+        LeaderLeases expiredLeases = new LeaderLeases(clockNs::get, 1_000, (term, revoke) -> terms.add(term));
 
         lead(expiredLeases, 5, oneLease);
-        expiredLeases.runPeriodic(AFTER_EXPIRY_NS, oneLease);
+        clockNs.set(AFTER_EXPIRY_NS);
+        expiredLeases.runPeriodic(0, oneLease);
 
         assertThat(terms).containsExactly(5L);
     }

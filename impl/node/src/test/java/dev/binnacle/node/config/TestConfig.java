@@ -2,9 +2,6 @@ package dev.binnacle.node.config;
 
 import dev.binnacle.node.config.ConfigLoader.LoadedConfig;
 import java.util.Map;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
 /** Loads the configuration of a member from flags, as the command {@code server} does. */
 public final class TestConfig {
@@ -16,12 +13,6 @@ public final class TestConfig {
 
     /** As the command, with these variables. */
     public static LoadedConfig load(Map<String, String> environment, String... args) throws ConfigException {
-        CommandSpec spec = CommandSpec.create().name("server");
-        FlagOptions.addTo(spec, name -> true);
-        try {
-            return ConfigLoader.load(FlagOptions.values(new CommandLine(spec).parseArgs(args)), environment);
-        } catch (ParameterException e) {
-            throw FlagOptions.errorOf(e);
-        }
+        return ConfigLoader.load(FlagOptions.parse(args), environment);
     }
 }

@@ -27,7 +27,7 @@ class LeasesOfNewLeaderTest {
     private static final long MEMBER = 1;
     private static final long TTL_SECONDS = 60;
 
-    private final LeaderLeases leases = new LeaderLeases(1_000, (term, revoke) -> {});
+    private final LeaderLeases leases = new LeaderLeases(() -> 0, 1_000, (term, revoke) -> {});
     private StoreAgent store;
 
     @BeforeEach

@@ -1,0 +1,136 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.binnacle</groupId>
+    <artifactId>binnacle-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>binnacle-testing</artifactId>
+  <name>Binnacle :: testing</name>
+  <description>An etcd cluster for JVM tests, with faults and a check of its history</description>
+
+  <properties>
+    <lib.skip>false</lib.skip>
+    <!-- The tests are too short to gain from the optimizing compiler. -->
+    <jvm.args.module>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</jvm.args.module>
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
+  </properties>
+
+  <dependencies>
+    <!-- Not only the API: if a project names another version of JUnit, that version then wins for all parts. -->
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>compile</scope>
+    </dependency>
+    <!-- Optional dependencies do not reach the class path of users. The jar contains them; see BundledLibraries. -->
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-node</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-linearizability-checker</artifactId>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-fault-injection</artifactId>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- The commands of fault-injection need it to be loaded, which happens whenever a command is looked up. -->
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-reports</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-pkitesting</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Checks the traces of members. -->
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-spec</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- The layer rules read the class files of every module from its target folder. -->
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>bundle-libraries</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <zip destfile="${project.build.directory}/${project.build.finalName}.jar" update="true" compress="false"
+                     keepcompression="true" modificationtime="2026-11-24T00:00:00">
+                  <zipfileset dir="${project.build.directory}/lib" prefix="META-INF/binnacle-testing"
+                              excludes="junit-*,opentest4j-*,apiguardian-*"/>
+                </zip>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <!-- Makes a parallel build finish the other modules before the tests of this one, which read their classes. Nothing is added to
+           the class path. -->
+      <id>tests-after-all-modules</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.binnacle</groupId>
+          <artifactId>binnacle-inspect</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>

@@ -1,0 +1,55 @@
+package dev.binnacle.testing;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The gRPC requests that all clients have sent to an {@link EtcdCluster} so far, with their responses. */
+public final class EtcdHistory {
+    private final EtcdCluster cluster;
+    private final boolean allowsStaleReads;
+
+    /**
+     * A request, or one message of a client on a stream.
+     *
+     * @param connection the number of the client's connection; explanations call it "client"
+     * @param member the name of the member that it was sent to
+     * @param method such as {@code KV/Put} or {@code Lease/LeaseKeepAlive}
+     * @param content in protobuf's text format
+     * @param status of the call, such as {@code OK} or {@code UNAVAILABLE}; empty if the member has sent none
+     */
+    public record Request(int connection, String member, String method, String content, String status) {}
+
+    EtcdHistory(EtcdCluster cluster, boolean allowsStaleReads) {
+        this.cluster = cluster;
+        this.allowsStaleReads = allowsStaleReads;
+    }
+
+    /** The requests, in the order in which their calls began. */
+    public List<Request> requests() {
+        return cluster.control().requests().stream()
+                .map(each ->
+                        new Request(each.connection(), each.member(), each.method(), each.content(), each.status()))
+                .toList();
+    }
+
+    /** Returns this history for an application that accepts outdated results of its serializable reads. */
+    public EtcdHistory allowingStaleReads() {
+        return new EtcdHistory(cluster, true);
+    }
+
+    /**
+     * Checks that the clients saw what a single up-to-date copy of the data would have shown them: reads, writes and
+     * transactions are linearizable, no serializable read missed a completed write, and watches got all their events in
+     * order.
+     *
+     * @throws AssertionError with the checker's explanation and the address of a page with the timeline; also if the
+     *     history cannot be checked, or has nothing to check
+     */
+    public void verify() {
+        String build =
+                Files.isDirectory(Path.of("build")) && !Files.isDirectory(Path.of("target")) ? "build" : "target";
+        Path pages = Path.of(System.getProperty("binnacle.testing.pages", build + "/etcd-histories"));
+        cluster.control().verify(allowsStaleReads, pages);
+    }
+}

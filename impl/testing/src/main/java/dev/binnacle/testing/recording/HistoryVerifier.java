@@ -1,0 +1,168 @@
+package dev.binnacle.testing.recording;
+
+import dev.binnacle.checker.Verdict;
+import dev.binnacle.checker.etcd.EtcdRequest;
+import dev.binnacle.checker.etcd.EtcdResponse;
+import dev.binnacle.checker.etcd.EtcdResponse.Result;
+import dev.binnacle.checker.etcd.KeyValue;
+import dev.binnacle.checker.etcd.Watch;
+import dev.binnacle.checker.report.Report;
+import dev.binnacle.checker.revisions.EtcdReport;
+import dev.binnacle.history.HistoryBuilder;
+import dev.binnacle.history.HistorySource;
+import dev.binnacle.history.Nil;
+import dev.binnacle.history.Outcome;
+import dev.binnacle.history.Shape;
+import dev.binnacle.testing.recording.ModelMapper.Exchange;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** Builds the checker's history from the recorded calls and the changes of the store, and checks it. */
+public final class HistoryVerifier {
+    /** Stands in for the writers whose calls are not in the history. */
+    private static final int CLUSTER_CLIENT = 0;
+
+    private final HistoryBuilder history = new HistoryBuilder();
+    private final List<Exchange> exchanges = new ArrayList<>();
+    private final NavigableMap<Long, Long> seenNs =
+            new TreeMap<>(); // when a response first had this revision or a later one
+    private final NavigableMap<Long, List<EtcdRequest.Step>> changes;
+
+    private HistoryVerifier(List<RecordedCall> calls, ChangeLog log) {
+        for (RecordedCall call : calls) {
+            ModelMapper.exchange(call)
+                    .filter(each ->
+                            !(each.request() instanceof EtcdRequest.Range range && isInSnapshot(range.at(), log)))
+                    .ifPresent(exchanges::add);
+            for (Watch watch : WatchMapper.watches(call)) {
+                if (!watch.responses().isEmpty() && !isInSnapshot(watch.start(), log)) {
+                    history.addDistinct(
+                            call.connection,
+                            call.callNs,
+                            call.returnNs(),
+                            new Shape("watch", Nil.NIL, watch, Nil.NIL, Outcome.OK));
+                    seenNs.merge(watch.lastRevision(), call.returnNs(), Math::min);
+                }
+            }
+        }
+        exchanges.forEach(each -> seenNs.merge(each.response().revision(), each.returnNs(), Math::min));
+        if (seenNs.isEmpty()) {
+            throw new AssertionError("there is nothing to verify: none of the " + calls.size()
+                    + " recorded calls is an answered read, write or watch");
+        }
+        long earliestNs = Long.MAX_VALUE;
+        for (Map.Entry<Long, Long> seen : seenNs.descendingMap().entrySet()) {
+            earliestNs = Math.min(earliestNs, seen.getValue());
+            seen.setValue(earliestNs);
+        }
+        changes = log.through(seenNs.lastKey());
+    }
+
+    /** Of a snapshot only the last state is known. */
+    private static boolean isInSnapshot(long revision, ChangeLog log) {
+        return log.initialRevision() > 1 && revision > 0 && revision <= log.initialRevision();
+    }
+
+    /** @throws AssertionError unless the history is linearizable */
+    public static void verify(
+            List<RecordedCall> calls, ChangeLog log, boolean allowsStaleReads, Path pageDirectory, long seed) {
+        HistoryVerifier verifier = new HistoryVerifier(calls, log);
+        verifier.addOtherWriters();
+        boolean hasStaleRead = verifier.addExchanges(allowsStaleReads);
+        Report report = EtcdReport.of(verifier.history.build(HistorySource.of("cluster with seed " + seed, "grpc")
+                .withModel("etcd")
+                .withClock(true)));
+        if (report.verdict() != Verdict.LINEARIZABLE) {
+            String remedy = hasStaleRead
+                    ? "\nA serializable read returned outdated data. Make the read linearizable, or use allowingStaleReads()."
+                    : "";
+            throw new AssertionError(report.text() + remedy + "\nTimeline: " + writePage(report, pageDirectory));
+        }
+    }
+
+    private static String writePage(Report report, Path directory) {
+        try {
+            Path page = Files.createTempFile(Files.createDirectories(directory), "history-", ".html");
+            report.writePage(page);
+            return page.toUri().toString();
+        } catch (IOException e) {
+            return "cannot be written: " + e;
+        }
+    }
+
+    /** Returns whether a serializable read was stale. It is added as a linearizable one, which the checker then explains. */
+    private boolean addExchanges(boolean allowsStaleReads) {
+        boolean hasStaleRead = false;
+        for (Exchange each : exchanges) {
+            EtcdRequest request = each.request();
+            if (!allowsStaleReads && request instanceof EtcdRequest.Range range && isStale(range, each)) {
+                request = new EtcdRequest.Range(range.key(), range.end(), 0, range.limit(), false);
+                hasStaleRead = true;
+            }
+            add(each.client(), each.callNs(), each.returnNs(), request, each.response());
+        }
+        return hasStaleRead;
+    }
+
+    /** Whether a serializable read missed a change of its keys that was complete at its call. */
+    private boolean isStale(EtcdRequest.Range range, Exchange read) {
+        Watch keys = new Watch(range.key(), range.end(), 0, false, List.of());
+        return range.isSerializable()
+                && range.at() == 0
+                && changes.tailMap(read.response().revision(), false).entrySet().stream()
+                        .takeWhile(change -> firstSeenNs(change.getKey()) < read.callNs())
+                        .flatMap(change -> change.getValue().stream())
+                        .anyMatch(step -> keys.covers(
+                                step instanceof EtcdRequest.Put put ? put.key() : ((EtcdRequest.Delete) step).key()));
+    }
+
+    private long firstSeenNs(long revision) {
+        Map.Entry<Long, Long> seen = seenNs.ceilingEntry(revision);
+        return seen == null ? Long.MAX_VALUE : seen.getValue();
+    }
+
+    /** Adds a write for each revision that has none: from the call of the write before it until it was first seen. */
+    private void addOtherWriters() {
+        Map<Long, Long> writeCallsNs = new HashMap<>();
+        exchanges.stream()
+                .filter(HistoryVerifier::hasWritten)
+                .forEach(each -> writeCallsNs.put(each.response().revision(), each.callNs()));
+        long callNs = 0;
+        for (Map.Entry<Long, List<EtcdRequest.Step>> change : changes.entrySet()) {
+            long revision = change.getKey();
+            callNs = writeCallsNs.getOrDefault(revision, callNs);
+            if (!writeCallsNs.containsKey(revision)) {
+                List<Result> results = change.getValue().stream()
+                        .map(step -> step instanceof EtcdRequest.Put
+                                ? Result.NOTHING
+                                : new Result(List.of(), KeyValue.UNSEEN, 1, null))
+                        .toList();
+                add(
+                        CLUSTER_CLIENT,
+                        callNs,
+                        Math.max(callNs, firstSeenNs(revision)),
+                        new EtcdRequest.Txn(List.of(), change.getValue(), List.of()),
+                        new EtcdResponse(revision, true, results, ""));
+            }
+        }
+    }
+
+    private static boolean hasWritten(Exchange exchange) {
+        EtcdResponse response = exchange.response();
+        return exchange.request() instanceof EtcdRequest.Txn txn
+                && ((response.succeeded() ? txn.success() : txn.failure())
+                                .stream().anyMatch(EtcdRequest.Put.class::isInstance)
+                        || response.results().stream().anyMatch(result -> result.deleted() > 0));
+    }
+
+    private void add(int client, long callNs, long returnNs, EtcdRequest request, EtcdResponse response) {
+        history.addDistinct(client, callNs, returnNs, new Shape("etcd", Nil.NIL, request, response, Outcome.OK));
+    }
+}

@@ -1,0 +1,49 @@
+package dev.binnacle.testing.server;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.UnsynchronizedAppenderBase;
+import dev.binnacle.node.log.JsonLayout;
+import dev.binnacle.node.log.LogSetup;
+
+/** Passes each log line to the member in this JVM whose thread wrote it, and discards all others. */
+public final class MemberLogAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
+    private static final InheritableThreadLocal<RunningServer> OWNER = new InheritableThreadLocal<>();
+
+    /** Warns with a stack trace about calls whose connection was reset. The application shares this logger. */
+    private static final java.util.logging.Logger GRPC_LOG =
+            java.util.logging.Logger.getLogger("io.grpc.netty.NettyServerHandler");
+
+    private static boolean isInstalled; // guarded by the class
+
+    private final JsonLayout layout = new JsonLayout();
+
+    private MemberLogAppender() {}
+
+    /** Replaces Logback's default, which prints everything. The application has its own copy of Logback. */
+    public static synchronized void install() {
+        if (!isInstalled) {
+            isInstalled = true;
+            GRPC_LOG.setFilter(line -> OWNER.get() == null);
+            Logger root = LogSetup.reset("info");
+            MemberLogAppender appender = new MemberLogAppender();
+            appender.setContext(root.getLoggerContext());
+            appender.start();
+            root.addAppender(appender);
+        }
+    }
+
+    /** The current thread and the threads that it starts belong to this member. */
+    static void setOwner(RunningServer server) {
+        install();
+        OWNER.set(server);
+    }
+
+    @Override
+    protected void append(ILoggingEvent event) {
+        RunningServer owner = OWNER.get();
+        if (owner != null) {
+            owner.onLogLine(layout.doLayout(event).stripTrailing());
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package dev.binnacle.testing.server;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** A member in its own process. */
+public class ServerProcess extends RunningServer {
+    private final Process process;
+
+    /** Starts the command with the flags, and without the {@code ETCD_} variables of this process. */
+    public ServerProcess(List<String> command, List<String> flags) {
+        ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(command)).redirectErrorStream(true);
+        builder.command().addAll(flags);
+        builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_"));
+        try {
+            process = builder.start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
+        Thread reader = new Thread(this::readOutput, "output of " + process.pid());
+        reader.setDaemon(true);
+        reader.start();
+    }
+
+    private void readOutput() {
+        try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
+            output.lines().forEach(this::onLogLine);
+        } catch (IOException | UncheckedIOException e) {
+            onLogLine("cannot read the rest of the output: " + e.getMessage());
+        }
+        onExit(process.onExit().join().exitValue());
+    }
+
+    @Override
+    void signalEnd(boolean isGraceful) {
+        ProcessHandle handle = process.toHandle(); // Process.destroy would lose the end of the output
+        if (isGraceful) {
+            handle.destroy();
+        } else {
+            handle.descendants().forEach(ProcessHandle::destroyForcibly);
+            handle.destroyForcibly();
+        }
+    }
+
+    @Override
+    public OptionalLong pid() {
+        return OptionalLong.of(process.pid());
+    }
+}
