@@ -1,32 +1,22 @@
 package dev.binnacle.faults.bench;
 
-import dev.binnacle.reports.run.BenchCase;
-import dev.binnacle.reports.run.BenchCase.ClosedLoop;
-import dev.binnacle.reports.run.BenchCase.NoLoad;
-import dev.binnacle.reports.run.BenchCase.OpenLoop;
 import dev.binnacle.reports.run.LatencyHistogram;
 import dev.binnacle.reports.run.Measurement;
-import dev.binnacle.reports.run.Metric;
 import dev.binnacle.reports.run.RunWriter;
-import dev.binnacle.reports.run.TimeInterval;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.HdrHistogram.Histogram;
+import java.util.stream.Collectors;
 
 /**
  * Measures several systems in interleaved rounds. The clusters under load run from the first round to the last, so that
- * all are equally warm and a drift of the machine affects all of them; their order changes from round to round. Start
- * and failover times are measured on separate clusters.
+ * all are equally warm and a drift of the machine affects all of them; their order changes from round to round.
  */
 final class Bench {
-    private static final int OPEN_CONNECTIONS = 16;
-    private static final double WARM_UP_FRACTION = 0.25;
     /** For each operation, before the first round. */
     private static final long WARM_UP_NS = 10_000_000_000L;
 
@@ -35,6 +25,7 @@ final class Bench {
     private final Path data;
     private final RunWriter writer;
     private final Consumer<Measurement> progress;
+    private final List<Measurement> measurements = new ArrayList<>();
     private final long startedNs = System.nanoTime();
 
     Bench(List<BenchSystem> systems, BenchPlan plan, Path data, RunWriter writer, Consumer<Measurement> progress) {
@@ -46,21 +37,30 @@ final class Bench {
     }
 
     /** Measures all cases and returns the measurements, which are also written to the run directory. */
-    List<Measurement> run() throws IOException {
-        List<Measurement> measurements = new ArrayList<>();
+    List<Measurement> run() throws IOException, InterruptedException {
+        Map<Boolean, List<Experiment>> byWarmCluster = plan.experiments().stream()
+                .collect(Collectors.partitioningBy(each -> each.memberCount() == Experiment.WARM_CLUSTER));
+        runOnWarmClusters(byWarmCluster.getOrDefault(true, List.of()));
+        runOnNewClusters(byWarmCluster.getOrDefault(false, List.of()));
+        return measurements;
+    }
+
+    private void runOnWarmClusters(List<Experiment> experiments) throws IOException, InterruptedException {
+        if (experiments.isEmpty()) {
+            return;
+        }
         List<BenchCluster> clusters = new ArrayList<>();
         try {
             for (BenchSystem system : systems) {
-                clusters.add(BenchCluster.start(system, data.resolve(system.name())));
+                clusters.add(BenchCluster.start(system, BenchPlan.MEMBER_COUNT, data.resolve(system.name())));
             }
             for (BenchCluster cluster : clusters) {
                 warmUp(cluster);
             }
             for (int round = 1; round <= plan.rounds(); round++) {
-                runRound(clusters, round, measurements);
+                runRound(experiments, clusters, round);
                 Collections.reverse(clusters);
             }
-            return measurements;
         } finally {
             for (BenchCluster cluster : clusters) {
                 cluster.close();
@@ -76,111 +76,49 @@ final class Bench {
         }
     }
 
-    private void runRound(List<BenchCluster> clusters, int round, List<Measurement> measurements) throws IOException {
-        for (BenchCase benchCase : plan.cases()) {
-            if (!(benchCase.load() instanceof NoLoad)) {
-                for (BenchCluster cluster : clusters) {
-                    write(measurements, measureLoad(cluster, benchCase, round));
+    private void runRound(List<Experiment> experiments, List<BenchCluster> clusters, int round)
+            throws IOException, InterruptedException {
+        for (BenchCluster cluster : clusters) {
+            cluster.compact(); // every round starts with the same amount of data
+        }
+        for (Experiment experiment : experiments) {
+            for (BenchCluster cluster : clusters) {
+                measure(experiment, cluster, round);
+            }
+        }
+    }
+
+    private void runOnNewClusters(List<Experiment> experiments) throws IOException, InterruptedException {
+        List<BenchSystem> order = new ArrayList<>(systems);
+        for (int round = 1; round <= plan.rounds(); round++) {
+            for (Experiment experiment : experiments) {
+                for (BenchSystem system : order) {
+                    measureOnNewCluster(experiment, system, round);
                 }
             }
-        }
-        for (BenchCluster cluster : clusters) {
-            cluster.compact();
-        }
-        if (plan.cases().contains(BenchPlan.START) || plan.cases().contains(BenchPlan.FAILOVER)) {
-            for (BenchCluster cluster : clusters) {
-                measureStartAndFailover(cluster.system(), round, measurements);
-            }
+            Collections.reverse(order);
         }
     }
 
-    private void measureStartAndFailover(BenchSystem system, int round, List<Measurement> measurements)
-            throws IOException {
-        long fromNs = nowNs();
-        try (BenchCluster cluster = BenchCluster.start(system, data.resolve(system.name() + "-" + round))) {
-            if (plan.cases().contains(BenchPlan.START)) {
-                write(
-                        measurements,
-                        singleMetric(
-                                system, BenchPlan.START, round, fromNs, Map.of(Metric.START_MS, cluster.startMs())));
-            }
-            if (plan.cases().contains(BenchPlan.FAILOVER)) {
-                long killNs = nowNs();
-                double failoverMs = cluster.failoverMs();
-                write(
-                        measurements,
-                        singleMetric(
-                                system, BenchPlan.FAILOVER, round, killNs, Map.of(Metric.FAILOVER_MS, failoverMs)));
-            }
+    private void measureOnNewCluster(Experiment experiment, BenchSystem system, int round)
+            throws IOException, InterruptedException {
+        try (BenchCluster cluster = BenchCluster.start(system, experiment.memberCount(), data.resolve(system.name()))) {
+            measure(experiment, cluster, round);
         }
     }
 
-    private Measurement singleMetric(
-            BenchSystem system, BenchCase benchCase, int round, long fromNs, Map<Metric, Double> metrics) {
-        return new Measurement(system.name(), benchCase.name(), round, new TimeInterval(fromNs, nowNs()), metrics);
-    }
-
-    private Measurement measureLoad(BenchCluster cluster, BenchCase benchCase, int round) throws IOException {
-        PreparedRequest request = benchCase.operation().equals("put")
-                ? PreparedRequest.puts((int) benchCase.valueBytes())
-                : PreparedRequest.ranges();
-        long measureNs = (long) (plan.seconds() * 1e9);
-        LoadDriver.LoadOptions load = new LoadDriver.LoadOptions(
-                cluster.leader().clientAddress(),
-                request,
-                benchCase.load() instanceof ClosedLoop closed ? closed.connections() : OPEN_CONNECTIONS,
-                loadModel(benchCase),
-                (long) (WARM_UP_FRACTION * measureNs),
-                measureNs);
-        long fromNs = nowNs();
-        ResourceUsage usageBefore = ResourceUsage.of(cluster.pids());
-        LoadResult result = LoadDriver.run(load);
-        ResourceUsage usageAfter = ResourceUsage.of(cluster.pids());
-        TimeInterval interval = new TimeInterval(fromNs, nowNs());
-        Map<Metric, Double> metrics = metrics(result, usageBefore, usageAfter, interval);
-        if (request.payloadBytes() > 0 && result.totalOk() > 0) {
-            double written = (double) usageAfter.writtenBytes() - usageBefore.writtenBytes();
-            metrics.put(Metric.DISK_BYTES_PER_PAYLOAD_BYTE, written / result.totalOk() / request.payloadBytes());
+    private void measure(Experiment experiment, BenchCluster cluster, int round)
+            throws IOException, InterruptedException {
+        CaseRecorder recorder = new CaseRecorder(cluster, plan, round, this::nowNs);
+        experiment.steps().run(cluster, recorder);
+        for (LatencyHistogram histogram : recorder.histograms()) {
+            writer.latency(histogram);
         }
-        String system = cluster.system().name();
-        writer.latency(new LatencyHistogram(system + "/" + benchCase.name(), interval, result.latenciesUs()));
-        return new Measurement(system, benchCase.name(), round, interval, metrics);
-    }
-
-    private static LoadDriver.LoadModel loadModel(BenchCase benchCase) {
-        if (benchCase.load() instanceof OpenLoop open) {
-            return new LoadDriver.LoadModel(0, open.offeredPerSecond());
+        for (Measurement measurement : recorder.measurements()) {
+            writer.measurement(measurement);
+            measurements.add(measurement);
+            progress.accept(measurement);
         }
-        return new LoadDriver.LoadModel(benchCase.load() instanceof ClosedLoop closed ? closed.streams() : 1, 0);
-    }
-
-    private static Map<Metric, Double> metrics(
-            LoadResult result, ResourceUsage usageBefore, ResourceUsage usageAfter, TimeInterval interval) {
-        Map<Metric, Double> metrics = new EnumMap<>(Metric.class);
-        Histogram latencies = result.latenciesUs();
-        metrics.put(Metric.PER_SECOND, result.perSecond());
-        metrics.put(Metric.P50_US, (double) latencies.getValueAtPercentile(50));
-        metrics.put(Metric.P90_US, (double) latencies.getValueAtPercentile(90));
-        metrics.put(Metric.P99_US, (double) latencies.getValueAtPercentile(99));
-        metrics.put(Metric.P999_US, (double) latencies.getValueAtPercentile(99.9));
-        metrics.put(Metric.MAX_US, (double) latencies.getMaxValue());
-        double cpuNs = (double) usageAfter.cpuNs() - usageBefore.cpuNs();
-        if (result.totalOk() > 0) {
-            metrics.put(Metric.CPU_US_PER_REQUEST, cpuNs / 1e3 / result.totalOk());
-        }
-        metrics.put(Metric.RSS_MIB, usageAfter.rssBytes() / 1048576.0);
-        metrics.put(Metric.ERRORS_PER_SECOND, result.failedPerSecond());
-        double wallNs = interval.seconds() * 1e9;
-        double otherProcessesNs = usageAfter.machineCpuNs() - usageBefore.machineCpuNs() - cpuNs - result.clientCpuNs();
-        metrics.put(Metric.CLIENT_CORES, result.clientCpuNs() / wallNs);
-        metrics.put(Metric.OTHER_CORES, Math.max(0, otherProcessesNs / wallNs));
-        return metrics;
-    }
-
-    private void write(List<Measurement> measurements, Measurement measurement) throws IOException {
-        writer.measurement(measurement);
-        measurements.add(measurement);
-        progress.accept(measurement);
     }
 
     private long nowNs() {

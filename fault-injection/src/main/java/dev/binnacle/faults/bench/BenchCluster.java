@@ -1,13 +1,9 @@
 package dev.binnacle.faults.bench;
 
-import com.google.protobuf.ByteString;
 import dev.binnacle.faults.api.CompactionRequest;
 import dev.binnacle.faults.api.PutRequest;
-import dev.binnacle.faults.api.PutResponse;
-import dev.binnacle.faults.api.RangeRequest;
 import dev.binnacle.faults.api.StatusResponse;
 import dev.binnacle.faults.host.FreePort;
-import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,14 +16,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Three members of one system on this machine. */
+/** The members of one system on this machine. */
 final class BenchCluster implements AutoCloseable {
-    private static final int MEMBER_COUNT = 3;
-    private static final long TIMEOUT_NS = 60_000_000_000L;
+    private static final long TIMEOUT_NS = 300_000_000_000L;
     private static final long RETRY_INTERVAL_MS = 5;
     private static final long CALL_TIMEOUT_MS = 2_000;
+    private static final PutRequest WRITE =
+            BenchRequests.put("first", BenchRequests.value(5)).getRequestPut();
 
     private final BenchSystem system;
     private final Path directory;
@@ -40,11 +38,11 @@ final class BenchCluster implements AutoCloseable {
     }
 
     /** Starts the members concurrently and returns after the first successful write. */
-    static BenchCluster start(BenchSystem system, Path directory) throws IOException {
+    static BenchCluster start(BenchSystem system, int memberCount, Path directory) throws IOException {
         Files.createDirectories(directory);
         BenchCluster cluster = new BenchCluster(system, directory);
         try {
-            List<BenchMember.MemberAddress> addresses = addresses(system.name());
+            List<BenchMember.MemberAddress> addresses = addresses(system.name(), memberCount);
             long startedNs = System.nanoTime();
             for (BenchMember.MemberAddress address : addresses) {
                 cluster.members.add(BenchMember.start(system, address, addresses, directory));
@@ -57,9 +55,9 @@ final class BenchCluster implements AutoCloseable {
         }
     }
 
-    private static List<BenchMember.MemberAddress> addresses(String name) throws IOException {
+    private static List<BenchMember.MemberAddress> addresses(String name, int memberCount) throws IOException {
         List<BenchMember.MemberAddress> addresses = new ArrayList<>();
-        for (int number = 1; number <= MEMBER_COUNT; number++) {
+        for (int number = 1; number <= memberCount; number++) {
             addresses.add(
                     new BenchMember.MemberAddress(name.charAt(0) + "" + number, FreePort.next(), FreePort.next()));
         }
@@ -79,8 +77,17 @@ final class BenchCluster implements AutoCloseable {
         return members.stream().map(BenchMember::pid).toList();
     }
 
-    List<String> names() {
-        return members.stream().map(member -> member.address().name()).toList();
+    /** Ends all members with {@code end}, starts them again, and returns after the first successful write. */
+    void restart(Consumer<BenchMember> end) throws IOException {
+        List<BenchMember.MemberAddress> addresses =
+                members.stream().map(BenchMember::address).toList();
+        members.forEach(end);
+        members.forEach(BenchMember::close);
+        members.clear();
+        for (BenchMember.MemberAddress address : addresses) {
+            members.add(BenchMember.start(system, address, addresses, directory));
+        }
+        firstWriteNs(members);
     }
 
     /** Waits for a leader and returns it. */
@@ -116,15 +123,15 @@ final class BenchCluster implements AutoCloseable {
      */
     private long firstWriteNs(Collection<BenchMember> targets) throws IOException {
         CompletableFuture<Long> firstResponseNs = new CompletableFuture<>();
-        PutRequest request = PutRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8("first"))
-                .setValue(ByteString.copyFromUtf8("write"))
-                .build();
         long endNs = System.nanoTime() + TIMEOUT_NS;
         while (System.nanoTime() < endNs) {
             for (BenchMember member : targets) {
                 requireAlive(member);
-                member.asyncKeyValueStub(CALL_TIMEOUT_MS).put(request, new FirstResponse(firstResponseNs));
+                member.asyncKeyValueStub(CALL_TIMEOUT_MS)
+                        .put(
+                                WRITE,
+                                ClientLoad.observer(
+                                        response -> firstResponseNs.complete(System.nanoTime()), failure -> {}));
                 try {
                     return firstResponseNs.get(RETRY_INTERVAL_MS, TimeUnit.MILLISECONDS);
                 } catch (TimeoutException e) {
@@ -144,17 +151,16 @@ final class BenchCluster implements AutoCloseable {
         }
     }
 
-    /** Compacts old revisions, so that every round starts with the same amount of data. */
+    /** Compacts all history, and waits until the leader has removed it. */
     void compact() throws IOException {
         BenchMember leader = leader();
-        long revision = leader.keyValueStub()
-                .range(RangeRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8("first"))
-                        .build())
-                .getHeader()
-                .getRevision();
+        // The write makes sure that this revision is not compacted yet.
+        long revision = leader.keyValueStub().put(WRITE).getHeader().getRevision();
         leader.keyValueStub()
-                .compact(CompactionRequest.newBuilder().setRevision(revision).build());
+                .compact(CompactionRequest.newBuilder()
+                        .setRevision(revision)
+                        .setPhysical(true)
+                        .build());
     }
 
     private static void pause() throws IOException {
@@ -175,20 +181,5 @@ final class BenchCluster implements AutoCloseable {
                 Files.deleteIfExists(file);
             }
         }
-    }
-
-    private record FirstResponse(CompletableFuture<Long> answeredNs) implements StreamObserver<PutResponse> {
-        @Override
-        public void onNext(PutResponse response) {
-            answeredNs.complete(System.nanoTime());
-        }
-
-        @Override
-        public void onError(Throwable error) {
-            // Another attempt follows.
-        }
-
-        @Override
-        public void onCompleted() {}
     }
 }

@@ -3,6 +3,7 @@ package dev.binnacle.faults.bench;
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.cli.Subcommand;
 import dev.binnacle.reports.compare.BenchComparison;
+import dev.binnacle.reports.compare.MedianTable;
 import dev.binnacle.reports.json.MalformedFileException;
 import dev.binnacle.reports.page.ReportWriter;
 import dev.binnacle.reports.run.Activity;
@@ -40,14 +41,13 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "bench",
-        description =
-                "Measures Binnacle and etcd side by side on this machine, three members each, and writes a report.",
+        description = "Measures Binnacle and etcd side by side on this machine, and writes a report.",
         exitCodeOnInvalidInput = ExitCodes.ERROR,
         exitCodeOnExecutionException = ExitCodes.ERROR,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./binnacle bench                                 everything, about 12 minutes",
-            "  ./binnacle bench --quick                         without the load curves, about 4 minutes",
+            "  ./binnacle bench                                 the standard cases, about 35 minutes",
+            "  ./binnacle bench --quick                         the most important cases, about 4 minutes",
             "  ./binnacle bench --etcd /opt/etcd-3.7/etcd       with another etcd than /usr/bin/etcd",
             "  ./binnacle bench --cases 'put-.*' --rounds 3",
             "  ./binnacle bench --quick --against runs/accepted --margin 0.1     fails if slower by more than 10 %%",
@@ -62,10 +62,21 @@ public final class BenchCommand extends Subcommand {
     @Option(names = "--etcd", paramLabel = "FILE", description = "etcd binary to compare with (default: /usr/bin/etcd)")
     private Path etcd = BenchSystem.DEBIAN_ETCD;
 
+    @Option(
+            names = "--binnacle",
+            paramLabel = "FILE",
+            description = "launcher of the Binnacle to measure, such as that of a package (default: this checkout)")
+    private @Nullable Path launcher;
+
+    @Option(
+            names = "--growth",
+            description = "also other numbers of keys, watchers and leases, and other sizes of values")
+    private boolean includesGrowth;
+
     @Option(names = "--alone", description = "measure Binnacle only")
     private boolean isBinnacleOnly;
 
-    @Option(names = "--quick", description = "closed loops, start and failover only, 2 s each")
+    @Option(names = "--quick", description = "put, range, start and failover only, 2 s each")
     private boolean isQuick;
 
     @Option(names = "--cases", paramLabel = "REGEX", description = "only cases whose whole name matches")
@@ -90,7 +101,7 @@ public final class BenchCommand extends Subcommand {
     private double margin = 0.1;
 
     @Override
-    public Integer call() throws IOException, MalformedFileException {
+    public Integer call() throws IOException, MalformedFileException, InterruptedException {
         BenchPlan plan;
         RunDirectory acceptedRun;
         try {
@@ -102,9 +113,11 @@ public final class BenchCommand extends Subcommand {
         return measure(plan, acceptedRun);
     }
 
-    private int measure(BenchPlan plan, @Nullable RunDirectory acceptedRun) throws IOException, MalformedFileException {
+    private int measure(BenchPlan plan, @Nullable RunDirectory acceptedRun)
+            throws IOException, MalformedFileException, InterruptedException {
         Path checkout = BenchEnvironment.checkout();
-        List<BenchSystem> benchSystems = new ArrayList<>(List.of(BenchSystem.binnacle(checkout)));
+        List<BenchSystem> benchSystems = new ArrayList<>(
+                List.of(launcher == null ? BenchSystem.checkout(checkout) : BenchSystem.launcher(launcher)));
         if (!isBinnacleOnly) {
             benchSystems.add(BenchSystem.etcd(etcd));
         }
@@ -133,6 +146,7 @@ public final class BenchCommand extends Subcommand {
         RunDirectory runDirectoryRead = RunDirectory.read(runDirectory);
         Path page = runDirectory.resolve(ReportWriter.PAGE);
         ReportWriter.write(runDirectoryRead, page);
+        MedianTable.lines(runDirectoryRead).forEach(out()::println);
         return printVerdict(runDirectoryRead.run(), page);
     }
 
@@ -143,12 +157,14 @@ public final class BenchCommand extends Subcommand {
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException("--cases: " + e.getDescription() + " in " + cases);
         }
-        List<BenchCase> selectedCases = BenchPlan.cases(isQuick).stream()
+        BenchPlan.Scope scope =
+                includesGrowth ? BenchPlan.Scope.GROWTH : isQuick ? BenchPlan.Scope.QUICK : BenchPlan.Scope.STANDARD;
+        List<BenchCase> selectedCases = BenchPlan.casesOf(scope).stream()
                 .filter(benchCase -> namePattern.matcher(benchCase.name()).matches())
                 .toList();
         if (selectedCases.isEmpty()) {
             throw new IllegalArgumentException("--cases " + cases + " matches none of "
-                    + BenchPlan.cases(isQuick).stream().map(BenchCase::name).toList());
+                    + BenchPlan.casesOf(scope).stream().map(BenchCase::name).toList());
         }
         double measurementSeconds = seconds == null ? (isQuick ? 2 : 3) : seconds;
         return new BenchPlan(selectedCases, rounds, measurementSeconds);
@@ -192,12 +208,14 @@ public final class BenchCommand extends Subcommand {
                                 Metric.CPU_US_PER_REQUEST,
                                 Metric.OTHER_CORES,
                                 Metric.START_MS,
+                                Metric.DURATION_MS,
+                                Metric.CPU_MS,
                                 Metric.FAILOVER_MS)
                         .contains(each.getKey()))
                 .map(each -> String.format(Locale.ENGLISH, "%s %.4g", each.getKey(), each.getValue()))
                 .collect(Collectors.joining("  "));
         out().printf(
-                        "  round %d/%d  %-16s %-9s %s%n",
+                        "  round %d/%d  %-22s %-9s %s%n",
                         measurement.round(), rounds, measurement.benchCase(), measurement.system(), figures);
     }
 

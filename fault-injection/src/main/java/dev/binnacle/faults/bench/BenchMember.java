@@ -18,9 +18,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** A member process with a client that is independent of the load. */
+/** A member process with a client. */
 final class BenchMember implements AutoCloseable {
-    private static final long CALL_TIMEOUT_S = 20;
+    private static final long CALL_TIMEOUT_S = 900;
+    private static final long STOP_TIMEOUT_S = 60;
+    /** Enough for ten million keys. */
+    private static final long QUOTA_BYTES = 8L << 30;
     /** Killed by a shutdown hook, so that an interrupted bench leaves no member running. */
     private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
 
@@ -50,6 +53,7 @@ final class BenchMember implements AutoCloseable {
         this.channel = NettyChannelBuilder.forAddress("127.0.0.1", address.clientPort())
                 .usePlaintext()
                 .disableRetry()
+                .directExecutor()
                 .build();
     }
 
@@ -70,6 +74,7 @@ final class BenchMember implements AutoCloseable {
                 cluster.stream().map(each -> each.name() + "=" + each.peerUrl()).toList();
         command.addAll(
                 List.of("--initial-cluster", String.join(",", initialCluster), "--initial-cluster-state", "new"));
+        command.addAll(List.of("--quota-backend-bytes", Long.toString(QUOTA_BYTES)));
         Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
@@ -85,6 +90,10 @@ final class BenchMember implements AutoCloseable {
 
     InetSocketAddress clientAddress() {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), address.clientPort());
+    }
+
+    ManagedChannel channel() {
+        return channel;
     }
 
     long pid() {
@@ -114,6 +123,13 @@ final class BenchMember implements AutoCloseable {
         } catch (StatusRuntimeException e) {
             return Optional.empty();
         }
+    }
+
+    /** Sends SIGTERM and waits for the end. */
+    void stop() {
+        channel.shutdownNow();
+        process.destroy();
+        process.onExit().orTimeout(STOP_TIMEOUT_S, TimeUnit.SECONDS).join();
     }
 
     /** Sends SIGKILL. */

@@ -1,11 +1,10 @@
 package dev.binnacle.faults.bench;
 
 import dev.binnacle.reports.run.BenchCase;
-import dev.binnacle.reports.run.BenchCase.ClosedLoop;
-import dev.binnacle.reports.run.BenchCase.NoLoad;
-import dev.binnacle.reports.run.BenchCase.OpenLoop;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The cases to measure and the number of rounds.
@@ -14,10 +13,15 @@ import java.util.List;
  */
 record BenchPlan(List<BenchCase> cases, int rounds, double seconds) {
     static final int VALUE_BYTES = 256;
-    static final BenchCase START = new BenchCase("start", "start", new NoLoad(), 0);
-    static final BenchCase FAILOVER = new BenchCase("failover", "failover", new NoLoad(), 0);
+    static final int MEMBER_COUNT = 3;
     private static final List<String> OPERATIONS = List.of("put", "range");
-    private static final double[] RATES = {500, 1000, 2000, 4000, 8000};
+
+    /** A set of cases; each includes those before it. */
+    enum Scope {
+        QUICK,
+        STANDARD,
+        GROWTH
+    }
 
     BenchPlan {
         cases = List.copyOf(cases);
@@ -26,33 +30,49 @@ record BenchPlan(List<BenchCase> cases, int rounds, double seconds) {
         }
     }
 
-    /** Returns all cases; a quick bench has no open loops. */
-    static List<BenchCase> cases(boolean isQuick) {
-        List<BenchCase> cases = new ArrayList<>();
+    static List<BenchCase> casesOf(Scope scope) {
+        return experimentsOf(scope).stream()
+                .flatMap(each -> each.cases().stream())
+                .toList();
+    }
+
+    /** The experiments that measure the cases of this plan. */
+    List<Experiment> experiments() {
+        return experimentsOf(Scope.GROWTH).stream()
+                .filter(each -> !Collections.disjoint(each.cases(), cases))
+                .toList();
+    }
+
+    private static List<Experiment> experimentsOf(Scope scope) {
+        List<Experiment> experiments = new ArrayList<>();
         for (String operation : OPERATIONS) {
-            cases.add(closed(operation, 1, 1));
-            cases.add(closed(operation, 100, 10));
+            experiments.add(RequestExperiments.closedLoop(operation, 1, 1));
+            experiments.add(RequestExperiments.closedLoop(operation, 100, 10));
         }
-        for (String operation : isQuick ? List.<String>of() : OPERATIONS) {
-            for (double rate : RATES) {
-                cases.add(new BenchCase(
-                        operation + "-open-" + (int) rate, operation, new OpenLoop(rate), valueBytes(operation)));
+        experiments.add(LifecycleExperiments.startAndFailover());
+        if (scope != Scope.QUICK) {
+            experiments.addAll(List.of(
+                    LifecycleExperiments.idle(),
+                    LifecycleExperiments.firstRequests(),
+                    RequestExperiments.putOnBusyCores(),
+                    RequestExperiments.readModifyWrite(),
+                    RequestExperiments.keepAlives(),
+                    SizeExperiments.watchers(10_000),
+                    RequestExperiments.closedLoop("txn", 10, 10),
+                    SizeExperiments.keys(1_000_000)));
+            for (String operation : OPERATIONS) {
+                Stream.of(500, 1000, 2000, 4000, 8000)
+                        .forEach(rate -> experiments.add(RequestExperiments.openLoop(operation, rate)));
             }
         }
-        cases.add(START);
-        cases.add(FAILOVER);
-        return cases;
-    }
-
-    private static BenchCase closed(String operation, int connections, int streams) {
-        return new BenchCase(
-                operation + "-" + connections + "x" + streams,
-                operation,
-                new ClosedLoop(connections, streams),
-                valueBytes(operation));
-    }
-
-    private static int valueBytes(String operation) {
-        return operation.equals("put") ? VALUE_BYTES : 0;
+        if (scope == Scope.GROWTH) {
+            Stream.of(10_000, 100_000, 10_000_000).map(SizeExperiments::keys).forEach(experiments::add);
+            Stream.of(1, 100).map(SizeExperiments::watchers).forEach(experiments::add);
+            Stream.of(1_000, 10_000, 100_000).map(SizeExperiments::leases).forEach(experiments::add);
+            Stream.of(100, 10_000, 1_000_000)
+                    .map(RequestExperiments::putsOfSize)
+                    .forEach(experiments::add);
+        }
+        return experiments;
     }
 }

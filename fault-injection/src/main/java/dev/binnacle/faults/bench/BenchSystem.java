@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,16 +23,17 @@ record BenchSystem(String name, String version, List<String> command) {
         command = List.copyOf(command);
     }
 
-    /** The Binnacle of a checkout, with the options of the launcher. */
-    static BenchSystem binnacle(Path root) throws IOException {
-        BinnacleBuild checkout = BinnacleBuild.build(root);
-        List<String> options = new ArrayList<>(List.of("-XX:+UseSerialGC"));
-        String extraOptions = System.getenv("BINNACLE_JAVA_OPTS");
-        if (extraOptions != null && !extraOptions.isBlank()) {
-            options.addAll(List.of(extraOptions.strip().split("\\s+", -1)));
-        }
+    /** The Binnacle of a checkout, which is built first if necessary. */
+    static BenchSystem checkout(Path root) throws IOException {
+        String version = BinnacleBuild.build(root).version() + " " + BenchEnvironment.commit(root);
         return new BenchSystem(
-                "binnacle", checkout.version() + " " + BenchEnvironment.commit(root), checkout.command(options));
+                "binnacle", version, List.of(root.resolve("binnacle").toString(), "server"));
+    }
+
+    /** The Binnacle of a package or of another checkout. */
+    static BenchSystem launcher(Path launcher) throws IOException {
+        String path = launcher.toAbsolutePath().toString();
+        return new BenchSystem("binnacle", "API " + readVersion(path, "server", "--version"), List.of(path, "server"));
     }
 
     static BenchSystem etcd(Path binary) throws IOException {

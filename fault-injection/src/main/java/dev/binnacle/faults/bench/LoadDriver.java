@@ -1,7 +1,6 @@
 package dev.binnacle.faults.bench;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -20,7 +19,7 @@ final class LoadDriver implements BenchConnection.ResponseListener {
     /** The time to wait for responses after the measured time. */
     private static final long DRAIN_TIMEOUT_NS = 1_000_000_000L;
 
-    private static final long LATENCY_MAX_US = 60_000_000;
+    static final long LATENCY_MAX_US = 60_000_000;
 
     /** The target, the requests and the times of a load. */
     record LoadOptions(
@@ -69,7 +68,6 @@ final class LoadDriver implements BenchConnection.ResponseListener {
 
     private LoadResult run() throws IOException {
         Thread wakeupThread = null;
-        long cpuBefore = cpuNs();
         try {
             for (int number = 0; number < plan.connections(); number++) {
                 connections.add(BenchConnection.open(plan.address(), selector, plan.request(), this));
@@ -85,7 +83,7 @@ final class LoadDriver implements BenchConnection.ResponseListener {
                 sendDueRequests(toNs - 1); // requests that became due during the last wait
             }
             drain();
-            return new LoadResult(latenciesUs, ok, failed, plan.measureNs(), totalOk, cpuNs() - cpuBefore);
+            return new LoadResult(latenciesUs, ok, failed, plan.measureNs(), totalOk);
         } finally {
             if (wakeupThread != null) {
                 wakeupThread.interrupt();
@@ -213,13 +211,5 @@ final class LoadDriver implements BenchConnection.ResponseListener {
         thread.setDaemon(true);
         thread.start();
         return thread;
-    }
-
-    private static long cpuNs() {
-        if (ManagementFactory.getOperatingSystemMXBean()
-                instanceof com.sun.management.OperatingSystemMXBean operatingSystem) {
-            return operatingSystem.getProcessCpuTime();
-        }
-        return 0;
     }
 }

@@ -12,9 +12,8 @@ import org.HdrHistogram.Histogram;
  * @param measuredNs the measured time
  * @param totalOk successful requests of the whole run, warm-up included; the servers' processor time is divided by
  *     it
- * @param clientCpuNs processor time of the driver during the whole run
  */
-record LoadResult(Histogram latenciesUs, long ok, long failed, long measuredNs, long totalOk, long clientCpuNs) {
+record LoadResult(Histogram latenciesUs, long ok, long failed, long measuredNs, long totalOk) {
     double perSecond() {
         return ok * 1e9 / measuredNs;
     }

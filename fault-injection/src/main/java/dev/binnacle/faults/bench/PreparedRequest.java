@@ -1,10 +1,10 @@
 package dev.binnacle.faults.bench;
 
 import com.google.protobuf.ByteString;
-import dev.binnacle.faults.api.PutRequest;
 import dev.binnacle.faults.api.RangeRequest;
+import dev.binnacle.faults.api.TxnRequest;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /**
@@ -21,14 +21,21 @@ record PreparedRequest(String path, byte[] message, int keyOffset, int payloadBy
     private static final int PREFIX_BYTES = 5;
 
     static PreparedRequest puts(int valueBytes) {
-        byte[] value = new byte[valueBytes];
-        Arrays.fill(value, (byte) 'v');
-        byte[] request = PutRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8(key(0)))
-                .setValue(ByteString.copyFrom(value))
-                .build()
+        byte[] request = BenchRequests.put(key(0), BenchRequests.value(valueBytes))
+                .getRequestPut()
                 .toByteArray();
         return new PreparedRequest("/etcdserverpb.KV/Put", framed(request), PREFIX_BYTES + 2, KEY_BYTES + valueBytes);
+    }
+
+    /** Transactions of several puts; only the key of the first one changes. */
+    static PreparedRequest transactions(int putCount, int valueBytes) {
+        TxnRequest.Builder request = TxnRequest.newBuilder();
+        for (int put = 0; put < putCount; put++) {
+            request.addSuccess(BenchRequests.put(put == 0 ? key(0) : "in-txn-" + put, BenchRequests.value(valueBytes)));
+        }
+        byte[] message = framed(request.build().toByteArray());
+        int keyOffset = new String(message, StandardCharsets.ISO_8859_1).indexOf(key(0));
+        return new PreparedRequest("/etcdserverpb.KV/Txn", message, keyOffset, putCount * (KEY_BYTES + valueBytes));
     }
 
     static PreparedRequest ranges() {

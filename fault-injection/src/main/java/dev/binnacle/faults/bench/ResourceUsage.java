@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 
 /**
  * The resources that processes have used since their start, read from {@code /proc}.
@@ -26,8 +27,7 @@ record ResourceUsage(long cpuNs, long rssBytes, long writtenBytes, long machineC
         for (long pid : pids) {
             Path process = Path.of("/proc", Long.toString(pid));
             // The fields after the command name, which may contain spaces, start with the third one; utime and stime
-            // are
-            // fields 14 and 15.
+            // are fields 14 and 15.
             String stat = Files.readString(process.resolve("stat"));
             String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
             cpuNs += (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) * TICK_NS;
@@ -39,6 +39,15 @@ record ResourceUsage(long cpuNs, long rssBytes, long writtenBytes, long machineC
                     .sum();
         }
         return new ResourceUsage(cpuNs, rssBytes, writtenBytes, machineCpuTimeNs());
+    }
+
+    /** The processor time of this process. */
+    static long ownCpuNs() throws IOException {
+        return of(List.of(ProcessHandle.current().pid())).cpuNs();
+    }
+
+    double rssMiB() {
+        return rssBytes / 1048576.0;
     }
 
     private static long machineCpuTimeNs() throws IOException {

@@ -39,7 +39,9 @@ public final class BenchComparison {
             Metric.RSS_MIB,
             Metric.DISK_BYTES_PER_PAYLOAD_BYTE,
             Metric.START_MS,
-            Metric.FAILOVER_MS);
+            Metric.FAILOVER_MS,
+            Metric.DURATION_MS,
+            Metric.CPU_MS);
 
     private final RunDirectory accepted;
     private final RunDirectory current;

@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * A case of a bench.
  *
- * @param operation put, range, start or failover
+ * @param operation what is measured, such as put, range or start; open loops of one operation form a curve
  * @param valueBytes the size of the written values; 0 if nothing is written
  */
 public record BenchCase(String name, String operation, LoadKind load, long valueBytes) {

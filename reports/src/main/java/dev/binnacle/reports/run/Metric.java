@@ -13,6 +13,8 @@ public enum Metric {
     DISK_BYTES_PER_PAYLOAD_BYTE("diskBytesPerPayloadByte", "disk bytes per payload byte", "", BetterWhen.LOWER),
     START_MS("startMs", "start", "ms", BetterWhen.LOWER),
     FAILOVER_MS("failoverMs", "failover", "ms", BetterWhen.LOWER),
+    DURATION_MS("durationMs", "duration", "ms", BetterWhen.LOWER),
+    CPU_MS("cpuMs", "CPU time", "ms", BetterWhen.LOWER),
     ERRORS_PER_SECOND("errorsPerSecond", "errors", "/s", BetterWhen.NOT_COMPARED),
     CLIENT_CORES("clientCores", "cores used by the driver", "", BetterWhen.NOT_COMPARED),
     OTHER_CORES("otherCores", "cores used by other processes", "", BetterWhen.NOT_COMPARED);

@@ -1,0 +1,140 @@
+package dev.binnacle.faults.bench;
+
+import dev.binnacle.reports.run.BenchCase;
+import dev.binnacle.reports.run.LatencyHistogram;
+import dev.binnacle.reports.run.Measurement;
+import dev.binnacle.reports.run.Metric;
+import dev.binnacle.reports.run.TimeInterval;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import org.HdrHistogram.Histogram;
+
+/** Turns what an experiment does on a cluster into measurements of one round. */
+final class CaseRecorder {
+    private static final double WARM_UP_FRACTION = 0.25;
+
+    private final BenchCluster cluster;
+    private final BenchPlan plan;
+    private final int round;
+    private final LongSupplier runTimeNs;
+    private final List<Measurement> measurements = new ArrayList<>();
+    private final List<LatencyHistogram> histograms = new ArrayList<>();
+
+    @FunctionalInterface
+    interface Load {
+        LoadResult run(long warmUpNs, long measureNs) throws IOException, InterruptedException;
+    }
+
+    @FunctionalInterface
+    interface Task {
+        void run() throws IOException, InterruptedException;
+    }
+
+    /** @param runTimeNs the time since the start of the run */
+    CaseRecorder(BenchCluster cluster, BenchPlan plan, int round, LongSupplier runTimeNs) {
+        this.cluster = cluster;
+        this.plan = plan;
+        this.round = round;
+        this.runTimeNs = runTimeNs;
+    }
+
+    List<Measurement> measurements() {
+        return measurements;
+    }
+
+    List<LatencyHistogram> histograms() {
+        return histograms;
+    }
+
+    /**
+     * Records throughput, percentiles and the members' use of resources.
+     *
+     * @param payloadBytes keys and values that one request writes; 0 to leave out the bytes written to the disk
+     */
+    void recordLoad(BenchCase benchCase, int payloadBytes, Load load) throws IOException, InterruptedException {
+        long measureNs = (long) (plan.seconds() * 1e9);
+        long fromNs = runTimeNs.getAsLong();
+        ResourceUsage before = ResourceUsage.of(cluster.pids());
+        long clientCpuBeforeNs = ResourceUsage.ownCpuNs();
+        LoadResult result = load.run((long) (WARM_UP_FRACTION * measureNs), measureNs);
+        long clientCpuNs = ResourceUsage.ownCpuNs() - clientCpuBeforeNs;
+        ResourceUsage after = ResourceUsage.of(cluster.pids());
+        TimeInterval interval = new TimeInterval(fromNs, runTimeNs.getAsLong());
+
+        Map<Metric, Double> metrics = requestMetrics(result);
+        double cpuNs = (double) after.cpuNs() - before.cpuNs();
+        if (result.totalOk() > 0) {
+            metrics.put(Metric.CPU_US_PER_REQUEST, cpuNs / 1e3 / result.totalOk());
+        }
+        if (result.totalOk() > 0 && payloadBytes > 0) {
+            double written = (double) after.writtenBytes() - before.writtenBytes();
+            metrics.put(Metric.DISK_BYTES_PER_PAYLOAD_BYTE, written / result.totalOk() / payloadBytes);
+        }
+        double wallNs = interval.seconds() * 1e9;
+        double otherProcessesNs = after.machineCpuNs() - before.machineCpuNs() - cpuNs - clientCpuNs;
+        metrics.put(Metric.RSS_MIB, after.rssMiB());
+        metrics.put(Metric.CLIENT_CORES, clientCpuNs / wallNs);
+        metrics.put(Metric.OTHER_CORES, Math.max(0, otherProcessesNs / wallNs));
+        histograms.add(
+                new LatencyHistogram(cluster.system().name() + "/" + benchCase.name(), interval, result.latenciesUs()));
+        add(benchCase, fromNs, metrics);
+    }
+
+    private static Map<Metric, Double> requestMetrics(LoadResult result) {
+        Map<Metric, Double> metrics = new EnumMap<>(Metric.class);
+        Histogram latencies = result.latenciesUs();
+        metrics.put(Metric.PER_SECOND, result.perSecond());
+        metrics.put(Metric.P50_US, (double) latencies.getValueAtPercentile(50));
+        metrics.put(Metric.P90_US, (double) latencies.getValueAtPercentile(90));
+        metrics.put(Metric.P99_US, (double) latencies.getValueAtPercentile(99));
+        metrics.put(Metric.P999_US, (double) latencies.getValueAtPercentile(99.9));
+        metrics.put(Metric.MAX_US, (double) latencies.getMaxValue());
+        metrics.put(Metric.ERRORS_PER_SECOND, result.failedPerSecond());
+        return metrics;
+    }
+
+    /** Records the time of a task, and the members' memory after it. Skips the task if its case is not selected. */
+    void recordDuration(BenchCase benchCase, Task task) throws IOException, InterruptedException {
+        if (plan.cases().contains(benchCase)) {
+            long fromNs = runTimeNs.getAsLong();
+            task.run();
+            double durationMs = (runTimeNs.getAsLong() - fromNs) / 1e6;
+            add(
+                    benchCase,
+                    fromNs,
+                    Map.of(
+                            Metric.DURATION_MS,
+                            durationMs,
+                            Metric.RSS_MIB,
+                            ResourceUsage.of(cluster.pids()).rssMiB()));
+        }
+    }
+
+    /** Records the members' processor time during a task, and their memory after it. */
+    void recordUsage(BenchCase benchCase, Task task) throws IOException, InterruptedException {
+        long fromNs = runTimeNs.getAsLong();
+        ResourceUsage before = ResourceUsage.of(cluster.pids());
+        task.run();
+        ResourceUsage after = ResourceUsage.of(cluster.pids());
+        add(
+                benchCase,
+                fromNs,
+                Map.of(Metric.CPU_MS, (after.cpuNs() - before.cpuNs()) / 1e6, Metric.RSS_MIB, after.rssMiB()));
+    }
+
+    /** Records a time that has just ended. */
+    void recordTime(BenchCase benchCase, Metric metric, double timeMs) {
+        add(benchCase, runTimeNs.getAsLong() - (long) (timeMs * 1e6), Map.of(metric, timeMs));
+    }
+
+    private void add(BenchCase benchCase, long fromNs, Map<Metric, Double> metrics) {
+        if (plan.cases().contains(benchCase)) {
+            TimeInterval interval = new TimeInterval(fromNs, runTimeNs.getAsLong());
+            measurements.add(new Measurement(cluster.system().name(), benchCase.name(), round, interval, metrics));
+        }
+    }
+}

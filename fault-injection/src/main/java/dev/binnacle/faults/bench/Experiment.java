@@ -1,0 +1,25 @@
+package dev.binnacle.faults.bench;
+
+import dev.binnacle.reports.run.BenchCase;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Measures some cases on one cluster, once in each round.
+ *
+ * @param memberCount of the new cluster that each round gets, or {@link #WARM_CLUSTER}
+ */
+record Experiment(List<BenchCase> cases, int memberCount, Steps steps) {
+    /** The experiment uses the three members that run from the first round to the last. */
+    static final int WARM_CLUSTER = 0;
+
+    @FunctionalInterface
+    interface Steps {
+        void run(BenchCluster cluster, CaseRecorder recorder) throws IOException, InterruptedException;
+    }
+
+    /** A case that consists of one long operation. */
+    static BenchCase caseWithoutLoad(String name, String operation) {
+        return new BenchCase(name, operation, new BenchCase.NoLoad(), 0);
+    }
+}
