@@ -6,6 +6,7 @@ import dev.binnacle.etcd.ServerConfig;
 import dev.binnacle.etcd.rpc.MetricFactory;
 import dev.binnacle.etcd.token.AuthenticationConfig;
 import dev.binnacle.node.agent.AgentThread;
+import dev.binnacle.node.agent.EventLoopAgentRunner;
 import dev.binnacle.node.agent.WakeupSignal;
 import dev.binnacle.node.background.AutoCompaction;
 import dev.binnacle.node.background.ClusterVersionProposer;
@@ -118,6 +119,7 @@ public final class Node implements AutoCloseable {
     private final MemberPublisher publisher;
 
     private List<AgentThread> threads = List.of();
+    private @Nullable EventLoopAgentRunner consensusRunner;
     private @Nullable EtcdServer etcdServer;
 
     /** Why a member stopped, and the exit code for its process. */
@@ -401,9 +403,11 @@ public final class Node implements AutoCloseable {
         storage.backend().failure().thenAccept(this::onDatabaseFailure);
         threads = List.of(
                 new AgentThread("wal", walSignal, this::onAgentFailure, wal),
-                new AgentThread("store", storeSignal, this::onAgentFailure, store),
-                new AgentThread("consensus", consensusSignal, this::onAgentFailure, consensusAgent));
+                new AgentThread("store", storeSignal, this::onAgentFailure, store));
         threads.forEach(AgentThread::start);
+        consensusRunner =
+                new EventLoopAgentRunner(peers.eventLoop(), consensusSignal, this::onAgentFailure, consensusAgent);
+        consensusRunner.start();
     }
 
     /** Completes when the name and client URLs of this member are replicated. */
@@ -445,6 +449,16 @@ public final class Node implements AutoCloseable {
         return failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
     }
 
+    private void stopConsensus() {
+        try {
+            if (consensusRunner != null) {
+                consensusRunner.stop(STOP_TIMEOUT_MS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     private void onRemoval() {
         termination.complete(new Termination(0, "this member was removed from the cluster"));
     }
@@ -480,6 +494,7 @@ public final class Node implements AutoCloseable {
             etcdServer.stop(gracePeriod);
         }
         corruptionChecks.close();
+        stopConsensus();
         peers.close();
         try {
             for (int i = threads.size() - 1; i >= 0; i--) {

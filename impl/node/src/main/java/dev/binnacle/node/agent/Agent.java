@@ -1,6 +1,6 @@
 package dev.binnacle.node.agent;
 
-/** A part of a member that owns its state and runs on one {@link AgentThread}. */
+/** A part of a member that owns its state and runs on one thread. */
 public interface Agent {
     /** Does a bounded amount of the work that waits. Returns how much it did, 0 if there was none. */
     int doWork();

@@ -1,5 +1,6 @@
 package dev.binnacle.node.agent;
 
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,14 +28,13 @@ public final class AgentThread {
     }
 
     public void start() {
-        wakeupSignal.setConsumer(thread);
+        wakeupSignal.setWakeup(() -> LockSupport.unpark(thread));
         thread.start();
     }
 
     /** Closes the agent and waits up to {@code timeoutMs} for its thread to end. */
     public void stop(long timeoutMs) throws InterruptedException {
         isStopping = true;
-        wakeupSignal.setConsumer(thread);
         wakeupSignal.prepareToPark();
         wakeupSignal.wake();
         thread.join(timeoutMs);
@@ -48,7 +48,7 @@ public final class AgentThread {
                 }
             }
             agent.close();
-        } catch (Throwable failure) { // the only place that may catch everything: the member stops
+        } catch (Throwable failure) { // the top loop of an agent: the member stops
             LOG.debug("agent thread {} failed", thread.getName(), failure);
             onFailure.accept(failure);
         }

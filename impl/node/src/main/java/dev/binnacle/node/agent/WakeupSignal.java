@@ -2,7 +2,6 @@ package dev.binnacle.node.agent;
 
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a thread sleep until there is work for it. The consumer sets the parked flag, checks its queues once more, and
@@ -11,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WakeupSignal {
     private volatile boolean isParked;
-    private volatile @Nullable Thread thread;
+    private volatile Runnable wakeup = () -> {};
 
-    /** Called before the consumer parks for the first time. */
-    void setConsumer(Thread consumer) {
-        this.thread = consumer;
+    /** Sets what resumes the consumer, before it parks for the first time. */
+    void setWakeup(Runnable newWakeup) {
+        wakeup = newWakeup;
     }
 
     /** Any thread, after its item is in the queue. */
@@ -26,7 +25,7 @@ public final class WakeupSignal {
         VarHandle.fullFence();
         if (isParked) {
             isParked = false;
-            LockSupport.unpark(thread);
+            wakeup.run();
         }
     }
 

@@ -93,19 +93,20 @@ public final class LeaseRequests {
     /** Runs {@code onStoreThread} if this member is the leader, and fails with LEADER_CHANGED otherwise. */
     private void runAsLeader(Runnable onStoreThread, ResponseCallback<?> callback) {
         long epoch = leases.leadershipEpoch();
+        StoreAgent.StoreTask serve = agent -> {
+            if (leases.isStillPrimary(epoch)) {
+                onStoreThread.run();
+            } else if (leases.isPrimary()) {
+                runAsLeader(onStoreThread, callback); // a new leadership needs a new confirmation
+            } else {
+                callback.fail(RequestFailure.LEADER_CHANGED);
+            }
+        };
         consensus.read((view, failure) -> {
             if (failure != null) {
                 callback.fail(failure);
-            } else {
-                store.execute(agent -> {
-                    if (leases.isStillPrimary(epoch)) {
-                        onStoreThread.run();
-                    } else if (leases.isPrimary()) {
-                        runAsLeader(onStoreThread, callback); // a new leadership needs a new confirmation
-                    } else {
-                        callback.fail(RequestFailure.LEADER_CHANGED);
-                    }
-                });
+            } else if (!store.tryExecute(serve)) {
+                callback.fail(RequestFailure.TOO_MANY_REQUESTS);
             }
         });
     }

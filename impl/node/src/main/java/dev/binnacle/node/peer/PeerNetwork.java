@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,11 @@ public final class PeerNetwork implements AutoCloseable {
     /** Opens the peer port. */
     public void start(TransportConfig config, PeerHandler handler) throws IOException {
         transport = PeerTransport.start(config, handler);
+    }
+
+    /** The thread that sends and receives messages. */
+    public ScheduledExecutorService eventLoop() {
+        return Objects.requireNonNull(transport, "the network is started").eventLoop();
     }
 
     /** Sends a message of the core; it may get lost. */

@@ -101,14 +101,24 @@ public final class StoreAgent implements Agent {
         tasks.put(agent -> agent.applyEntries(entries));
     }
 
-    /** The reads get their view once {@code index} is applied. */
+    /** The reads get their view once {@code index} is applied: at once and on the caller's thread, if it already is. */
     public void enqueueReads(long index, List<ReadRequest> requests) {
-        tasks.put(agent -> agent.serveReads(index, requests));
+        if (index <= appliedIndex) {
+            View current = view; // published before its index, so it is at least as new
+            requests.forEach(request -> request.callback().succeed(current));
+        } else {
+            tasks.put(agent -> agent.serveReads(index, requests));
+        }
     }
 
     /** Runs {@code task} on the thread of this agent. Waits while the queue is full. */
     public void execute(StoreTask task) {
         tasks.put(task);
+    }
+
+    /** As {@link #execute}, but returns false if the queue is full. Safe on the thread of this agent, too. */
+    public boolean tryExecute(StoreTask task) {
+        return tasks.offer(task);
     }
 
     // ---- the thread of this agent

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
@@ -185,6 +186,11 @@ public final class PeerTransport implements AutoCloseable {
                 .forEach(memberId ->
                         stats.put(memberId, transportContext.counters(memberId).stats()));
         return stats;
+    }
+
+    /** A thread of this transport, until it is closed. Messages wait while a task runs there. */
+    public ScheduledExecutorService eventLoop() {
+        return group.next();
     }
 
     public TransportStats stats() {
