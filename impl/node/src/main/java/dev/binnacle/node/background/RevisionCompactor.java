@@ -15,7 +15,7 @@ import java.util.List;
 /**
  * Removes the records that a compaction made superfluous. It works in small slices with pauses between them, so that
  * writes do not wait for a large compaction (etcd {@code --compaction-batch-limit},
- * {@code --compaction-sleep-interval}).
+ * {@code --compaction-sleep-interval}). While no writes arrive, it does not pause.
  */
 public final class RevisionCompactor implements StoreObserver {
     private static final long NS_PER_MS = 1_000_000L;
@@ -28,6 +28,7 @@ public final class RevisionCompactor implements StoreObserver {
     private long nextSliceNs = System.nanoTime();
     private long startNs; // of the compaction that is running
     private boolean isRunning;
+    private boolean hasAppliedSinceSlice;
     private boolean hasWork = true; // the last stop may have interrupted a compaction
 
     private record CompactionWaiter(long revision, ResponseCallback<Boolean> callback) {}
@@ -47,6 +48,7 @@ public final class RevisionCompactor implements StoreObserver {
 
     @Override
     public void applied(Command command, StoreResponse response) {
+        hasAppliedSinceSlice = true;
         hasWork |= command instanceof Command.Compact;
     }
 
@@ -69,7 +71,8 @@ public final class RevisionCompactor implements StoreObserver {
             metrics.recordEnd(System.nanoTime() - startNs);
             store.publishView(); // etcd's HashKV returns the hash of a finished compaction
         }
-        nextSliceNs = nowNs + pauseNs;
+        nextSliceNs = hasAppliedSinceSlice ? nowNs + pauseNs : nowNs;
+        hasAppliedSinceSlice = false;
         completeWaiters(keySpace.finishedCompactRevision());
     }
 
