@@ -18,7 +18,9 @@ jobs:
         with: { distribution: temurin, java-version: '25', cache: maven }
       - name: version of the tag
         run: ./mvnw -B -q versions:set -DnewVersion="${GITHUB_REF_NAME#v}" -DgenerateBackupPoms=false
-      - run: ./mvnw -B verify
+      - run: .ci/etcd target/peers
+      - run: ./mvnw -B install -Plint,release
+      - run: ./mvnw -B package -DskipTests -Dimage.etcdctl="$PWD/target/peers/etcdctl"
       - run: sudo -E env "PATH=$PATH" .ci/packages
       - name: list of parts (SBOM)
         run: ./mvnw -B -q -pl impl/distribution cyclonedx:makeBom -DoutputDirectory=target/packages -DoutputName=binnacle-sbom

@@ -14,6 +14,8 @@
 
   <properties>
     <lib.skip>false</lib.skip>
+    <!-- The absolute path of an etcdctl to include in the image. -->
+    <image.etcdctl/>
   </properties>
 
   <dependencies>
@@ -64,12 +66,19 @@
             </goals>
             <configuration>
               <skip>${packages.skip}</skip>
-              <target>
-                <java fork="true" failonerror="true" classname="dev.binnacle.distribution.PackageCommand"
-                      classpathref="maven.test.classpath" output="${project.build.directory}/packages.log">
+              <target xmlns:if="ant:if">
+                <!-- Packages take two minutes, so `verify` and `install` create them only if the goal `package` is named too. -->
+                <condition property="packages.requested">
+                  <matches string="${sun.java.command}" pattern="\spackage(\s|$)"/>
+                </condition>
+                <java if:set="packages.requested" fork="true" failonerror="true"
+                      classname="dev.binnacle.distribution.PackageCommand" classpathref="maven.test.classpath">
+                  <jvmarg value="-XX:+UseSerialGC"/>
+                  <sysproperty key="slf4j.provider" value="org.slf4j.helpers.NOP_FallbackServiceProvider"/>
                   <arg file="${project.basedir}"/>
                   <arg value="${project.version}"/>
                   <arg value="${project.build.outputTimestamp}"/>
+                  <arg value="${image.etcdctl}"/>
                 </java>
               </target>
             </configuration>

@@ -42,13 +42,13 @@ final class ContainerImage {
         this.info = info;
     }
 
-    static void write(Path packages, ApplicationFolder application, PackageInfo info) throws IOException {
-        new ContainerImage(info).write(packages, application);
+    static void write(Path packages, ImageFileSystem fileSystem, PackageInfo info) throws IOException {
+        new ContainerImage(info).write(packages, fileSystem);
     }
 
-    private void write(Path packages, ApplicationFolder application) throws IOException {
+    private void write(Path packages, ImageFileSystem fileSystem) throws IOException {
         Path layer = packages.resolve("layer.tar.gz");
-        TarWriter.write(layer, info, tar -> new ImageFileSystem(application).addTo(tar));
+        TarWriter.write(layer, info, fileSystem::addTo);
         String layerDigest = digest(Files.newInputStream(layer));
         String contentDigest = digest(new GZIPInputStream(Files.newInputStream(layer), BUFFER_BYTES));
 

@@ -11,12 +11,16 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The file system of the container image. Besides the application it has only a shell, which starts the JVM, and the C
  * libraries that both need; all are copied from the build machine.
+ *
+ * @param etcdctl a statically linked program to include, if any
  */
-record ImageFileSystem(ApplicationFolder application) {
+record ImageFileSystem(
+        ApplicationFolder application, @Nullable Path etcdctl) {
     private static final Path SHELL = Path.of("/bin/sh");
     private static final Pattern LIBRARY = Pattern.compile("(/[^ ]+\\.so[^ ]*) \\(0x");
     /** Loaded by name at run time, by the resolver of host names and by native libraries in jars. */
@@ -49,6 +53,9 @@ record ImageFileSystem(ApplicationFolder application) {
         Path scripts = application.packageFiles().resolve("image");
         tar.addFile("usr/local/bin/etcd", scripts.resolve("etcd"), TarWriter.EXECUTABLE);
         tar.addFile("usr/local/bin/binnacle-health", scripts.resolve("binnacle-health"), TarWriter.EXECUTABLE);
+        if (etcdctl != null) {
+            tar.addFile("usr/local/bin/etcdctl", etcdctl, TarWriter.EXECUTABLE);
+        }
         tar.addFile("bin/sh", SHELL.toRealPath(), TarWriter.EXECUTABLE);
         for (Path tool : TOOLS) {
             tar.addFile("bin/" + tool.getFileName(), tool.toRealPath(), TarWriter.EXECUTABLE);

@@ -16,7 +16,7 @@ final class JavaRuntime {
     private static final Path SYSTEM_JDKS = Path.of("/usr/lib/jvm");
 
     private static final String MODULES = "java.base,java.compiler,java.instrument,java.logging,java.management,"
-            + "java.naming,java.security.jgss,java.sql,java.xml,jdk.crypto.ec,jdk.jfr,jdk.management,jdk.net,"
+            + "java.naming,java.security.jgss,java.sql,java.xml,jdk.crypto.ec,jdk.jfr,jdk.management,jdk.naming.dns,jdk.net,"
             + "jdk.unsupported,jdk.zipfs";
 
     private JavaRuntime() {}
@@ -57,7 +57,7 @@ final class JavaRuntime {
                 jdk().resolve("bin/jlink").toString(),
                 "--add-modules",
                 MODULES,
-                "--strip-debug",
+                "--strip-java-debug-attributes",
                 "--no-header-files",
                 "--no-man-pages",
                 "--output",

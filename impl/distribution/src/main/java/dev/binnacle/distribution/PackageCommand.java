@@ -6,12 +6,12 @@ import java.time.Instant;
 
 /**
  * Creates all packages in the folder {@code target/packages} of this module. The same sources and the same JDK give the
- * same bytes.
+ * same bytes, except for the AOT cache.
  */
 public final class PackageCommand {
     private PackageCommand() {}
 
-    /** Arguments: the folder of the module, the version, and the time stamp of all packaged files. */
+    /** Arguments: the folder of the module, the version, the time stamp of all packaged files, and the etcdctl for the image or an empty text. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Path module = Path.of(arguments[0]);
         PackageInfo info = new PackageInfo(arguments[1], Instant.parse(arguments[2]));
@@ -28,6 +28,9 @@ public final class PackageCommand {
                 info,
                 tar -> tar.addTree(application.root(), name));
         DebianPackage.write(packages, application, info);
-        ContainerImage.write(packages, application, info);
+        ContainerImage.write(
+                packages,
+                new ImageFileSystem(application, arguments[3].isEmpty() ? null : Path.of(arguments[3])),
+                info);
     }
 }

@@ -57,7 +57,7 @@ final class TarWriter implements AutoCloseable {
         return new BufferedOutputStream(Files.newOutputStream(file), BUFFER_BYTES);
     }
 
-    /** Adds a folder with all that it contains as {@code name}. Files are executable for everybody or for nobody. */
+    /** Adds a folder with all that it contains as {@code name}. Files are executable for all users or for none. */
     void addTree(Path folder, String name) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             List<Path> sorted = files.sorted().toList();

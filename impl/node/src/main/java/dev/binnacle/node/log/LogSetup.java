@@ -14,6 +14,7 @@ import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.util.FileSize;
 import dev.binnacle.node.config.MemberConfig.LogSettings;
+import java.util.List;
 import java.util.Map;
 import org.slf4j.LoggerFactory;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -32,6 +33,11 @@ public final class LogSetup {
     private static final java.util.logging.Logger GRPC_LOG = java.util.logging.Logger.getLogger("io.grpc");
 
     private LogSetup() {}
+
+    /** For commands that run no member: only warnings and errors, on the standard error stream. */
+    public static void applyForTool() {
+        apply(new LogSettings("warn", false, List.of("stderr"), false, ""));
+    }
 
     /** Replaces the current setup. */
     public static void apply(LogSettings logging) {

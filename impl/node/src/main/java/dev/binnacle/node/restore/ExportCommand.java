@@ -9,7 +9,6 @@ import dev.binnacle.node.config.ConfigException;
 import dev.binnacle.node.config.ConfigLoader;
 import dev.binnacle.node.config.FlagOptions;
 import dev.binnacle.node.config.MemberConfig;
-import dev.binnacle.node.config.MemberConfig.LogSettings;
 import dev.binnacle.node.config.StartException;
 import dev.binnacle.node.log.LogSetup;
 import dev.binnacle.node.storage.StoppedMember;
@@ -22,7 +21,6 @@ import java.nio.file.StandardOpenOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.List;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -70,7 +68,7 @@ public final class ExportCommand extends Subcommand {
 
     @Override
     public Integer call() {
-        LogSetup.apply(new LogSettings("warn", false, List.of("stderr"), false, ""));
+        LogSetup.applyForTool();
         try {
             MemberConfig config = ConfigLoader.load(
                             FlagOptions.values(commandLine().getParseResult()), System.getenv())

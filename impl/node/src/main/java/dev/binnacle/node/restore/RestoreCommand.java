@@ -12,6 +12,7 @@ import dev.binnacle.node.config.ConfigLoader;
 import dev.binnacle.node.config.FlagOptions;
 import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.config.StartException;
+import dev.binnacle.node.log.LogSetup;
 import dev.binnacle.node.membership.Bootstrap;
 import dev.binnacle.node.membership.Bootstrap.InitialState;
 import dev.binnacle.node.migration.DirectoryTree;
@@ -100,6 +101,7 @@ public final class RestoreCommand extends Subcommand {
 
     @Override
     public Integer call() {
+        LogSetup.applyForTool();
         try {
             RevisionBump bump = new RevisionBump(revisionCount(), marksCompacted);
             MemberConfig config = ConfigLoader.load(
