@@ -30,6 +30,9 @@ public final class YamlText {
     private static final Pattern KEYWORD =
             Pattern.compile("y|n|yes|no|on|off|true|false|null|~|<<|=", Pattern.CASE_INSENSITIVE);
 
+    /** Looks like a number at its start, but no parser reads it as one. */
+    private static final Pattern UID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
     private YamlText() {}
 
     /** Returns one document, which ends with a line end. */
@@ -67,8 +70,9 @@ public final class YamlText {
     }
 
     private static ScalarNode text(String text, boolean mayHaveLines) {
-        boolean isAmbiguous =
-                NUMBER_LIKE.matcher(text).matches() || KEYWORD.matcher(text).matches();
+        boolean isAmbiguous = text.isEmpty()
+                || (NUMBER_LIKE.matcher(text).matches() && !UID.matcher(text).matches())
+                || KEYWORD.matcher(text).matches();
         ScalarStyle style = isAmbiguous
                 ? ScalarStyle.DOUBLE_QUOTED
                 : mayHaveLines && text.contains("\n") ? ScalarStyle.LITERAL : ScalarStyle.PLAIN;
