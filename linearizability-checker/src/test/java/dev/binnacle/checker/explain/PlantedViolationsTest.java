@@ -16,6 +16,7 @@ import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,8 @@ import org.junit.jupiter.api.Test;
 class PlantedViolationsTest {
     private static final int SENTENCES_MAX = 25;
     private static final long SEEDS_PER_HISTORY_MAX = 4;
+    /** The verdict must not depend on the speed of the machine. */
+    private static final CheckOptions OPTIONS = CheckOptions.defaults().withTimeLimitNs(TimeUnit.MINUTES.toNanos(10));
 
     @Test
     void in_histories_of_a_thousand_operations() {
@@ -57,18 +60,16 @@ class PlantedViolationsTest {
                     ? 1
                     : 0;
         }
-        assertThat(found)
-                .as("histories with a violation that was found in time")
-                .isEqualTo(histories);
+        assertThat(found).as("histories with a violation").isEqualTo(histories);
     }
 
     /**
-     * Returns false if no operation observed the error, so that the history is linearizable all the same, or if the machine was too
-     * slow for a verdict.
+     * Returns false if no operation observed the error, so that the history is linearizable all the same.
      */
     private static boolean isExplained(Planted planted, String description) {
-        Report report = Checker.report(planted.history(), CheckOptions.defaults());
-        if (report.verdict() != Verdict.VIOLATION) {
+        Report report = Checker.report(planted.history(), OPTIONS);
+        assertThat(report.verdict()).as(description).isNotEqualTo(Verdict.UNDECIDED);
+        if (report.verdict() == Verdict.LINEARIZABLE) {
             return false;
         }
         int named = report.core().blamed() >= 0
@@ -97,8 +98,6 @@ class PlantedViolationsTest {
     }
 
     private static boolean isLinearizable(History history) {
-        return Checker.check(history, CasRegister.absent(), CheckOptions.defaults())
-                        .verdict()
-                == Verdict.LINEARIZABLE;
+        return Checker.check(history, CasRegister.absent(), OPTIONS).verdict() == Verdict.LINEARIZABLE;
     }
 }
