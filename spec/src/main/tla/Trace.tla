@@ -47,8 +47,8 @@ Same == UNCHANGED vars /\ UNCHANGED pendingWrites
 -----------------------------------------------------------------------------
 (* Elections.                                                              *)
 
-NamedVoteRequest(kind, t, who, lastIndex, lastTerm) ==
-  [kind |-> kind, term |-> t, src |-> who, lastIndex |-> lastIndex, lastTerm |-> lastTerm]
+NamedVoteRequest(kind, t, sender, lastIndex, lastTerm) ==
+  [kind |-> kind, term |-> t, src |-> sender, lastIndex |-> lastIndex, lastTerm |-> lastTerm]
 
 \* A removed leader steps down once its removal is committed.  Its transferee
 \* has all committed entries, but not necessarily later ones (thesis 4.2.2).

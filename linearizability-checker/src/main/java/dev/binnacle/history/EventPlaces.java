@@ -31,7 +31,7 @@ final class EventPlaces {
         return event < indexes.length ? indexes[event] - 1 : -1;
     }
 
-    /** Returns the places of these operations, numbered anew. */
+    /** Returns the places of these operations, renumbered. */
     EventPlaces inOrder(int[] operations) {
         if (lines.length == 0) {
             return NONE;

@@ -22,24 +22,24 @@ final class ClientLoad {
 
     /** Starts the operation with a number; a client has one operation at a time. */
     @FunctionalInterface
-    interface Requests {
+    interface RequestSender {
         CompletableFuture<?> send(int client, long number);
     }
 
-    private final Requests requests;
+    private final RequestSender requests;
     private final LongPredicate isDue;
     private final long fromNs;
     private final AtomicLong nextNumber = new AtomicLong();
     private final AtomicLong completedCount = new AtomicLong();
     private final Histogram latenciesUs = new ConcurrentHistogram(LoadDriver.LATENCY_MAX_US, 3);
 
-    private ClientLoad(Requests requests, LongPredicate isDue, long warmUpNs) {
+    private ClientLoad(RequestSender requests, LongPredicate isDue, long warmUpNs) {
         this.requests = requests;
         this.isDue = isDue;
         this.fromNs = System.nanoTime() + warmUpNs;
     }
 
-    static CaseRecorder.Load timed(int clientCount, Requests requests) {
+    static CaseRecorder.Load timed(int clientCount, RequestSender requests) {
         return (warmUpNs, measureNs) -> {
             long endNs = System.nanoTime() + warmUpNs + measureNs;
             return new ClientLoad(requests, number -> System.nanoTime() - endNs < 0, warmUpNs).run(clientCount);
@@ -47,7 +47,7 @@ final class ClientLoad {
     }
 
     /** Runs the operations with the numbers below {@code count}. */
-    static LoadResult runCounted(int clientCount, long count, Requests requests)
+    static LoadResult runCounted(int clientCount, long count, RequestSender requests)
             throws IOException, InterruptedException {
         return new ClientLoad(requests, number -> number < count, 0).run(clientCount);
     }

@@ -12,7 +12,7 @@ import dev.binnacle.inspect.source.StoredRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes values and prints them as the options say.
+ * Decodes values and prints them in the selected format.
  *
  * @param showsSecrets whether the values of Secrets are visible
  * @param printsJson JSON in place of YAML

@@ -113,7 +113,7 @@ final class ObjectView {
         return matches.get(0);
     }
 
-    /** Prints all versions that are not compacted: who wrote them, and what each changed. */
+    /** Prints all versions that are not compacted: the manager and the changed fields of each. */
     void printHistory(String text, long fromRevision, long throughRevision) throws IOException {
         Match match = one(text, find(text, Long.MAX_VALUE));
         byte[] key = match.key().getBytes(StandardCharsets.UTF_8);

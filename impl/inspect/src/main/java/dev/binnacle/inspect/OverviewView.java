@@ -45,7 +45,7 @@ final class OverviewView {
         printTop("Most often changed keys", "CHANGES", keys.top(limit, this::changes), key -> number(changes(key)));
     }
 
-    /** A line that says what was read, and at which revision. */
+    /** A line with the source and its revision. */
     static String heading(Source source, StateSummary summary) {
         String compacted = source.compactedRevision() == 0
                 ? "not compacted"

@@ -156,7 +156,7 @@ final class SummaryJson {
         return json;
     }
 
-    /** When each range began, and the last one ended; empty if no object tells a time. */
+    /** When each range began, and the last one ended; empty if no object has a timestamp. */
     private Optional<JsonArray> times(long first, long width, int rangeCount) {
         Optional<Instant> end = summary.clock().timeOf(summary.source().revision());
         if (end.isEmpty()) {

@@ -78,7 +78,7 @@ final class TextTable {
                 + time.map(known -> " (" + TIME.format(known) + ")").orElse("");
     }
 
-    /** Adds a line to the table that tells what the limit left out. */
+    /** Adds a line to the table with the number of rows beyond the limit. */
     static String omitted(long count, String what) {
         return "… " + number(count) + " more " + what + "; --limit shows more";
     }

@@ -114,7 +114,7 @@ function showTree(data) {
   body.append(folder.row);
   if (!data.tree.folders) return;
   folder.toggle();
-  while (folder.isSingle) { // a common prefix says little, so its content is shown, too
+  while (folder.isSingle) { // expand the prefix that all keys share
     folder = folder.first();
     if (folder.toggle) folder.toggle();
   }

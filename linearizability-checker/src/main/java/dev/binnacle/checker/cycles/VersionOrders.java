@@ -152,7 +152,7 @@ final class VersionOrders {
         return WriteIndex.NONE;
     }
 
-    /** Whoever read the initial value of a register precedes all its writers. */
+    /** A transaction that read the initial value of a register precedes all its writers. */
     private void addInitialReads(DependencyGraph graph) {
         firstWriters.forEach((key, first) -> {
             List<Integer> initialReaders = readers.getOrDefault(new KeyVersion(key, Nil.NIL), List.of());

@@ -36,7 +36,7 @@ final class Grounder {
         this.isFalse = context.mkFalse();
     }
 
-    /** The boolean that says whether a fact holds. */
+    /** The boolean variable of a fact. */
     BoolExpr fact(String relation, Fact fact) {
         return facts.computeIfAbsent(relation, name -> new HashMap<>())
                 .computeIfAbsent(fact, columns -> context.mkBoolConst(relation + columns));

@@ -34,7 +34,7 @@ final class Query {
     }
 
     /**
-     * Calls {@code found} with each match, until it returns true. {@link #position} tells where the values are.
+     * Calls {@code found} with each match, until it returns true. {@link #position} returns where the values are.
      *
      * @param known the values of the variables that are known, in order
      * @return whether {@code found} returned true

@@ -3,7 +3,7 @@ package dev.binnacle.backend.snapshot;
 import dev.binnacle.backend.file.AppliedPosition;
 
 /**
- * What a snapshot says about itself.
+ * The metadata of a snapshot.
  *
  * @param applied log position of its state
  * @param membership bytes of the caller, at most 1 MiB

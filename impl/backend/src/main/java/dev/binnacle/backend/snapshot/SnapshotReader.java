@@ -19,7 +19,7 @@ public final class SnapshotReader {
     /** A block has one item of any size, or a few small ones. Table entries are the largest items. */
     private static final int BLOCK_SIZE_BYTES_MAX = 256 << 20;
 
-    private enum Part {
+    private enum Section {
         HEADER,
         BLOCKS,
         HASH,
@@ -31,7 +31,7 @@ public final class SnapshotReader {
     private final NativeBuffer key = new NativeBuffer(512);
     private final NativeBuffer value = new NativeBuffer(4096);
     private ByteBuffer pending = ByteBuffer.allocate(0); // received but not decoded yet
-    private Part part = Part.HEADER;
+    private Section part = Section.HEADER;
     private @Nullable SnapshotHeader header;
 
     public SnapshotReader(KeyValueConsumer consumer) {
@@ -45,7 +45,7 @@ public final class SnapshotReader {
 
     /** Whether all of the snapshot has arrived and its hash is right. */
     public boolean isComplete() {
-        return part == Part.END;
+        return part == Section.END;
     }
 
     /**
@@ -59,12 +59,12 @@ public final class SnapshotReader {
         pending = all.put(pending).put(bytes).flip();
         int from = 0;
         while (decodeNext()) {
-            if (part != Part.END) {
+            if (part != Section.END) {
                 hash.update(pending.array(), from, pending.position() - from);
             }
             from = pending.position();
         }
-        if (part == Part.END && pending.hasRemaining()) {
+        if (part == Section.END && pending.hasRemaining()) {
             throw new SnapshotException("has extra bytes after its end");
         }
     }
@@ -81,7 +81,7 @@ public final class SnapshotReader {
 
     private boolean decodeHeader() throws SnapshotException {
         header = SnapshotFormat.decode(pending);
-        part = header == null ? Part.HEADER : Part.BLOCKS;
+        part = header == null ? Section.HEADER : Section.BLOCKS;
         return header != null;
     }
 
@@ -103,7 +103,7 @@ public final class SnapshotReader {
         }
         passOn(pending.array(), offset, sizeBytes);
         pending.position(offset + sizeBytes);
-        part = sizeBytes == 0 ? Part.HASH : Part.BLOCKS;
+        part = sizeBytes == 0 ? Section.HASH : Section.BLOCKS;
         return true;
     }
 
@@ -151,7 +151,7 @@ public final class SnapshotReader {
         if (!Arrays.equals(stored, hash.digest())) {
             throw new SnapshotException("is damaged: its hash does not match");
         }
-        part = Part.END;
+        part = Section.END;
         return true;
     }
 }

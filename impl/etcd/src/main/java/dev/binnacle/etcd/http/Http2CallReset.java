@@ -10,7 +10,7 @@ import io.netty.handler.codec.http2.Http2Headers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resets single streams of gRPC's HTTP/2 connection. gRPC has no function for that, and does not tell a call the id of
+ * Resets single streams of gRPC's HTTP/2 connection. gRPC has no function for that, and does not give a call the id of
  * its stream. But it starts a call while it handles the headers of the stream, so the id is that of the newest headers.
  */
 final class Http2CallReset extends Http2FrameListenerDecorator implements CallReset {

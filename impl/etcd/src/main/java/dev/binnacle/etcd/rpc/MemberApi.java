@@ -93,7 +93,7 @@ public interface MemberApi {
     /** The current state, without waiting. */
     MemberStatus status();
 
-    /** Tells the member, for its metrics, that a request has read {@code count} ranges of a view. Must be fast. */
+    /** Records in the metrics that a request has read {@code count} ranges of a view. Must be fast. */
     default void countRanges(int count) {}
 
     /** Compacts the database file. */

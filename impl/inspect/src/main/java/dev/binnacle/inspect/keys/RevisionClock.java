@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Tells when a revision was written. etcd stores no times, but objects of Kubernetes do: a revision is at least as late
+ * Estimates when a revision was written. etcd stores no times, but objects of Kubernetes do: a revision is at least as late
  * as every time in an earlier one.
  */
 public final class RevisionClock {
@@ -41,14 +41,14 @@ public final class RevisionClock {
         times[count++] = epochSeconds;
     }
 
-    /** When the revision was written, to about a minute in a busy cluster; empty if no object tells. */
+    /** When the revision was written, to about a minute in a busy cluster; empty if no object has a timestamp. */
     public Optional<Instant> timeOf(long revision) {
         int index = Arrays.binarySearch(revisions, 0, count, revision);
         int last = index >= 0 ? index : -index - 2;
         return last < 0 ? Optional.empty() : Optional.of(Instant.ofEpochSecond(times[last]));
     }
 
-    /** The first revision of the last {@code duration} before the newest time; empty if no object tells a time. */
+    /** The first revision of the last {@code duration} before the newest time; empty if no object has a timestamp. */
     public Optional<Long> revisionBefore(Duration duration) {
         if (count == 0) {
             return Optional.empty();

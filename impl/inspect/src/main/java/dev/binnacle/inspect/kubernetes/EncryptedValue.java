@@ -29,7 +29,7 @@ record EncryptedValue(String provider, String version, String keyName, byte[] da
         return new EncryptedValue(parts[2], parts[3], parts[4], Arrays.copyOfRange(value, dataOffset, value.length));
     }
 
-    /** Says how the value is encrypted, and why {@code keys} do not open it. */
+    /** Describes how the value is encrypted, and why {@code keys} do not open it. */
     String describe(EncryptionKeys keys) {
         if (provider.equals("kms")) {
             return "encrypted by the KMS " + version + " plugin '" + keyName

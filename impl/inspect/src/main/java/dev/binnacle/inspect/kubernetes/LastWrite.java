@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
 
-/** Who wrote a version of an object and when, as its metadata says. */
+/** The manager and the time of a version of an object, from its metadata. */
 public final class LastWrite {
     private static final int TIME_CHARS = "2026-01-01T00:00:00Z".length();
     private static final int ENVELOPE_BYTES = 4;

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 /** The fields in which two versions of an object differ. */
 public final class ObjectDiff {
     private static final int VALUE_CHARS_MAX = 200;
-    /** They change with every write and say nothing about the object. */
+    /** They change with every write and are not part of the content. */
     private static final List<String> IGNORED = List.of("metadata.managedFields", "metadata.resourceVersion");
 
     private final List<String> lines = new ArrayList<>();

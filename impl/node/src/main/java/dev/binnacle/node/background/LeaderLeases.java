@@ -107,7 +107,7 @@ public final class LeaderLeases implements StoreObserver {
         return renewals.sum();
     }
 
-    /** How many leases ended because nobody renewed them, while this member was the leader. Any thread. */
+    /** How many leases expired while this member was the leader. Any thread. */
     public long expirationCount() {
         return expirations.sum();
     }

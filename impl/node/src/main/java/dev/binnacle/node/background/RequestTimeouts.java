@@ -70,7 +70,7 @@ public final class RequestTimeouts implements StoreObserver {
         leaderRequests.retryAndExpire(nowNs);
     }
 
-    /** As in etcd, which tells these cases apart. */
+    /** As in etcd, which distinguishes these cases. */
     RequestFailure failureOf(long deadlineNs, boolean wasProposed) {
         LeadershipStatus leadership = state.leadership();
         if (!wasProposed) {

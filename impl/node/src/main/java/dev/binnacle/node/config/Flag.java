@@ -28,7 +28,7 @@ record Flag(String name, Kind kind, List<String> choices, String defaultValue, S
         URLS,
         LIST,
         CHOICE,
-        /** With or without a value, which nobody reads. */
+        /** With or without a value, which is ignored. */
         ANYTHING,
         ALIAS
     }

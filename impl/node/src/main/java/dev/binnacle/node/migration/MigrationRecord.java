@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A text file that tells which state of etcd's database was taken over. If etcd is started on its files again, the
+ * A text file that records which state of etcd's database was taken over. If etcd is started on its files again, the
  * database changes. Then there are two states, and a start must not choose one silently.
  */
 final class MigrationRecord {

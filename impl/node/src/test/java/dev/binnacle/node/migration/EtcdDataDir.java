@@ -65,7 +65,7 @@ final class EtcdDataDir {
         return directory.resolve("member/wal/0000000000000000-0000000000000000.wal");
     }
 
-    /** What etcd told after a restart on a copy of this data dir. */
+    /** What etcd reported after a restart on a copy of this data dir. */
     long expectedNumber(String name) {
         return Long.parseUnsignedLong(expected.getProperty(name));
     }

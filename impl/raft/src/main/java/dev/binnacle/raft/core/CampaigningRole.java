@@ -58,9 +58,9 @@ abstract sealed class CampaigningRole extends RaftRole permits PreCandidate, Can
         // While the member waits for its own disk, the timeout stands still: a new term would have to wait for the same
         // disk.
         if (hasRequestedVotes) {
-            node.electionClock().onTick();
+            node.electionTimer().onTick();
         }
-        if (node.electionClock().isExpired()) {
+        if (node.electionTimer().isExpired()) {
             node.campaign("no majority in time");
         }
     }

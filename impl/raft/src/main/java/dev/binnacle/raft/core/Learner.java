@@ -20,7 +20,7 @@ final class Learner extends PassiveRole {
 
     @Override
     void onElectionTimeout() {
-        node.electionClock().restart();
+        node.electionTimer().restart();
         if (node.leaderId() != HardState.NONE) {
             node.becomeFollower(node.term(), HardState.NONE, "no leader heard in time");
         }

@@ -42,9 +42,9 @@ abstract sealed class PassiveRole extends RaftRole permits Follower, Learner {
     @Override
     final void onTick() {
         reads.onTick();
-        node.electionClock().onTick();
+        node.electionTimer().onTick();
         // A sole voter has no other member that could lead.
-        if (node.electionClock().isExpired() || node.isSoleVoter()) {
+        if (node.electionTimer().isExpired() || node.isSoleVoter()) {
             onElectionTimeout();
         }
     }
@@ -59,7 +59,7 @@ abstract sealed class PassiveRole extends RaftRole permits Follower, Learner {
 
     @Override
     final boolean isInLease() {
-        return hasLeader() && !isLeaderConnectionLost && node.electionClock().isWithinMinimumTimeout();
+        return hasLeader() && !isLeaderConnectionLost && node.electionTimer().isWithinMinimumTimeout();
     }
 
     @Override
@@ -127,7 +127,7 @@ abstract sealed class PassiveRole extends RaftRole permits Follower, Learner {
     final void onUnreachable(long memberId) {
         if (hasLeader() && memberId == node.leaderId()) {
             isLeaderConnectionLost = true;
-            node.electionClock().expireSoon();
+            node.electionTimer().expireSoon();
         }
     }
 
@@ -280,7 +280,7 @@ abstract sealed class PassiveRole extends RaftRole permits Follower, Learner {
                 leaderId,
                 node.leaderId());
         isLeaderConnectionLost = false;
-        node.electionClock().restart();
+        node.electionTimer().restart();
     }
 
     private boolean hasLeader() {

@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 final class RaftNode {
     private final RaftConfig config;
     private final RaftLog log;
-    private final ElectionTimer electionClock;
+    private final ElectionTimer electionTimer;
     private final PersistQueue persistQueue = new PersistQueue();
     private final VoteHandler voteHandler = new VoteHandler(this);
     private final IncomingSnapshot incomingSnapshot = new IncomingSnapshot(this);
@@ -55,7 +55,7 @@ final class RaftNode {
         this.log = log;
         var random = new SplitMix64(config.seed() ^ config.memberId() * 0x9E3779B97F4A7C15L);
         this.nextReadRequestId = random.next() >>> 1;
-        this.electionClock = new ElectionTimer(config.timing(), random);
+        this.electionTimer = new ElectionTimer(config.timing(), random);
         this.term = hardState.term();
         this.votedFor = hardState.votedFor();
         this.requestedHardState = hardState;
@@ -76,8 +76,8 @@ final class RaftNode {
         return log;
     }
 
-    ElectionTimer electionClock() {
-        return electionClock;
+    ElectionTimer electionTimer() {
+        return electionTimer;
     }
 
     VoteHandler voteHandler() {
@@ -314,7 +314,7 @@ final class RaftNode {
     void becomeFollower(long nextTerm, long nextLeaderId, String reason) {
         advanceTerm(nextTerm);
         if (nextLeaderId != HardState.NONE) {
-            electionClock.restart();
+            electionTimer.restart();
         }
         changeRole(newPassiveRole(), nextLeaderId, reason);
     }
@@ -327,7 +327,7 @@ final class RaftNode {
      * spec: Raft!Timeout. Starts an election if this member may campaign, with a pre-vote if configured (thesis §9.6).
      */
     void campaign(String reason) {
-        electionClock.restart();
+        electionTimer.restart();
         if (!mayCampaign()) {
             becomeFollower(term, HardState.NONE, reason + ", but this member must not campaign now");
         } else if (config.usesPreVote()) {
@@ -351,13 +351,13 @@ final class RaftNode {
     /** spec: Raft!BecomeCandidate. */
     void becomeCandidate(boolean isTransfer, String reason) {
         advanceTerm(term + 1);
-        electionClock.restart();
+        electionTimer.restart();
         voteFor(id());
         changeRole(new Candidate(this, isTransfer), HardState.NONE, reason);
     }
 
     void becomeLeader() {
-        electionClock.restart(); // not used until leadership ends
+        electionTimer.restart(); // not used until leadership ends
         changeRole(new Leader(this), id(), "a majority voted for this member");
     }
 

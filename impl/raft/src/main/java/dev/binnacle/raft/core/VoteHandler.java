@@ -62,7 +62,7 @@ final class VoteHandler {
     /** spec: Raft!GrantVote. */
     private void grantVote(long candidateId) {
         node.voteFor(candidateId);
-        node.electionClock().restart();
+        node.electionTimer().restart();
         pendingGrant = reply(node.headerTo(candidateId), true, false);
         onPersisted();
     }

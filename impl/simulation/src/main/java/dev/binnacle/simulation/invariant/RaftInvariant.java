@@ -67,8 +67,8 @@ final class RaftInvariant {
         }
     }
 
-    /** What the facts say about a member. */
-    private static final class Member {
+    /** The state of a member that the facts were derived from. */
+    private static final class MemberFacts {
         private final int id;
         private final Log log = new Log("log", "lastIndex");
         private final Log diskLog = new Log("diskLog", "diskLastIndex");
@@ -77,13 +77,13 @@ final class RaftInvariant {
         private RoleName role = RoleName.FOLLOWER;
         private int commitBasis = FIRST_ENTRY; // index of the chosen entry that justifies the commit index
 
-        private Member(int id) {
+        private MemberFacts(int id) {
             this.id = id;
         }
     }
 
     private final InvariantMonitor monitor = new InvariantMonitor(RULES);
-    private final Map<Long, Member> members = new HashMap<>();
+    private final Map<Long, MemberFacts> members = new HashMap<>();
     private final Map<EntryId, Integer> entries = new HashMap<>();
     private final List<Integer> termOf = new ArrayList<>(List.of(0));
     private final List<Integer> configOf = new ArrayList<>(List.of(0));
@@ -101,9 +101,9 @@ final class RaftInvariant {
         return RULES.names();
     }
 
-    private Member member(MemberView view) {
+    private MemberFacts member(MemberView view) {
         return members.computeIfAbsent(view.id(), id -> {
-            Member member = new Member(id.intValue());
+            MemberFacts member = new MemberFacts(id.intValue());
             monitor.add("term", member.id, 0);
             monitor.add("diskTerm", member.id, 0);
             monitor.add("ack", 0, member.id, 0);
@@ -120,7 +120,7 @@ final class RaftInvariant {
 
     /** After a step, and after a start. */
     Optional<InvariantMonitor.Violation> check(MemberView view, RaftStatus status) {
-        Member member = member(view);
+        MemberFacts member = member(view);
         updateDisk(member, view.durableLog());
         updateLog(member, view.referenceLog());
         updateMemory(member, status);
@@ -129,14 +129,14 @@ final class RaftInvariant {
 
     /** A member that is down has no role. */
     void onDown(MemberView view) {
-        Member member = member(view);
+        MemberFacts member = member(view);
         updateDisk(member, view.durableLog());
         changeRole(member, member.memory.term(), RoleName.FOLLOWER);
     }
 
     /** A leader that crashes during a step may already have sent new entries and a new commit index. */
     void onSend(MemberView view, Message message) {
-        Member member = member(view);
+        MemberFacts member = member(view);
         int term = (int) message.term();
         if (message instanceof Message.VoteReply reply && reply.isGranted() && !reply.isPreVote()) {
             monitor.add("voteReply", term, member.id, (int) reply.to());
@@ -155,7 +155,7 @@ final class RaftInvariant {
         }
     }
 
-    private void acknowledge(Member member, int term, long index) {
+    private void acknowledge(MemberFacts member, int term, long index) {
         for (int i = (int) index; i >= 0 && !monitor.holds("ack", term, member.id, i); i--) {
             monitor.add("ack", term, member.id, i);
         }
@@ -163,7 +163,7 @@ final class RaftInvariant {
 
     // ---- disk and logs
 
-    private void updateDisk(Member member, LogContents contents) {
+    private void updateDisk(MemberFacts member, LogContents contents) {
         HardState now = contents.hardState();
         HardState before = member.disk;
         if (now.term() != before.term() || now.votedFor() != before.votedFor()) {
@@ -185,7 +185,7 @@ final class RaftInvariant {
                 index -> contents.entries().get(index - (int) contents.base().index() - 1));
     }
 
-    private void updateLog(Member member, ReferenceLog log) {
+    private void updateLog(MemberFacts member, ReferenceLog log) {
         update(member, member.log, (int) log.baseIndex(), (int) log.lastIndex(), log::entryAt);
     }
 
@@ -194,7 +194,7 @@ final class RaftInvariant {
     }
 
     /** Finds the changed entries from the end. Those up to {@code baseIndex} are in a snapshot, and committed. */
-    private void update(Member member, Log log, int baseIndex, int lastIndex, EntryReader reader) {
+    private void update(MemberFacts member, Log log, int baseIndex, int lastIndex, EntryReader reader) {
         int last = log.lastIndex();
         int kept = Math.min(last, lastIndex);
         while (kept > baseIndex && !isSame(reader.entryAt(kept), kept, log.entries.get(kept))) {
@@ -241,7 +241,7 @@ final class RaftInvariant {
 
     // ---- memory
 
-    private void updateMemory(Member member, RaftStatus status) {
+    private void updateMemory(MemberFacts member, RaftStatus status) {
         HardState now = status.hardState();
         HardState before = member.memory;
         if (now.term() != before.term() || status.role() != member.role) {
@@ -273,7 +273,7 @@ final class RaftInvariant {
         return chosen.getOrDefault(chosenIndex, NONE);
     }
 
-    private void changeRole(Member member, long term, RoleName role) {
+    private void changeRole(MemberFacts member, long term, RoleName role) {
         int before = (int) member.memory.term();
         monitor.remove("leader", member.id, before);
         monitor.remove("candidate", member.id, before);
@@ -301,7 +301,7 @@ final class RaftInvariant {
     // ---- leaders and commitment
 
     /** The log of the leader of a term. The first call records the election. */
-    private Log leaderLog(Member leader, int term) {
+    private Log leaderLog(MemberFacts leader, int term) {
         monitor.add("elected", term, leader.id);
         Log known = leaderLogs.get(term);
         if (known != null) {
