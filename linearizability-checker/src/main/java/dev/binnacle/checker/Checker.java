@@ -74,10 +74,13 @@ public final class Checker {
      *     returned anything that could be wrong
      */
     public static Report report(History history, CheckOptions options) {
+        return isEtcd(history)
+                ? reportEtcd(history, options)
+                : reportWithBuiltInModel(history.withLowerCaseFunctions(), options);
+    }
+
+    private static Report reportWithBuiltInModel(History history, CheckOptions options) {
         Expectation expected = options.expectation();
-        if (isEtcd(history)) {
-            return reportEtcd(history, options);
-        }
         String name = expected.model().isEmpty() ? Specifications.infer(history) : expected.model();
         Object initial = expected.initial() == Nil.NIL ? history.source().initial() : expected.initial();
         if (Workload.exists(name)) {

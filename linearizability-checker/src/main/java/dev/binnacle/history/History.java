@@ -3,6 +3,7 @@ package dev.binnacle.history;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * A history in columns: about 40 bytes for each operation and one {@link Shape} for equal ones. Operations are numbered in the
@@ -127,6 +128,30 @@ public final class History {
         }
         return new History(
                 new HistoryColumns(clients, changed, callNs, returnNs), events, more, source, places, clientNames);
+    }
+
+    /** Returns the same history with the names of its functions in lower case, as the built-in models have them. */
+    public History withLowerCaseFunctions() {
+        List<Shape> renamed = new ArrayList<>(shapes.size());
+        boolean isChanged = false;
+        for (Shape shape : shapes) {
+            String function = shape.function().toLowerCase(Locale.ROOT);
+            boolean isSame = function.equals(shape.function());
+            renamed.add(
+                    isSame
+                            ? shape
+                            : new Shape(function, shape.key(), shape.argument(), shape.result(), shape.outcome()));
+            isChanged |= !isSame;
+        }
+        return isChanged
+                ? new History(
+                        new HistoryColumns(clients, shapeOf, callNs, returnNs),
+                        events,
+                        renamed,
+                        source,
+                        places,
+                        clientNames)
+                : this;
     }
 
     /** The index into {@link #shapes()}. */

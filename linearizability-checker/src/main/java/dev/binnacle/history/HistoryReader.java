@@ -3,6 +3,8 @@ package dev.binnacle.history;
 import dev.binnacle.history.input.EdnReader;
 import dev.binnacle.history.input.InputFiles;
 import dev.binnacle.history.input.JepsenFile;
+import dev.binnacle.history.input.UnquotedCells;
+import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -144,9 +146,15 @@ public final class HistoryReader {
         return -1;
     }
 
-    /** Opens a file, decompresses it if it is compressed, and converts its text to UTF-8. */
+    /** Opens a file, decompresses it if it is compressed, converts its text to UTF-8, and removes the quoting of a spreadsheet. */
     public static InputStream open(Path file) throws IOException {
-        return InputFiles.open(file);
+        InputStream in = InputFiles.open(file);
+        try {
+            return UnquotedCells.fits(head(in)) ? new BufferedInputStream(new UnquotedCells(in)) : in;
+        } catch (IOException e) {
+            in.close();
+            throw e;
+        }
     }
 
     /** Returns the first few thousand bytes as text and leaves the stream at its start. */

@@ -123,7 +123,7 @@ final class JsonLinesFormat {
     private void readEvent(int client, Map<?, ?> record, long line) throws IOException {
         String type = text(record, "type");
         long timeNs = instant(record, "time");
-        if (type.equals("invoke")) {
+        if (type.equalsIgnoreCase("invoke")) {
             OpenCalls.Call call = new OpenCalls.Call(0, text(record, "f"), field(record, "value"));
             builder.locate(
                     calls.invoke(client, timeNs, call, field(record, "key")).operation(), false, line, -1);

@@ -60,6 +60,8 @@ public final class EtcdJsonLines {
                 EtcdJsonFields fields = EtcdJsonFields.of(next.get());
                 if (fields.has("f")) {
                     add(builder, fields, firstLine + reader.line() - 1);
+                } else if (fields.has("client") && fields.has("call")) {
+                    throw new IOException("the request has no \"f\"");
                 }
             }
         } catch (IOException | IllegalArgumentException | ArithmeticException e) {
@@ -74,7 +76,7 @@ public final class EtcdJsonLines {
     }
 
     private static void add(HistoryBuilder builder, EtcdJsonFields fields, long line) throws IOException {
-        String outcome = fields.text("outcome").strip().toLowerCase(Locale.ROOT);
+        String outcome = keyword(fields, "outcome");
         boolean isUnknown = outcome.equals("info");
         if (!isUnknown && !outcome.equals("ok")) {
             if (outcome.equals("fail")) {
@@ -87,7 +89,7 @@ public final class EtcdJsonLines {
         if (returned < call) {
             throw new IOException("the request returns at " + returned + ", before its call at " + call);
         }
-        String function = fields.text("f");
+        String function = keyword(fields, "f");
         Object request = function.equals("watch") ? watch(fields) : request(fields);
         Object response = isUnknown || function.equals("watch") ? Nil.NIL : response(fields);
         Shape shape = new Shape(
@@ -100,8 +102,12 @@ public final class EtcdJsonLines {
         builder.locate(operation, false, line, -1);
     }
 
+    private static String keyword(EtcdJsonFields fields, String name) throws IOException {
+        return fields.text(name).strip().toLowerCase(Locale.ROOT);
+    }
+
     private static EtcdRequest request(EtcdJsonFields fields) throws IOException {
-        return switch (fields.text("f")) {
+        return switch (keyword(fields, "f")) {
             case "put", "delete" -> EtcdRequest.single(step(fields));
             case "range", "get" ->
                 new EtcdRequest.Range(
@@ -116,7 +122,7 @@ public final class EtcdJsonLines {
             case "grant" -> new EtcdRequest.Grant(fields.number("lease", 0));
             case "revoke" -> new EtcdRequest.Revoke(fields.number("lease", 0));
             case "compact" -> new EtcdRequest.Compact(fields.number("at", 0));
-            default -> throw new IOException("unknown request \"" + fields.text("f") + "\"");
+            default -> throw new IOException("unknown request \"" + keyword(fields, "f") + "\"");
         };
     }
 
@@ -129,12 +135,12 @@ public final class EtcdJsonLines {
     }
 
     private static Step step(EtcdJsonFields fields) throws IOException {
-        return switch (fields.text("f")) {
+        return switch (keyword(fields, "f")) {
             case "put" -> new Put(fields.text("key"), fields.text("value"), fields.number("lease", 0));
             case "delete" -> new Delete(fields.text("key"), fields.text("end"));
             case "range", "get" -> new Get(fields.text("key"), fields.text("end"), fields.number("limit", 0));
             default ->
-                throw new IOException("unknown step \"" + fields.text("f") + "\"; there are put, delete and range");
+                throw new IOException("unknown step \"" + keyword(fields, "f") + "\"; there are put, delete and range");
         };
     }
 
@@ -170,12 +176,12 @@ public final class EtcdJsonLines {
         if (fields.has("error")) {
             return EtcdResponse.error(revision, fields.text("error"));
         }
-        List<Result> results = switch (fields.text("f")) {
+        List<Result> results = switch (keyword(fields, "f")) {
             case "put", "delete", "range", "get" -> singleResult(result(fields));
             case "txn" -> results(fields.list("results"));
             default -> List.of();
         };
-        boolean succeeded = !fields.text("f").equals("txn") || fields.flag("succeeded");
+        boolean succeeded = !keyword(fields, "f").equals("txn") || fields.flag("succeeded");
         return new EtcdResponse(revision, succeeded, results, "");
     }
 

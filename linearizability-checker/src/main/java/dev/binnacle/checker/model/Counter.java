@@ -45,6 +45,7 @@ public record Counter(Long initial) implements Specification<Long> {
         if (Values.canonical(value) instanceof Long number) {
             return number;
         }
-        throw new IllegalArgumentException("a counter needs whole numbers, not " + value);
+        throw new IllegalArgumentException("a counter needs whole numbers, not "
+                + (value instanceof String ? "the text \"" + value + "\"" : value));
     }
 }

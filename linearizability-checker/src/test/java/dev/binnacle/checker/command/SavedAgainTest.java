@@ -13,6 +13,8 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -48,6 +50,12 @@ class SavedAgainTest {
             1\t:ok\t:read\t"\u00f6"
             """;
 
+    private static final String ETCD = """
+            {"format":"binnacle-history","version":1,"model":"etcd"}
+            {"client":1,"f":"put","key":"a","value":"\u00e4","call":1,"return":2,"outcome":"ok","revision":2}
+            {"client":2,"f":"get","key":"a","call":3,"return":4,"outcome":"ok","revision":2,"kvs":[{"key":"a","value":"\u00f6"}]}
+            """;
+
     @TempDir
     Path directory;
 
@@ -61,14 +69,14 @@ class SavedAgainTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE", "UTF-32", "UTF-32LE", "windows-1252"})
     void in_any_encoding(String charset) throws Exception {
-        for (String text : new String[] {EDN, JSON, TEXT}) {
+        for (String text : new String[] {EDN, JSON, TEXT, ETCD}) {
             assertViolation(text.getBytes(Charset.forName(charset)), charset);
         }
     }
 
     @Test
     void with_a_byte_order_mark() throws Exception {
-        for (String text : new String[] {EDN, JSON, TEXT}) {
+        for (String text : new String[] {EDN, JSON, TEXT, ETCD}) {
             assertViolation(("\uFEFF" + text).getBytes(StandardCharsets.UTF_8), "UTF-8");
             assertViolation(("\uFEFF" + text).getBytes(StandardCharsets.UTF_16LE), "UTF-16LE");
         }
@@ -77,14 +85,14 @@ class SavedAgainTest {
     @ParameterizedTest
     @ValueSource(strings = {"\r\n", "\r", "\n\n", " \n   \n"})
     void with_any_line_end(String lineEnd) throws Exception {
-        for (String text : new String[] {EDN, JSON, TEXT}) {
+        for (String text : new String[] {EDN, JSON, TEXT, ETCD}) {
             assertViolation(text.replace("\n", lineEnd).getBytes(StandardCharsets.UTF_8), lineEnd);
         }
     }
 
     @Test
     void with_a_title_above_and_a_fence_around_it() throws Exception {
-        for (String text : new String[] {EDN, JSON, TEXT}) {
+        for (String text : new String[] {EDN, JSON, TEXT, ETCD}) {
             assertViolation(("Run 7 (it's \"odd\")\n\n" + text).getBytes(StandardCharsets.UTF_8), "title");
             assertViolation(("```\n" + text + "```\n").getBytes(StandardCharsets.UTF_8), "fence");
         }
@@ -94,6 +102,27 @@ class SavedAgainTest {
     void edn_with_semicolons_or_tabs_between_the_fields() throws Exception {
         assertViolation(EDN.replace(',', ';').getBytes(StandardCharsets.UTF_8), "semicolons");
         assertViolation(EDN.replace(", ", "\t").getBytes(StandardCharsets.UTF_8), "tabs");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {",", ";", "\t"})
+    void with_the_quoted_and_empty_cells_of_a_spreadsheet(String separator) throws Exception {
+        for (String text : new String[] {EDN, JSON, TEXT, ETCD}) {
+            String saved = text.lines()
+                    .map(line -> Arrays.stream(line.split("[,\t]", -1))
+                            .map(cell -> cell.contains("\"") ? '"' + cell.replace("\"", "\"\"") + '"' : cell)
+                            .collect(Collectors.joining(separator, "", separator + separator + "\r\n")))
+                    .collect(Collectors.joining());
+            assertViolation(saved.getBytes(StandardCharsets.UTF_8), saved);
+        }
+    }
+
+    @Test
+    void with_functions_in_capital_letters() throws Exception {
+        for (String text : new String[] {EDN, JSON, TEXT, ETCD}) {
+            assertViolation(
+                    text.replace("write", "Write").replace("put", "PUT").getBytes(StandardCharsets.UTF_8), text);
+        }
     }
 
     private enum Compression {
