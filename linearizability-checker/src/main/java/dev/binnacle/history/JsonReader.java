@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -173,7 +174,7 @@ public final class JsonReader {
                 throw new IOException("the input ends in a string");
             }
             if (length == text.length) {
-                text = java.util.Arrays.copyOf(text, length * 2);
+                text = Arrays.copyOf(text, length * 2);
             }
             text[length++] = (byte) current;
             advance();

@@ -14,8 +14,7 @@ import java.util.List;
 public record Shape(String function, Object key, Object argument, Object result, Outcome outcome) {
 
     // Not the generated methods: they are linked at their first call, which takes 20 ms of a check of 40 ms and cannot
-    // be
-    // stored in the archive of classes (JDK 17).
+    // be stored in the archive of classes (JDK 17).
     @Override
     public boolean equals(Object other) {
         return other instanceof Shape that

@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -221,7 +222,7 @@ public final class BenchCommand extends Subcommand {
 
     private int printVerdict(RunSummary run, Path page) {
         ValidatorResult worst = run.validators().stream()
-                .max(java.util.Comparator.comparing(ValidatorResult::verdict))
+                .max(Comparator.comparing(ValidatorResult::verdict))
                 .orElseThrow();
         worst.evidence().forEach(evidence -> out().println("  " + evidence.text()));
         out().println(run.verdict() + "  bench  " + worst.summary() + "  " + page);

@@ -28,7 +28,7 @@ final class BenchConnection implements AutoCloseable {
 
     private final SocketChannel channel;
     private final SelectionKey key;
-    private final PreparedRequest calls;
+    private final PreparedRequest request;
     private final ResponseListener listener;
     private final GrpcStatusDecoder status;
     private final ByteBuffer in = ByteBuffer.allocateDirect(BUFFER_BYTES);
@@ -54,7 +54,7 @@ final class BenchConnection implements AutoCloseable {
             ResponseListener listener)
             throws IOException {
         this.channel = channel;
-        this.calls = request;
+        this.request = request;
         this.listener = listener;
         this.status = new GrpcStatusDecoder();
         this.firstHeaders = Http2Frames.firstHeaders(request.path(), address.getHostString() + ":" + address.getPort());
@@ -77,10 +77,10 @@ final class BenchConnection implements AutoCloseable {
 
     /** Whether a call can be sent now: there is room in the server's flow-control window and in the buffer. */
     boolean hasRoom() {
-        int bytes = 2 * Http2Frames.HEADER_BYTES + firstHeaders.length + calls.message().length;
+        int bytes = 2 * Http2Frames.HEADER_BYTES + firstHeaders.length + request.message().length;
         return outstanding < concurrentStreamsMax
                 && startsNs[slot(nextStream)] == 0
-                && sendWindowBytes >= calls.message().length
+                && sendWindowBytes >= request.message().length
                 && out.remaining() >= bytes + 64; // leaves room for acknowledgements
     }
 
@@ -89,9 +89,9 @@ final class BenchConnection implements AutoCloseable {
         byte[] headers = nextStream == 1 ? firstHeaders : laterHeaders;
         Http2Frames.header(out, headers.length, Http2Frames.HEADERS, Http2Frames.END_HEADERS, nextStream);
         out.put(headers);
-        Http2Frames.header(out, calls.message().length, Http2Frames.DATA, Http2Frames.END_STREAM, nextStream);
-        calls.write(out, number);
-        sendWindowBytes -= calls.message().length;
+        Http2Frames.header(out, request.message().length, Http2Frames.DATA, Http2Frames.END_STREAM, nextStream);
+        request.write(out, number);
+        sendWindowBytes -= request.message().length;
         startsNs[slot(nextStream)] = startNs;
         outstanding++;
         nextStream += 2;

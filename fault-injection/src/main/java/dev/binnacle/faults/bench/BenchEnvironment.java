@@ -2,6 +2,7 @@ package dev.binnacle.faults.bench;
 
 import dev.binnacle.cli.Main;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ final class BenchEnvironment {
                     .getCodeSource()
                     .getLocation()
                     .toURI());
-        } catch (java.net.URISyntaxException e) {
+        } catch (URISyntaxException e) {
             throw new IOException("cannot find the directory of the command's classes", e);
         }
         for (Path directory = start.toAbsolutePath(); directory != null; directory = directory.getParent()) {

@@ -40,7 +40,7 @@ final class LoadDriver implements BenchConnection.ResponseListener {
         }
     }
 
-    private final LoadOptions plan;
+    private final LoadOptions options;
     private final Selector selector;
     private final List<BenchConnection> connections = new ArrayList<>();
     private final Histogram latenciesUs = new Histogram(LATENCY_MAX_US, 3);
@@ -54,36 +54,36 @@ final class LoadDriver implements BenchConnection.ResponseListener {
     private long totalOk;
     private long failed;
 
-    private LoadDriver(LoadOptions plan, Selector selector) {
-        this.plan = plan;
+    private LoadDriver(LoadOptions options, Selector selector) {
+        this.options = options;
         this.selector = selector;
     }
 
     /** Returns when the measured time is over and all responses have arrived or timed out. */
-    static LoadResult run(LoadOptions plan) throws IOException {
+    static LoadResult run(LoadOptions options) throws IOException {
         try (Selector selector = Selector.open()) {
-            return new LoadDriver(plan, selector).run();
+            return new LoadDriver(options, selector).run();
         }
     }
 
     private LoadResult run() throws IOException {
         Thread wakeupThread = null;
         try {
-            for (int number = 0; number < plan.connections(); number++) {
-                connections.add(BenchConnection.open(plan.address(), selector, plan.request(), this));
+            for (int number = 0; number < options.connections(); number++) {
+                connections.add(BenchConnection.open(options.address(), selector, options.request(), this));
             }
             beginNs = System.nanoTime();
-            fromNs = beginNs + plan.warmUpNs();
-            toNs = fromNs + plan.measureNs();
-            if (plan.model().isOpen()) {
+            fromNs = beginNs + options.warmUpNs();
+            toNs = fromNs + options.measureNs();
+            if (options.model().isOpen()) {
                 wakeupThread = startWakeupThread();
             }
             runUntil(toNs);
-            if (plan.model().isOpen()) {
+            if (options.model().isOpen()) {
                 sendDueRequests(toNs - 1); // requests that became due during the last wait
             }
             drain();
-            return new LoadResult(latenciesUs, ok, failed, plan.measureNs(), totalOk);
+            return new LoadResult(latenciesUs, ok, failed, options.measureNs(), totalOk);
         } finally {
             if (wakeupThread != null) {
                 wakeupThread.interrupt();
@@ -103,11 +103,11 @@ final class LoadDriver implements BenchConnection.ResponseListener {
 
     /** Sends the requests that are due (open loop) or that fill the connections (closed loop). */
     private void sendRequests(long untilNs) throws IOException {
-        if (plan.model().isOpen()) {
+        if (options.model().isOpen()) {
             sendDueRequests(untilNs);
         } else {
             for (BenchConnection connection : connections) {
-                while (connection.outstanding() < plan.model().streams() && connection.hasRoom()) {
+                while (connection.outstanding() < options.model().streams() && connection.hasRoom()) {
                     connection.send(System.nanoTime(), sent++);
                 }
             }
@@ -132,12 +132,12 @@ final class LoadDriver implements BenchConnection.ResponseListener {
     }
 
     private long intendedNs(long number) {
-        return beginNs + (long) (number * 1e9 / plan.model().requestsPerSecond());
+        return beginNs + (long) (number * 1e9 / options.model().requestsPerSecond());
     }
 
     private void receiveResponses(long endNs) throws IOException {
         long restMs = Math.max(1, (endNs - System.nanoTime()) / 1_000_000);
-        selector.select(Math.min(restMs, plan.model().isOpen() ? 1 : 100));
+        selector.select(Math.min(restMs, options.model().isOpen() ? 1 : 100));
         for (SelectionKey key : selector.selectedKeys()) {
             BenchConnection connection = (BenchConnection) key.attachment();
             if (key.isValid() && key.isReadable()) {
@@ -164,13 +164,13 @@ final class LoadDriver implements BenchConnection.ResponseListener {
                 addUnanswered(startNs);
             }
         }
-        while (plan.model().isOpen() && intendedNs(sent) < toNs) {
+        while (options.model().isOpen() && intendedNs(sent) < toNs) {
             addUnanswered(intendedNs(sent++));
         }
     }
 
     private void addUnanswered(long startNs) {
-        if (startNs >= fromNs && (plan.model().isOpen() || startNs < toNs)) {
+        if (startNs >= fromNs && (options.model().isOpen() || startNs < toNs)) {
             failed++;
             recordLatency(System.nanoTime() - startNs);
         }
@@ -184,7 +184,7 @@ final class LoadDriver implements BenchConnection.ResponseListener {
             ok += isOk ? 1 : 0;
             failed += isOk ? 0 : 1;
         }
-        boolean isMeasured = plan.model().isOpen() ? startNs >= fromNs : now >= fromNs && now < toNs;
+        boolean isMeasured = options.model().isOpen() ? startNs >= fromNs : now >= fromNs && now < toNs;
         if (isMeasured) {
             recordLatency(now - startNs);
         }
@@ -196,7 +196,7 @@ final class LoadDriver implements BenchConnection.ResponseListener {
 
     /** Wakes the selector when a request is due; the time-outs of the selector are too coarse. */
     private Thread startWakeupThread() {
-        double perSecond = plan.model().requestsPerSecond();
+        double perSecond = options.model().requestsPerSecond();
         long stepNs = Math.max(100_000L, (long) (1e9 / perSecond));
         Thread thread = new Thread(
                 () -> {

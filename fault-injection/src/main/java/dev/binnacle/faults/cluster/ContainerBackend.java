@@ -42,7 +42,7 @@ public final class ContainerBackend implements ClusterBackend {
     private static final int CLEAN_ATTEMPTS_MAX = 10;
     private static final long CLEAN_RETRY_NS = 500_000_000L;
 
-    private final ClusterReservation slot;
+    private final ClusterReservation reservation;
     private final SystemUnderTest system;
     private final DockerClient docker = DockerClientFactory.lazyClient();
     private final List<String> members = new ArrayList<>();
@@ -53,7 +53,7 @@ public final class ContainerBackend implements ClusterBackend {
     private final Network bridge;
 
     public ContainerBackend(ClusterReservation reservation, SystemUnderTest system) throws IOException {
-        this.slot = reservation;
+        this.reservation = reservation;
         this.system = system;
         removeLeftovers(reservation);
         reservation.setBackendCleaner(ContainerBackend::removeLeftovers);
@@ -88,7 +88,7 @@ public final class ContainerBackend implements ClusterBackend {
     }
 
     private Map<String, String> label() {
-        return Map.of(LABEL, Integer.toString(slot.number()));
+        return Map.of(LABEL, Integer.toString(reservation.number()));
     }
 
     /** Removes what a crashed campaign left under this reservation. Returns the names of the removed items. */
@@ -148,7 +148,7 @@ public final class ContainerBackend implements ClusterBackend {
     }
 
     private String addressPrefix() {
-        return "172.31." + (FIRST_SUBNET + slot.number()) + ".";
+        return "172.31." + (FIRST_SUBNET + reservation.number()) + ".";
     }
 
     private String address(String member) {
@@ -228,7 +228,7 @@ public final class ContainerBackend implements ClusterBackend {
         }
         if (!memberLaunch.environment().isEmpty()) {
             Path library = HostCapabilities.fakeTimeLibrary().orElseThrow();
-            Path clocks = slot.directory().resolve("clocks");
+            Path clocks = reservation.directory().resolve("clocks");
             container.withFileSystemBind(library.toString(), library.toString(), BindMode.READ_ONLY);
             container.withFileSystemBind(clocks.toString(), clocks.toString(), BindMode.READ_ONLY);
         }

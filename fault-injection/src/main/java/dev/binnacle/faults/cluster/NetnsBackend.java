@@ -22,12 +22,12 @@ public final class NetnsBackend implements ClusterBackend {
     private static final int CLIENT_PORT = 2379;
     private static final int PEER_PORT = 2380;
 
-    private final ClusterReservation slot;
+    private final ClusterReservation reservation;
     private final List<String> members = new ArrayList<>();
     private final NetnsNetwork network;
 
     public NetnsBackend(ClusterReservation reservation) throws IOException {
-        this.slot = reservation;
+        this.reservation = reservation;
         this.network = new NetnsNetwork(new NamedNamespaces());
         String hubNamespace = reservation.namespace("hub");
         String veth = "binn" + reservation.number();
@@ -60,7 +60,7 @@ public final class NetnsBackend implements ClusterBackend {
     }
 
     private String addressPrefix() {
-        return "10.77." + (FIRST_SUBNET + slot.number()) + ".";
+        return "10.77." + (FIRST_SUBNET + reservation.number()) + ".";
     }
 
     /**
@@ -68,7 +68,7 @@ public final class NetnsBackend implements ClusterBackend {
      * netns exec} would also create a mount namespace, which keeps other members' disks in use.)
      */
     private List<String> commandPrefix(String member) {
-        return List.of("nsenter", "--net=/run/netns/" + slot.namespace(member), "--");
+        return List.of("nsenter", "--net=/run/netns/" + reservation.namespace(member), "--");
     }
 
     private String address(String member) {
@@ -78,14 +78,15 @@ public final class NetnsBackend implements ClusterBackend {
     @Override
     public void prepareMember(String member) throws IOException {
         members.add(member);
-        Shell.script("""
+        Shell.script(
+                """
                 ip netns add %1$s
                 ip -n %2$s link add v%3$s type veth peer name eth0 netns %1$s
                 ip -n %2$s link set v%3$s master br0 up
                 ip -n %1$s addr add %4$s/24 dev eth0
                 ip -n %1$s link set eth0 up
                 ip -n %1$s link set lo up
-                """.formatted(slot.namespace(member), slot.namespace("hub"), member, address(member)));
+                """.formatted(reservation.namespace(member), reservation.namespace("hub"), member, address(member)));
     }
 
     @Override
@@ -117,11 +118,11 @@ public final class NetnsBackend implements ClusterBackend {
     public void close() throws IOException {
         network.close();
         for (String member : members) {
-            if (Files.exists(Path.of("/run/netns", slot.namespace(member)))) {
-                Shell.run("ip", "netns", "delete", slot.namespace(member));
+            if (Files.exists(Path.of("/run/netns", reservation.namespace(member)))) {
+                Shell.run("ip", "netns", "delete", reservation.namespace(member));
             }
         }
-        Shell.run("ip", "netns", "delete", slot.namespace("hub"));
+        Shell.run("ip", "netns", "delete", reservation.namespace("hub"));
     }
 
     /** Network namespaces that exist as long as the reservation, independent of processes. */
@@ -138,12 +139,12 @@ public final class NetnsBackend implements ClusterBackend {
 
         @Override
         public void setLinkUp(String member, boolean isUp) throws IOException {
-            Shell.run("ip", "-n", slot.namespace("hub"), "link", "set", "v" + member, isUp ? "up" : "down");
+            Shell.run("ip", "-n", reservation.namespace("hub"), "link", "set", "v" + member, isUp ? "up" : "down");
         }
 
         @Override
         public String linkState(String member) throws IOException {
-            return Shell.run("ip", "-n", slot.namespace("hub"), "-o", "link", "show", "v" + member);
+            return Shell.run("ip", "-n", reservation.namespace("hub"), "-o", "link", "show", "v" + member);
         }
     }
 }

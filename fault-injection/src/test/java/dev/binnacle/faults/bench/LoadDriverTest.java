@@ -124,16 +124,16 @@ class LoadDriverTest {
         public void put(PutRequest request, StreamObserver<PutResponse> response) {
             receivedKeys.add(request.getKey().toStringUtf8());
             valueBytes.add(request.getValue().size());
-            answer(response, PutResponse.getDefaultInstance());
+            respond(response, PutResponse.getDefaultInstance());
         }
 
         @Override
         public void range(RangeRequest request, StreamObserver<RangeResponse> response) {
             receivedKeys.add(request.getKey().toStringUtf8());
-            answer(response, RangeResponse.getDefaultInstance());
+            respond(response, RangeResponse.getDefaultInstance());
         }
 
-        private <T> void answer(StreamObserver<T> responseObserver, T response) {
+        private <T> void respond(StreamObserver<T> responseObserver, T response) {
             if (isFailing) {
                 responseObserver.onError(
                         Status.UNAVAILABLE.withDescription("not now").asRuntimeException());

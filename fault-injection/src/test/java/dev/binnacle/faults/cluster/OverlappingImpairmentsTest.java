@@ -19,11 +19,11 @@ class OverlappingImpairmentsTest {
 
     @Test
     void the_later_of_two_impairments_of_a_link_applies(@TempDir Path directory) throws IOException {
-        CampaignClusterConfig plan = new CampaignClusterConfig(2, 500, false, false, directory.resolve("logs"));
+        CampaignClusterConfig config = new CampaignClusterConfig(2, 500, false, false, directory.resolve("logs"));
         SystemUnderTest system = new SystemUnderTest("stand-in", "1", List.of(), List.of(), List.of(), Map.of());
         IdleProcessBackend backend = new IdleProcessBackend(1, member -> {}, new NoOpNetwork());
 
-        try (CampaignCluster cluster = new CampaignCluster(system, backend, plan, directory)) {
+        try (CampaignCluster cluster = new CampaignCluster(system, backend, config, directory)) {
             cluster.addImpairments("9", Map.of(LINK, new LinkImpairment.Delay(80, 0)));
             cluster.addImpairments("10", Map.of(LINK, new LinkImpairment.Cut()));
             assertThat(cluster.impairments()).containsExactly(Map.entry(LINK, new LinkImpairment.Cut()));

@@ -8,7 +8,10 @@ import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -39,7 +42,7 @@ class LmdbBackendProperties {
 
     private static void deleteTree(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(java.util.Comparator.reverseOrder()).toList()) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }
         }
@@ -117,7 +120,7 @@ class LmdbBackendProperties {
         /** Few different keys, so that operations often use the same one. Long keys differ only in their last byte. */
         private byte[] key() {
             byte[] key = new byte[KEY_SIZES[random.nextInt(KEY_SIZES.length)]];
-            java.util.Arrays.fill(key, (byte) (random.nextInt(2) * 0x80));
+            Arrays.fill(key, (byte) (random.nextInt(2) * 0x80));
             key[key.length - 1] = (byte) random.nextInt(3);
             return key;
         }
@@ -127,7 +130,7 @@ class LmdbBackendProperties {
             modelAtLastEntry = model.copy();
         }
 
-        private void applyToBoth(java.util.function.Consumer<StorageBackend> action) {
+        private void applyToBoth(Consumer<StorageBackend> action) {
             action.accept(real);
             action.accept(model);
         }

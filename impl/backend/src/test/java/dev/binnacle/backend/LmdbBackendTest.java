@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
@@ -185,7 +186,7 @@ class LmdbBackendTest {
             backend.markApplied(1, 1);
             backend.flush();
             backend.append(3, 0, record(3, 0, 10));
-            var seen = new java.util.ArrayList<Long>();
+            var seen = new ArrayList<Long>();
 
             backend.scan(1, 9, (main, sub, record) -> {
                 assertThat(backend.read(3, 0)).isNotNull();

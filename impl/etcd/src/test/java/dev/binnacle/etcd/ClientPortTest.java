@@ -20,6 +20,7 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
@@ -162,9 +163,9 @@ class ClientPortTest {
                     new Socket(server.address().getAddress(), server.address().getPort())) {
                 socket.setSoTimeout(60_000);
                 socket.getOutputStream().write(garbage.getBytes(UTF_8));
-                String answer = new String(socket.getInputStream().readAllBytes(), UTF_8); // until it is closed
+                String received = new String(socket.getInputStream().readAllBytes(), UTF_8); // until it is closed
 
-                assertThat(answer).doesNotContain("200 OK");
+                assertThat(received).doesNotContain("200 OK");
             }
         }
         assertThat(server.put("k", "v")).isEqualTo(2);
@@ -197,7 +198,7 @@ class ClientPortTest {
 
     @Test
     void an_address_in_use_is_reported_with_the_remedy() throws IOException {
-        try (ServerSocket taken = new ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress());
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 InMemoryMember member = new InMemoryMember()) {
             ServerConfig config =
                     ServerConfig.withDefaults(List.of(URI.create("http://127.0.0.1:" + taken.getLocalPort())));

@@ -42,7 +42,7 @@ class GatewayTest {
     }
 
     /** A request of the transcript and etcd's response: the status, then the lines of the body. */
-    private record RecordedExchange(String method, String path, String body, List<String> answer) {
+    private record RecordedExchange(String method, String path, String body, List<String> responseText) {
         static RecordedExchange of(List<String> lines) {
             String[] request = lines.get(0).split(" ", 4);
             return new RecordedExchange(
@@ -64,23 +64,23 @@ class GatewayTest {
     @Test
     void every_response_equals_etcds() throws Exception {
         for (RecordedExchange exchange : transcript()) {
-            assertThat(answer(exchange)).as("%s", exchange).isEqualTo(exchange.answer());
+            assertThat(responseText(exchange)).as("%s", exchange).isEqualTo(exchange.responseText());
         }
     }
 
     /** Reads as many lines as expected, because a stream may stay open. */
-    private List<String> answer(RecordedExchange exchange) throws Exception {
-        HttpResponse<InputStream> response = ask(exchange.method(), exchange.path(), exchange.body());
-        List<String> answer = new ArrayList<>(List.of(Integer.toString(response.statusCode())));
+    private List<String> responseText(RecordedExchange exchange) throws Exception {
+        HttpResponse<InputStream> response = send(exchange.method(), exchange.path(), exchange.body());
+        List<String> responseText = new ArrayList<>(List.of(Integer.toString(response.statusCode())));
         try (BufferedReader body = lines(response)) {
-            while (answer.size() < exchange.answer().size()) {
-                answer.add(withoutIdentity(String.valueOf(body.readLine())));
+            while (responseText.size() < exchange.responseText().size()) {
+                responseText.add(withoutIdentity(String.valueOf(body.readLine())));
             }
         }
-        return answer;
+        return responseText;
     }
 
-    private HttpResponse<InputStream> ask(String method, String path, String body, String... headers)
+    private HttpResponse<InputStream> send(String method, String path, String body, String... headers)
             throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(
                         URI.create("http://127.0.0.1:" + server.address().getPort() + path))
@@ -97,9 +97,9 @@ class GatewayTest {
 
     /** Returns the status and the complete body. */
     private String post(String path, String body, String... headers) throws Exception {
-        HttpResponse<InputStream> response = ask("POST", path, body, headers);
-        try (InputStream answer = response.body()) {
-            return response.statusCode() + " " + new String(answer.readAllBytes(), UTF_8);
+        HttpResponse<InputStream> response = send("POST", path, body, headers);
+        try (InputStream responseText = response.body()) {
+            return response.statusCode() + " " + new String(responseText.readAllBytes(), UTF_8);
         }
     }
 
@@ -172,7 +172,7 @@ class GatewayTest {
 
     @Test
     void a_disconnected_client_leaves_no_watch() throws Exception {
-        try (BufferedReader watch = lines(ask("POST", "/v3/watch", "{\"create_request\":{\"key\":\"aw==\"}}"))) {
+        try (BufferedReader watch = lines(send("POST", "/v3/watch", "{\"create_request\":{\"key\":\"aw==\"}}"))) {
             assertThat(watch.readLine()).contains("\"created\":true");
             assertThat(server.member.watchStreamClosed.getCount()).isEqualTo(1);
         }
@@ -182,7 +182,7 @@ class GatewayTest {
 
     @Test
     void a_client_that_does_not_read_misses_nothing() throws Exception {
-        try (BufferedReader watch = lines(ask("POST", "/v3/watch", "{\"create_request\":{\"key\":\"aw==\"}}"))) {
+        try (BufferedReader watch = lines(send("POST", "/v3/watch", "{\"create_request\":{\"key\":\"aw==\"}}"))) {
             watch.readLine();
             String large = "x".repeat(10_000);
             for (int i = 0; i < 1000; i++) { // more than the buffers of sockets and queue hold
@@ -241,7 +241,7 @@ class GatewayTest {
 
     @Test
     void a_stopping_server_ends_its_streams_with_an_error() throws Exception {
-        try (BufferedReader watch = lines(ask("POST", "/v3/watch", "{\"create_request\":{\"key\":\"aw==\"}}"))) {
+        try (BufferedReader watch = lines(send("POST", "/v3/watch", "{\"create_request\":{\"key\":\"aw==\"}}"))) {
             watch.readLine();
             server.etcdServer.stop(Duration.ofSeconds(5));
 

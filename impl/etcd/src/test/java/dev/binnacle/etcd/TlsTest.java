@@ -126,7 +126,7 @@ class TlsTest {
         assertThat(TestServer.errorOf(() -> put(context)))
                 .isEqualTo("PERMISSION_DENIED: etcdserver: permission denied");
 
-        assertThat(ask(HttpClient.Version.HTTP_1_1, "/v3/kv/range", TlsTest::post))
+        assertThat(send(HttpClient.Version.HTTP_1_1, "/v3/kv/range", TlsTest::post))
                 .startsWith("CommonName of client sending a request against gateway will be ignored");
 
         Principal root = new Principal("root", Long.MAX_VALUE);
@@ -181,9 +181,9 @@ class TlsTest {
     @Test
     void http_works_in_both_versions() throws Exception {
         for (HttpClient.Version version : HttpClient.Version.values()) {
-            assertThat(ask(version, "/health", HttpRequest.Builder::GET))
+            assertThat(send(version, "/health", HttpRequest.Builder::GET))
                     .isEqualTo("{\"health\":\"true\",\"reason\":\"\"}");
-            assertThat(ask(version, "/v3/kv/range", TlsTest::post)).startsWith("{\"header\":{");
+            assertThat(send(version, "/v3/kv/range", TlsTest::post)).startsWith("{\"header\":{");
         }
     }
 
@@ -191,7 +191,7 @@ class TlsTest {
         return request.POST(HttpRequest.BodyPublishers.ofString("{\"key\":\"aw==\"}"));
     }
 
-    private String ask(HttpClient.Version version, String path, UnaryOperator<HttpRequest.Builder> method)
+    private String send(HttpClient.Version version, String path, UnaryOperator<HttpRequest.Builder> method)
             throws Exception {
         HttpRequest.Builder request = HttpRequest.newBuilder(
                 URI.create("https://127.0.0.1:" + address().getPort() + path));

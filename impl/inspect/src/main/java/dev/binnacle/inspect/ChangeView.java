@@ -13,6 +13,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -70,7 +71,7 @@ final class ChangeView {
         }
         return text.endsWith("d")
                 ? Duration.ofDays(Long.parseLong(text.substring(0, text.length() - 1)))
-                : Duration.parse("PT" + text.toUpperCase(java.util.Locale.ROOT));
+                : Duration.parse("PT" + text.toUpperCase(Locale.ROOT));
     }
 
     private void printHeading(long start, List<Change> changes) {

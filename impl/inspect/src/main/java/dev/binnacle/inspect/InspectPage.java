@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Base64;
 import java.util.zip.GZIPOutputStream;
 
@@ -44,7 +45,7 @@ final class InspectPage {
                 .replace("DATA", compress(new Gson().toJson(data)));
         Path unfinished = file.toAbsolutePath().resolveSibling(file.getFileName() + ".part");
         Files.writeString(unfinished, page);
-        Files.move(unfinished, file.toAbsolutePath(), java.nio.file.StandardCopyOption.REPLACE_EXISTING);
+        Files.move(unfinished, file.toAbsolutePath(), StandardCopyOption.REPLACE_EXISTING);
     }
 
     private static String compress(String text) throws IOException {

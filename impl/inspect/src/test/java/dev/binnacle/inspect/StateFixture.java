@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,7 @@ public final class StateFixture {
         }
         boolean isLast = records.stream()
                 .filter(later -> later.modRevision() <= compactedRevision && later.modRevision() > record.modRevision())
-                .noneMatch(later -> java.util.Arrays.equals(later.key(), record.key()));
+                .noneMatch(later -> Arrays.equals(later.key(), record.key()));
         return isLast && record.version() > 0;
     }
 

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the directory that etcd's robustness tests write: {@code operations.json} and {@code watch.json} in a folder for each
@@ -128,7 +129,7 @@ public final class RobustnessDirectory {
     }
 
     /** Returns {@code null} for a request that does not concern the key space. */
-    private static @org.jspecify.annotations.Nullable EtcdRequest request(EtcdJsonFields input) throws IOException {
+    private static @Nullable EtcdRequest request(EtcdJsonFields input) throws IOException {
         return switch (input.text("Type")) {
             case "range" -> {
                 EtcdJsonFields range = input.object("Range");

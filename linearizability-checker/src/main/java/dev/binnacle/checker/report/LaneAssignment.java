@@ -1,7 +1,10 @@
 package dev.binnacle.checker.report;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.TreeSet;
 
@@ -32,7 +35,7 @@ final class LaneAssignment {
 
     private static LaneAssignment onePerClient(Timeline timeline, List<Integer> clients) {
         int[] lanes = new int[timeline.size()];
-        java.util.Map<Integer, Integer> laneOfClient = new java.util.HashMap<>();
+        Map<Integer, Integer> laneOfClient = new HashMap<>();
         List<String> names = new ArrayList<>();
         for (int client : clients) {
             laneOfClient.put(client, names.size());
@@ -48,7 +51,7 @@ final class LaneAssignment {
 
     private static LaneAssignment shared(Timeline timeline) {
         int[] lanes = new int[timeline.size()];
-        PriorityQueue<BusyLane> busy = new PriorityQueue<>(java.util.Comparator.comparingLong(BusyLane::untilNs));
+        PriorityQueue<BusyLane> busy = new PriorityQueue<>(Comparator.comparingLong(BusyLane::untilNs));
         PriorityQueue<Integer> free = new PriorityQueue<>();
         List<String> names = new ArrayList<>();
         for (int operation = 0; operation < lanes.length; operation++) {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Rules about errors, compaction and leases that depend only on real time and not on the order of revisions. */
@@ -90,7 +91,7 @@ final class RealTimeRules {
 
     private Optional<EtcdFinding> checkCompactedRead(int operation, Range range) {
         for (int compaction : compactions) {
-            Compact compact = (Compact) java.util.Objects.requireNonNull(operations.request(compaction));
+            Compact compact = (Compact) Objects.requireNonNull(operations.request(compaction));
             boolean hasReturned = operations.response(compaction) != null
                     && operations.returnNs(compaction) < operations.callNs(operation);
             if (hasReturned && compact.at() > range.at() && !range.isSerializable() && isAnswered(operation)) {
@@ -112,7 +113,7 @@ final class RealTimeRules {
 
     private Optional<EtcdFinding> checkCompactedError(int operation, Range range) {
         for (int compaction : compactions) {
-            Compact compact = (Compact) java.util.Objects.requireNonNull(operations.request(compaction));
+            Compact compact = (Compact) Objects.requireNonNull(operations.request(compaction));
             if (compact.at() > range.at() && operations.callNs(compaction) <= operations.returnNs(operation)) {
                 return Optional.empty();
             }

@@ -24,8 +24,8 @@ final class WatchChecker {
     private final Set<String> delivered = new HashSet<>();
     private long lastEvent; // the revision of the last event
     private long bookmark; // all events up to this revision were delivered
-    private long next; // the first revision whose events are due; 0 until the first event of a watch without a start
-    // revision
+    // The first revision whose events are due; 0 until the first event of a watch without a start revision.
+    private long next;
 
     private WatchChecker(EtcdOperations operations, int operation, Watch watch, List<List<KeyChange>> log) {
         this.operations = operations;

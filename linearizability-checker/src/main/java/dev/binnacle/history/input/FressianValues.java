@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.fressian.FressianReader;
+import org.fressian.Reader;
 import org.fressian.TaggedObject;
 import org.fressian.handlers.ReadHandler;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,7 @@ final class FressianValues {
         };
     }
 
-    private SmallMap<Object> event(org.fressian.Reader reader) throws IOException {
+    private SmallMap<Object> event(Reader reader) throws IOException {
         SmallMap<Object> event = new SmallMap<>();
         for (String field : EVENT_FIELDS) {
             event.add(field, convert(reader.readObject()));

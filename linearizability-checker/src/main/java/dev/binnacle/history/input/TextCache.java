@@ -2,6 +2,7 @@ package dev.binnacle.history.input;
 
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes text, or returns an equal string that was decoded recently: names, keys and short values repeat. */
@@ -71,7 +72,7 @@ public final class TextCache {
 
     private static String decodeOther(String text, byte[] bytes, int start, int length) {
         byte[] again = text.getBytes(StandardCharsets.UTF_8);
-        boolean isUtf8 = java.util.Arrays.equals(again, 0, again.length, bytes, start, start + length);
+        boolean isUtf8 = Arrays.equals(again, 0, again.length, bytes, start, start + length);
         return isUtf8 ? text : new String(bytes, start, length, Charset.forName("windows-1252"));
     }
 }

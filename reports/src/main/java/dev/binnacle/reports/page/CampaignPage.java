@@ -7,14 +7,17 @@ import dev.binnacle.reports.run.FaultPlan;
 import dev.binnacle.reports.run.OutcomeCounts;
 import dev.binnacle.reports.run.RunDirectory;
 import dev.binnacle.reports.run.RunSummary;
+import dev.binnacle.reports.run.TimelineSample;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The report page of a campaign. */
@@ -104,16 +107,14 @@ final class CampaignPage {
             html.append(lanes("faults", "Faults by target; dashed: effect not verified"));
         }
         html.append(lanes("leaders", "Leader"));
-        if (!directory
-                .samples(dev.binnacle.reports.run.TimelineSample.UnavailableWindow.class)
-                .isEmpty()) {
+        if (!directory.samples(TimelineSample.UnavailableWindow.class).isEmpty()) {
             html.append(lanes("down", "Unavailable"));
         }
         html.append(
                 "<figure><figcaption>Operations per second, by outcome</figcaption><div id=\"throughput\"></div></figure>\n");
         if (!directory.latencies().isEmpty()) {
-            String options = java.util.stream.Stream.concat(
-                            java.util.stream.Stream.of(TimelineData.ALL),
+            String options = Stream.concat(
+                            Stream.of(TimelineData.ALL),
                             directory.latencies().stream()
                                     .map(latency -> latency.tag())
                                     .distinct())
@@ -135,7 +136,7 @@ final class CampaignPage {
     private String coverage() {
         FaultCoverage coverage = FaultCoverage.of(directory);
         List<String> roles = coverage.roles();
-        List<String> titles = new java.util.ArrayList<>(List.of("fault"));
+        List<String> titles = new ArrayList<>(List.of("fault"));
         roles.forEach(role -> titles.add("#" + role));
         titles.add("required");
         titles.add("note");

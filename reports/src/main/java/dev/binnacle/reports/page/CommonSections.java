@@ -10,6 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Sections that the pages of campaigns and benches share: the header, the verdicts, and how to repeat the run. */
@@ -144,8 +145,7 @@ final class CommonSections {
     /** The number of validators for each verdict. */
     static String verdictCounts(RunSummary run) {
         Map<RunVerdict, Long> counts = run.validators().stream()
-                .collect(
-                        Collectors.groupingBy(ValidatorResult::verdict, java.util.TreeMap::new, Collectors.counting()));
+                .collect(Collectors.groupingBy(ValidatorResult::verdict, TreeMap::new, Collectors.counting()));
         return counts.entrySet().stream()
                 .filter(each -> each.getKey() != RunVerdict.NOT_APPLICABLE)
                 .map(each -> each.getValue() + " " + each.getKey())

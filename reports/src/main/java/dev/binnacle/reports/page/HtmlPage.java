@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 
@@ -28,7 +29,7 @@ record HtmlPage(String title, String body, Map<String, ?> data, List<String> scr
         Path absolute = file.toAbsolutePath();
         Path temporaryFile = absolute.resolveSibling(absolute.getFileName() + ".half");
         Files.writeString(temporaryFile, html());
-        Files.move(temporaryFile, absolute, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
+        Files.move(temporaryFile, absolute, StandardCopyOption.REPLACE_EXISTING);
     }
 
     private String html() {

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The index of all runs: their verdicts, the latest first, and trends. */
@@ -54,8 +55,7 @@ final class IndexPage {
                         "<figure><figcaption><select id=\"trend-of\" aria-label=\"measure\">" + options
                                 + "</select></figcaption><div id=\"trend\"></div></figure>\n");
         Map<RunVerdict, Long> counts = runs.stream()
-                .collect(Collectors.groupingBy(
-                        run -> run.run().verdict(), java.util.TreeMap::new, Collectors.counting()));
+                .collect(Collectors.groupingBy(run -> run.run().verdict(), TreeMap::new, Collectors.counting()));
         String verdictCounts = counts.entrySet().stream()
                 .map(each -> Html.verdict(each.getKey()) + " <b>" + each.getValue() + "</b>")
                 .collect(Collectors.joining(" "));

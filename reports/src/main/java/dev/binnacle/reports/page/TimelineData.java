@@ -4,6 +4,7 @@ import dev.binnacle.reports.run.InjectedFault;
 import dev.binnacle.reports.run.LatencyHistogram;
 import dev.binnacle.reports.run.OutcomeCounts;
 import dev.binnacle.reports.run.RunDirectory;
+import dev.binnacle.reports.run.TimeInterval;
 import dev.binnacle.reports.run.TimelineSample;
 import dev.binnacle.reports.run.ValidatorResult;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -143,7 +145,7 @@ final class TimelineData {
     private static List<@Nullable Double> column(
             SortedSet<Double> instants,
             List<TimelineSample.Throughput> samples,
-            java.util.function.ToLongFunction<OutcomeCounts> outcome) {
+            ToLongFunction<OutcomeCounts> outcome) {
         Map<Double, Double> rates = new TreeMap<>();
         for (TimelineSample.Throughput sample : samples) {
             double length = Math.max(1e-3, sample.interval().seconds());
@@ -209,7 +211,7 @@ final class TimelineData {
         return data;
     }
 
-    private static double middle(dev.binnacle.reports.run.TimeInterval interval) {
+    private static double middle(TimeInterval interval) {
         return (interval.fromNs() + interval.toNs()) / 2e9;
     }
 }

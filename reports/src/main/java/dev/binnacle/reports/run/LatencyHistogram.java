@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -72,7 +73,7 @@ public record LatencyHistogram(String tag, TimeInterval interval, Histogram hist
     String line() {
         ByteBuffer buffer = ByteBuffer.allocate(histogram.getNeededByteBufferCapacity());
         int length = histogram.encodeIntoCompressedByteBuffer(buffer);
-        String encoded = Base64.getEncoder().encodeToString(java.util.Arrays.copyOf(buffer.array(), length));
+        String encoded = Base64.getEncoder().encodeToString(Arrays.copyOf(buffer.array(), length));
         return String.format(
                 Locale.ROOT,
                 "Tag=%s,%.3f,%.3f,%.3f,%s",

@@ -11,8 +11,10 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.LongStream;
+import java.util.zip.GZIPInputStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -147,9 +149,9 @@ class ReportWriterTest {
     @Test
     void compressed_text_can_be_decompressed() throws Exception {
         String text = "k\u00e4se\n".repeat(1000);
-        byte[] gzip = java.util.Base64.getDecoder().decode(CompressedText.compress(text));
+        byte[] gzip = Base64.getDecoder().decode(CompressedText.compress(text));
 
-        try (var in = new java.util.zip.GZIPInputStream(new ByteArrayInputStream(gzip))) {
+        try (var in = new GZIPInputStream(new ByteArrayInputStream(gzip))) {
             assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8)).isEqualTo(text);
         }
         assertThat(gzip.length).isLessThan(500);

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the buckets of a bbolt file. Any inconsistency causes an {@link IOException} that describes it. */
 public final class BoltReader implements BucketSource {
@@ -70,7 +71,7 @@ public final class BoltReader implements BucketSource {
         return newest;
     }
 
-    private @org.jspecify.annotations.Nullable Meta meta(long offset) throws IOException {
+    private @Nullable Meta meta(long offset) throws IOException {
         int pageSizeOffset = BoltFormat.PAGE_HEADER_BYTES + 2 * Integer.BYTES;
         if (offset + BoltFormat.PAGE_HEADER_BYTES + BoltFormat.META_BYTES > sizeBytes) {
             return null;

@@ -1,6 +1,7 @@
 package dev.binnacle.etcd.maintenance;
 
 import dev.binnacle.etcd.api.ClusterGrpc;
+import dev.binnacle.etcd.api.Member;
 import dev.binnacle.etcd.api.MemberAddRequest;
 import dev.binnacle.etcd.api.MemberAddResponse;
 import dev.binnacle.etcd.api.MemberListRequest;
@@ -104,7 +105,7 @@ public final class ClusterService {
         return responseMapper.header(0);
     }
 
-    private static List<dev.binnacle.etcd.api.Member> memberMessages(List<ClusterMember> members) {
+    private static List<Member> memberMessages(List<ClusterMember> members) {
         return members.stream().map(ResponseMapper::member).toList();
     }
 }

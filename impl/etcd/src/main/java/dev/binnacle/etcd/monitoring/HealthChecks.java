@@ -12,6 +12,7 @@ import dev.binnacle.store.command.RangeQuery.Sort;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.request.RequestFailure;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,7 @@ final class HealthChecks {
         NON_LEARNER;
 
         String path() {
-            return name().toLowerCase(java.util.Locale.ROOT);
+            return name().toLowerCase(Locale.ROOT);
         }
     }
 

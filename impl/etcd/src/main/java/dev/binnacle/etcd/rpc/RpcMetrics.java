@@ -1,5 +1,6 @@
 package dev.binnacle.etcd.rpc;
 
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
@@ -138,7 +139,7 @@ public final class RpcMetrics {
         };
         return new ServerStreamTracer.Factory() {
             @Override
-            public ServerStreamTracer newServerStreamTracer(String method, io.grpc.Metadata headers) {
+            public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
                 return tracer;
             }
         };

@@ -12,6 +12,8 @@ import dev.binnacle.etcd.api.ResponseHeader;
 import dev.binnacle.etcd.api.ResponseOp;
 import dev.binnacle.etcd.api.TxnResponse;
 import dev.binnacle.etcd.rpc.MemberApi;
+import dev.binnacle.store.ClusterMember;
+import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.watch.WatchResponse.WatchedEvent;
 
@@ -64,7 +66,7 @@ public final class ResponseMapper {
     private static RangeResponse.Builder rangeBuilder(Result.Range result) {
         RangeResponse.Builder response =
                 RangeResponse.newBuilder().setMore(result.hasMore()).setCount(result.count());
-        for (dev.binnacle.store.MvccKeyValue kv : result.kvs()) {
+        for (MvccKeyValue kv : result.kvs()) {
             response.addKvs(keyValue(kv));
         }
         return response;
@@ -81,7 +83,7 @@ public final class ResponseMapper {
     private static DeleteRangeResponse deleteRange(ResponseHeader header, Result.DeleteRange result) {
         DeleteRangeResponse.Builder response =
                 DeleteRangeResponse.newBuilder().setHeader(header).setDeleted(result.deletedCount());
-        for (dev.binnacle.store.MvccKeyValue kv : result.previous()) {
+        for (MvccKeyValue kv : result.previous()) {
             response.addPrevKvs(keyValue(kv));
         }
         return response.build();
@@ -116,7 +118,7 @@ public final class ResponseMapper {
         return op.build();
     }
 
-    public static KeyValue keyValue(dev.binnacle.store.MvccKeyValue kv) {
+    public static KeyValue keyValue(MvccKeyValue kv) {
         return KeyValue.newBuilder()
                 .setKey(bytes(kv.key()))
                 .setCreateRevision(kv.createRevision())
@@ -137,7 +139,7 @@ public final class ResponseMapper {
         return event.build();
     }
 
-    public static Member member(dev.binnacle.store.ClusterMember member) {
+    public static Member member(ClusterMember member) {
         return Member.newBuilder()
                 .setID(member.memberId())
                 .setName(member.name())

@@ -400,25 +400,25 @@ class AuthServiceTest {
 
     /** Returns the TTL of the renewal, or its error. */
     private String keepAlive(String user) throws Exception {
-        CompletableFuture<String> answer = new CompletableFuture<>();
+        CompletableFuture<String> outcome = new CompletableFuture<>();
         StreamObserver<LeaseKeepAliveRequest> requests = as(user, LeaseGrpc.newStub(server.channel))
                 .leaseKeepAlive(new StreamObserver<>() {
                     @Override
                     public void onNext(LeaseKeepAliveResponse response) {
-                        answer.complete(String.valueOf(response.getTTL()));
+                        outcome.complete(String.valueOf(response.getTTL()));
                     }
 
                     @Override
                     public void onError(Throwable error) {
                         Status status = Status.fromThrowable(error);
-                        answer.complete(status.getCode() + ": " + status.getDescription());
+                        outcome.complete(status.getCode() + ": " + status.getDescription());
                     }
 
                     @Override
                     public void onCompleted() {}
                 });
         requests.onNext(LeaseKeepAliveRequest.newBuilder().setID(5).build());
-        return answer.get(60, TimeUnit.SECONDS);
+        return outcome.get(60, TimeUnit.SECONDS);
     }
 
     @Test

@@ -51,7 +51,7 @@ class LockServiceTest {
     }
 
     /** Returns once the server has received the request. */
-    private PendingCall<LockResponse> ask(long leaseId) {
+    private PendingCall<LockResponse> requestLock(long leaseId) {
         PendingCall<LockResponse> call =
                 new PendingCall<>(server, LockGrpc.newFutureStub(server.channel).lock(request(leaseId)));
         PendingCall.sync(server);
@@ -84,7 +84,7 @@ class LockServiceTest {
     @Test
     void a_second_call_waits_until_the_lock_is_released() {
         assertThat(lock(5)).isEqualTo("m/5");
-        PendingCall<LockResponse> next = ask(6);
+        PendingCall<LockResponse> next = requestLock(6);
         assertThat(server.member.nextWatchedKey()).isEqualTo("m/5");
         assertThat(next.isPending()).isTrue();
 
@@ -98,13 +98,13 @@ class LockServiceTest {
     @Test
     void a_repeated_lock_with_the_same_lease_keeps_its_position() {
         lock(5);
-        PendingCall<LockResponse> waiting = ask(6);
+        PendingCall<LockResponse> waiting = requestLock(6);
         server.member.nextWatchedKey();
-        ask(7);
+        requestLock(7);
         server.member.nextWatchedKey();
 
         assertThat(lock(5)).isEqualTo("m/5");
-        PendingCall<LockResponse> again = ask(6);
+        PendingCall<LockResponse> again = requestLock(6);
         assertThat(server.member.nextWatchedKey()).isEqualTo("m/5");
         unlock("m/5");
 
@@ -142,11 +142,11 @@ class LockServiceTest {
     @Test
     void each_call_watches_only_the_key_before_its_own() {
         lock(5);
-        ask(6);
+        requestLock(6);
         assertThat(server.member.nextWatchedKey()).isEqualTo("m/5");
-        PendingCall<LockResponse> third = ask(7);
+        PendingCall<LockResponse> third = requestLock(7);
         assertThat(server.member.nextWatchedKey()).isEqualTo("m/6");
-        PendingCall<LockResponse> fourth = ask(8);
+        PendingCall<LockResponse> fourth = requestLock(8);
         assertThat(server.member.nextWatchedKey()).isEqualTo("m/7");
 
         third.cancel();
@@ -161,9 +161,9 @@ class LockServiceTest {
     @Test
     void a_cancelled_call_removes_its_key_and_its_watch() {
         lock(5);
-        PendingCall<LockResponse> abandoned = ask(6);
+        PendingCall<LockResponse> abandoned = requestLock(6);
         server.member.nextWatchedKey();
-        PendingCall<LockResponse> own = ask(0);
+        PendingCall<LockResponse> own = requestLock(0);
         server.member.nextWatchedKey();
 
         own.cancel();
@@ -177,8 +177,8 @@ class LockServiceTest {
     @Test
     void a_call_cancelled_before_its_key_exists_leaves_no_key() {
         Runnable resume = server.member.pause();
-        PendingCall<LockResponse> abandoned = ask(6);
-        PendingCall<LockResponse> own = ask(0);
+        PendingCall<LockResponse> abandoned = requestLock(6);
+        PendingCall<LockResponse> own = requestLock(0);
         abandoned.cancel();
         own.cancel();
         WatchClient watch = server.watch();
@@ -195,7 +195,7 @@ class LockServiceTest {
     @Test
     void the_removal_of_a_key_is_retried_until_it_succeeds() {
         lock(5);
-        PendingCall<LockResponse> next = ask(6);
+        PendingCall<LockResponse> next = requestLock(6);
         server.member.nextWatchedKey();
         WatchClient watch = server.watch().create("m/6");
         watch.next();
@@ -213,7 +213,7 @@ class LockServiceTest {
     @Test
     void a_key_is_removed_although_users_change_meanwhile() {
         lock(5);
-        PendingCall<LockResponse> next = ask(6);
+        PendingCall<LockResponse> next = requestLock(6);
         server.member.nextWatchedKey();
         WatchClient watch = server.watch().create("m/6");
         watch.next();
@@ -231,7 +231,7 @@ class LockServiceTest {
     void cancelling_a_second_call_keeps_the_lock_of_the_first() {
         lock(5);
         Runnable resume = server.member.pause();
-        PendingCall<LockResponse> second = ask(5);
+        PendingCall<LockResponse> second = requestLock(5);
         second.cancel();
 
         resume.run();
@@ -243,9 +243,9 @@ class LockServiceTest {
     @Test
     void a_cancelled_call_does_not_remove_the_key_of_a_later_one() {
         lock(5);
-        PendingCall<LockResponse> first = ask(6);
+        PendingCall<LockResponse> first = requestLock(6);
         server.member.nextWatchedKey();
-        PendingCall<LockResponse> second = ask(6);
+        PendingCall<LockResponse> second = requestLock(6);
         server.member.nextWatchedKey();
 
         first.cancel();
@@ -281,13 +281,13 @@ class LockServiceTest {
     @Test
     void a_waiting_call_fails_when_its_lease_ends() {
         lock(5);
-        PendingCall<LockResponse> next = ask(6);
+        PendingCall<LockResponse> next = requestLock(6);
         server.member.nextWatchedKey();
         server.member.applyNow(new Command.LeaseRevoke(6));
         server.member.applyNow(new Command.LeaseGrant(6, 600));
-        ask(7);
+        requestLock(7);
         server.member.nextWatchedKey();
-        ask(6); // the same key, but a new position in the queue
+        requestLock(6); // the same key, but a new position in the queue
         server.member.nextWatchedKey();
 
         unlock("m/5");
@@ -299,7 +299,7 @@ class LockServiceTest {
     @Test
     void a_stopping_server_ends_waiting_calls_and_removes_their_keys() {
         lock(5);
-        PendingCall<LockResponse> next = ask(6);
+        PendingCall<LockResponse> next = requestLock(6);
         server.member.nextWatchedKey();
 
         server.etcdServer.stop(Duration.ofSeconds(60));

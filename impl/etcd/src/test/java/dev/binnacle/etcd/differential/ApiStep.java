@@ -35,7 +35,7 @@ sealed interface ApiStep {
     record Range(RangeRequest request) implements ApiStep {
         @Override
         public String run(ComparedServer peer) {
-            return peer.answer(() -> ordered(peer.kv().range(peer.toServer(request))));
+            return peer.responseTo(() -> ordered(peer.kv().range(peer.toServer(request))));
         }
 
         /** Sorts keys with equal sort values, because their order is unspecified. */
@@ -67,7 +67,7 @@ sealed interface ApiStep {
     record RangeStream(RangeRequest request) implements ApiStep {
         @Override
         public String run(ComparedServer peer) {
-            return peer.answer(() -> {
+            return peer.responseTo(() -> {
                 RangeStreamResponse.Builder merged = RangeStreamResponse.newBuilder();
                 peer.kv().rangeStream(peer.toServer(request)).forEachRemaining(merged::mergeFrom);
                 return merged.build();
@@ -78,28 +78,28 @@ sealed interface ApiStep {
     record Put(PutRequest request) implements ApiStep {
         @Override
         public String run(ComparedServer peer) {
-            return peer.answer(() -> peer.kv().put(request));
+            return peer.responseTo(() -> peer.kv().put(request));
         }
     }
 
     record DeleteRange(DeleteRangeRequest request) implements ApiStep {
         @Override
         public String run(ComparedServer peer) {
-            return peer.answer(() -> peer.kv().deleteRange(request));
+            return peer.responseTo(() -> peer.kv().deleteRange(request));
         }
     }
 
     record Txn(TxnRequest request) implements ApiStep {
         @Override
         public String run(ComparedServer peer) {
-            return peer.answer(() -> peer.kv().txn(peer.toServer(request)));
+            return peer.responseTo(() -> peer.kv().txn(peer.toServer(request)));
         }
     }
 
     record Compact(CompactionRequest request) implements ApiStep {
         @Override
         public String run(ComparedServer peer) {
-            return peer.answer(() -> peer.kv().compact(peer.toServer(request)));
+            return peer.responseTo(() -> peer.kv().compact(peer.toServer(request)));
         }
     }
 
@@ -107,28 +107,28 @@ sealed interface ApiStep {
     record HashKv(HashKVRequest request) implements ApiStep {
         @Override
         public String run(ComparedServer peer) {
-            return peer.answer(() -> peer.maintenance().hashKV(peer.toServer(request)));
+            return peer.responseTo(() -> peer.maintenance().hashKV(peer.toServer(request)));
         }
     }
 
     record LeaseGrant(LeaseGrantRequest request) implements ApiStep {
         @Override
         public String run(ComparedServer peer) {
-            return peer.answer(() -> peer.lease().leaseGrant(request));
+            return peer.responseTo(() -> peer.lease().leaseGrant(request));
         }
     }
 
     record LeaseRevoke(LeaseRevokeRequest request) implements ApiStep {
         @Override
         public String run(ComparedServer peer) {
-            return peer.answer(() -> peer.lease().leaseRevoke(request));
+            return peer.responseTo(() -> peer.lease().leaseRevoke(request));
         }
     }
 
     record LeaseTimeToLive(LeaseTimeToLiveRequest request) implements ApiStep {
         @Override
         public String run(ComparedServer peer) {
-            return peer.answer(() -> withoutTime(peer.lease().leaseTimeToLive(request)));
+            return peer.responseTo(() -> withoutTime(peer.lease().leaseTimeToLive(request)));
         }
 
         private static LeaseTimeToLiveResponse withoutTime(LeaseTimeToLiveResponse response) {
@@ -145,7 +145,7 @@ sealed interface ApiStep {
     record Leases() implements ApiStep {
         @Override
         public String run(ComparedServer peer) {
-            return peer.answer(() -> {
+            return peer.responseTo(() -> {
                 LeaseLeasesResponse response = peer.lease().leaseLeases(LeaseLeasesRequest.getDefaultInstance());
                 List<LeaseStatus> leases = new ArrayList<>(response.getLeasesList());
                 leases.sort(Comparator.comparingLong(LeaseStatus::getID));
@@ -177,7 +177,7 @@ sealed interface ApiStep {
             });
             requests.onNext(request);
             requests.onCompleted();
-            return peer.answer(first::join);
+            return peer.responseTo(first::join);
         }
     }
 

@@ -53,7 +53,7 @@ final class ComparedServer implements AutoCloseable {
                         .build())
                 .getHeader()
                 .getRevision();
-        String unused = answer(() -> kv().compact(CompactionRequest.newBuilder()
+        String unused = responseTo(() -> kv().compact(CompactionRequest.newBuilder()
                 .setRevision(base)
                 .setPhysical(true)
                 .build()));
@@ -103,7 +103,7 @@ final class ComparedServer implements AutoCloseable {
     }
 
     /** Returns the normalized response of a call, or the code and text of its error. */
-    <M extends Message> String answer(Supplier<M> call) {
+    <M extends Message> String responseTo(Supplier<M> call) {
         try {
             return TextFormat.printer().printToString(RevisionNormalizer.toModel(call.get(), base));
         } catch (StatusRuntimeException e) {

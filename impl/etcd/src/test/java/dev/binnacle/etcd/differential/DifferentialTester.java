@@ -95,12 +95,12 @@ public final class DifferentialTester implements AutoCloseable {
             return Optional.empty();
         }
         stepCount++;
-        String answer = step.run(first);
-        String otherAnswer = step.run(second);
-        return answer.equals(otherAnswer)
+        String response = step.run(first);
+        String otherResponse = step.run(second);
+        return response.equals(otherResponse)
                 ? Optional.empty()
-                : Optional.of(step + "\n--- one, from revision " + first.base() + "\n" + answer
-                        + "\n--- other, from revision " + second.base() + "\n" + otherAnswer);
+                : Optional.of(step + "\n--- one, from revision " + first.base() + "\n" + response
+                        + "\n--- other, from revision " + second.base() + "\n" + otherResponse);
     }
 
     @Override

@@ -23,7 +23,7 @@ class Http1RequestHandlerTest {
             new HttpClientIdentity(false, Optional.empty())));
 
     @BeforeEach
-    void ask() {
+    void sendRequest() {
         connection.writeInbound(new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/"));
     }
 

@@ -106,7 +106,7 @@ class LeaseServiceTest {
         grant(5, 60);
         grant(6, 90);
         KeepAliveClient client = new KeepAliveClient();
-        client.ask(5, 99, 6);
+        client.renew(5, 99, 6);
         server.put("k", "v");
 
         assertThat(client.next().getTTL()).isEqualTo(60);
@@ -122,7 +122,7 @@ class LeaseServiceTest {
     void a_keep_alive_stream_ends_when_the_member_fails() throws InterruptedException {
         KeepAliveClient client = new KeepAliveClient();
         server.member.injectedFailure = RequestFailure.NO_LEADER;
-        client.ask(5);
+        client.renew(5);
 
         assertThat(client.ended.take()).isEqualTo("UNAVAILABLE: etcdserver: no leader");
         assertThat(errorOf(() -> timeToLive(5))).isEqualTo("UNAVAILABLE: etcdserver: no leader");
@@ -134,7 +134,7 @@ class LeaseServiceTest {
         private final StreamObserver<LeaseKeepAliveRequest> requests =
                 LeaseGrpc.newStub(server.channel).leaseKeepAlive(this);
 
-        void ask(long... ids) {
+        void renew(long... ids) {
             for (long id : ids) {
                 requests.onNext(LeaseKeepAliveRequest.newBuilder().setID(id).build());
             }

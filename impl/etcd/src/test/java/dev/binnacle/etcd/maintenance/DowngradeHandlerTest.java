@@ -24,7 +24,7 @@ class DowngradeHandlerTest {
         server.close();
     }
 
-    private DowngradeResponse ask(DowngradeAction action, String version) {
+    private DowngradeResponse requestDowngrade(DowngradeAction action, String version) {
         return server.maintenance()
                 .downgrade(DowngradeRequest.newBuilder()
                         .setAction(action)
@@ -39,7 +39,7 @@ class DowngradeHandlerTest {
     @ParameterizedTest
     @ValueSource(strings = {"3.6", "3.6.0", "3.6.5", "3.6.0-rc.1", "3.6.0+x", "03.06"})
     void one_minor_version_back_is_allowed(String version) {
-        DowngradeResponse response = ask(DowngradeAction.VALIDATE, version);
+        DowngradeResponse response = requestDowngrade(DowngradeAction.VALIDATE, version);
 
         assertThat(response.getVersion()).isEqualTo("3.7");
         assertThat(response.getHeader().getRevision()).isEqualTo(1);
@@ -51,39 +51,41 @@ class DowngradeHandlerTest {
     void no_other_version_is_allowed(String version) {
         String error = "INVALID_ARGUMENT: etcdserver: invalid downgrade target version";
 
-        assertThat(errorOf(() -> ask(DowngradeAction.VALIDATE, version))).isEqualTo(error);
-        assertThat(errorOf(() -> ask(DowngradeAction.ENABLE, version))).isEqualTo(error);
+        assertThat(errorOf(() -> requestDowngrade(DowngradeAction.VALIDATE, version)))
+                .isEqualTo(error);
+        assertThat(errorOf(() -> requestDowngrade(DowngradeAction.ENABLE, version)))
+                .isEqualTo(error);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "3", "v3.6", "3.6.0.0", "abc", "3.6-rc", "3.6.", " 3.6", "3.6.x"})
     void a_malformed_version_is_refused(String version) {
-        assertThat(errorOf(() -> ask(DowngradeAction.VALIDATE, version)))
+        assertThat(errorOf(() -> requestDowngrade(DowngradeAction.VALIDATE, version)))
                 .isEqualTo("INVALID_ARGUMENT: etcdserver: wrong downgrade target version format");
     }
 
     @Test
     void a_downgrade_is_in_progress_until_it_is_cancelled() {
-        assertThat(ask(DowngradeAction.ENABLE, "3.6").getVersion()).isEqualTo("3.7");
+        assertThat(requestDowngrade(DowngradeAction.ENABLE, "3.6").getVersion()).isEqualTo("3.7");
 
         assertThat(info())
                 .isEqualTo(DowngradeInfo.newBuilder()
                         .setEnabled(true)
                         .setTargetVersion("3.6.0")
                         .build());
-        assertThat(errorOf(() -> ask(DowngradeAction.ENABLE, "3.6")))
+        assertThat(errorOf(() -> requestDowngrade(DowngradeAction.ENABLE, "3.6")))
                 .isEqualTo("FAILED_PRECONDITION: etcdserver: cluster has a downgrade job in progress");
 
-        assertThat(ask(DowngradeAction.CANCEL, "").getVersion()).isEqualTo("3.7");
+        assertThat(requestDowngrade(DowngradeAction.CANCEL, "").getVersion()).isEqualTo("3.7");
         assertThat(info()).isEqualTo(DowngradeInfo.getDefaultInstance());
-        assertThat(ask(DowngradeAction.CANCEL, "").getVersion()).isEqualTo("3.7");
+        assertThat(requestDowngrade(DowngradeAction.CANCEL, "").getVersion()).isEqualTo("3.7");
     }
 
     @Test
     void a_cluster_without_a_version_cannot_be_downgraded() {
         server.member.applyNow(new Command.SetClusterVersion(""));
 
-        assertThat(errorOf(() -> ask(DowngradeAction.VALIDATE, "3.6")))
+        assertThat(errorOf(() -> requestDowngrade(DowngradeAction.VALIDATE, "3.6")))
                 .isEqualTo("FAILED_PRECONDITION: etcdserver: cluster version not found during downgrade");
     }
 

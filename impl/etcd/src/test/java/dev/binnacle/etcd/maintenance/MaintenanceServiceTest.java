@@ -104,7 +104,7 @@ class MaintenanceServiceTest {
                 .isEmpty();
     }
 
-    private java.util.List<AlarmMember> alarms(AlarmRequest.Builder request) {
+    private List<AlarmMember> alarms(AlarmRequest.Builder request) {
         return server.maintenance().alarm(request.build()).getAlarmsList();
     }
 

@@ -30,7 +30,7 @@ class MonitoringEndpointsTest {
         server.close();
     }
 
-    private HttpResponse<String> ask(InetSocketAddress address, String method, String path) {
+    private HttpResponse<String> send(InetSocketAddress address, String method, String path) {
         URI uri = URI.create("http://127.0.0.1:" + address.getPort() + path);
         HttpRequest request = HttpRequest.newBuilder(uri)
                 .method(method, HttpRequest.BodyPublishers.noBody())
@@ -43,7 +43,7 @@ class MonitoringEndpointsTest {
     }
 
     private String get(String path) {
-        HttpResponse<String> response = ask(server.address(), "GET", path);
+        HttpResponse<String> response = send(server.address(), "GET", path);
         return response.statusCode() + " " + response.body();
     }
 
@@ -94,17 +94,17 @@ class MonitoringEndpointsTest {
 
     @Test
     void only_get_is_allowed_and_options_always_succeeds() {
-        assertThat(ask(server.address(), "POST", "/health").statusCode()).isEqualTo(405);
-        assertThat(ask(server.address(), "POST", "/health").headers().firstValue("allow"))
+        assertThat(send(server.address(), "POST", "/health").statusCode()).isEqualTo(405);
+        assertThat(send(server.address(), "POST", "/health").headers().firstValue("allow"))
                 .hasValue("GET");
-        assertThat(ask(server.address(), "PUT", "/version").statusCode()).isEqualTo(405);
-        assertThat(ask(server.address(), "OPTIONS", "/anything").statusCode()).isEqualTo(200);
+        assertThat(send(server.address(), "PUT", "/version").statusCode()).isEqualTo(405);
+        assertThat(send(server.address(), "OPTIONS", "/anything").statusCode()).isEqualTo(200);
         assertThat(get("/")).isEqualTo("404 404 page not found\n");
     }
 
     @Test
     void any_page_may_read_the_answers_by_default() {
-        assertThat(ask(server.address(), "GET", "/version").headers().map())
+        assertThat(send(server.address(), "GET", "/version").headers().map())
                 .containsEntry("access-control-allow-origin", List.of("*"))
                 .containsEntry("access-control-allow-methods", List.of("POST, GET, OPTIONS, PUT, DELETE"))
                 .containsEntry("access-control-allow-headers", List.of("accept, content-type, authorization"));
@@ -157,10 +157,10 @@ class MonitoringEndpointsTest {
                     separatePorts.etcdServer.metricsAddresses().get(0);
 
             assertThat(separatePorts.put("k", "v")).isEqualTo(2);
-            assertThat(ask(http, "GET", "/version").statusCode()).isEqualTo(200);
-            assertThat(ask(metrics, "GET", "/metrics").statusCode()).isEqualTo(200);
-            assertThat(ask(metrics, "GET", "/readyz").statusCode()).isEqualTo(200);
-            assertThat(ask(metrics, "GET", "/version").statusCode()).isEqualTo(404);
+            assertThat(send(http, "GET", "/version").statusCode()).isEqualTo(200);
+            assertThat(send(metrics, "GET", "/metrics").statusCode()).isEqualTo(200);
+            assertThat(send(metrics, "GET", "/readyz").statusCode()).isEqualTo(200);
+            assertThat(send(metrics, "GET", "/version").statusCode()).isEqualTo(404);
             try (RawHttp1Client grpcOnly = new RawHttp1Client(separatePorts.address())) {
                 assertThat(grpcOnly.request("GET /version HTTP/1.1\r\nHost: a\r\n\r\n"))
                         .isEmpty();

@@ -15,10 +15,13 @@ import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.etcd.fixture.InMemoryMember;
 import dev.binnacle.etcd.fixture.TestServer;
 import dev.binnacle.etcd.fixture.WatchClient;
+import dev.binnacle.store.command.TxnOp;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -68,8 +71,7 @@ class WatchServiceTest {
         }
 
         assertThat(revisions(client, 60))
-                .isEqualTo(
-                        java.util.stream.LongStream.rangeClosed(2, 61).boxed().toList());
+                .isEqualTo(LongStream.rangeClosed(2, 61).boxed().toList());
     }
 
     /** Reads the confirmation and returns the revisions of the next {@code count} events. */
@@ -214,11 +216,11 @@ class WatchServiceTest {
     @Test
     void large_responses_come_in_fragments_where_the_client_wants_them() {
         String large = "x".repeat(400_000);
-        List<dev.binnacle.store.command.TxnOp> puts = new ArrayList<>();
+        List<TxnOp> puts = new ArrayList<>();
         for (int i = 0; i < 12; i++) {
-            puts.add(new dev.binnacle.store.command.TxnOp.Put(
-                    ("k" + i).getBytes(java.nio.charset.StandardCharsets.UTF_8),
-                    large.getBytes(java.nio.charset.StandardCharsets.UTF_8),
+            puts.add(new TxnOp.Put(
+                    ("k" + i).getBytes(StandardCharsets.UTF_8),
+                    large.getBytes(StandardCharsets.UTF_8),
                     0,
                     false,
                     false,
@@ -229,7 +231,7 @@ class WatchServiceTest {
                 .create(watch -> watch.setKey(ALL).setRangeEnd(ALL));
         client.next();
         client.next();
-        server.member.applyNow(new dev.binnacle.store.command.TxnOp.Txn(List.of(), puts, List.of()));
+        server.member.applyNow(new TxnOp.Txn(List.of(), puts, List.of()));
 
         List<WatchResponse> fragments = new ArrayList<>();
         WatchResponse whole = null;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -85,7 +86,7 @@ public final class Folder {
     }
 
     private static int commonBytes(byte[] one, byte[] other) {
-        int mismatch = java.util.Arrays.mismatch(one, other);
+        int mismatch = Arrays.mismatch(one, other);
         return mismatch < 0 ? one.length : mismatch;
     }
 

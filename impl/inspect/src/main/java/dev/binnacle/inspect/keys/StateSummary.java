@@ -6,6 +6,7 @@ import dev.binnacle.inspect.kubernetes.KubernetesKey;
 import dev.binnacle.inspect.source.Source;
 import dev.binnacle.inspect.source.StoredRecord;
 import java.io.IOException;
+import java.util.Arrays;
 
 /** What one pass over a source finds out about its keys. */
 public final class StateSummary {
@@ -42,7 +43,7 @@ public final class StateSummary {
         packed.add(record.sizeBytes());
         clock.add(record);
         byte[] key = record.key();
-        if (key.length >= start.length && java.util.Arrays.equals(key, 0, start.length, start, 0, start.length)) {
+        if (key.length >= start.length && Arrays.equals(key, 0, start.length, start, 0, start.length)) {
             keys.add(record);
             if (record.main() >= rates.firstRevision()) {
                 rates.add(

@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnknownFieldSet.Field;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -90,8 +91,8 @@ final class SpecialTypes {
     }
 
     private static String decimal(long value, long unit) {
-        return java.math.BigDecimal.valueOf(value)
-                .divide(java.math.BigDecimal.valueOf(unit))
+        return BigDecimal.valueOf(value)
+                .divide(BigDecimal.valueOf(unit))
                 .stripTrailingZeros()
                 .toPlainString();
     }

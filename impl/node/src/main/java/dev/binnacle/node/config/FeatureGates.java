@@ -45,7 +45,7 @@ public final class FeatureGates {
         }
     }
 
-    /** How far a feature is; there is a gate for all features of a stage, such as {@code AllAlpha}. */
+    /** The maturity of a feature; there is a gate for all features of a stage, such as {@code AllAlpha}. */
     public enum Stage {
         ALPHA("AllAlpha"),
         BETA("AllBeta");

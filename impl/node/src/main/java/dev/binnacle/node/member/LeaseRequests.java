@@ -41,16 +41,16 @@ public final class LeaseRequests {
     void keepAlive(long leaseId, ResponseCallback<Long> callback) {
         byte[] request = PeerRpcCodec.encodeLong(leaseId);
         leaderRequests.run(
-                (leadership, answer) -> {
+                (leadership, attemptCallback) -> {
                     if (isLeader(leadership)) {
-                        keepAliveAsLeader(leaseId, answer);
+                        keepAliveAsLeader(leaseId, attemptCallback);
                     } else {
                         peers.request(
                                 leadership.leaderId(),
                                 PeerRpcCodec.LEASE_RENEW,
                                 request,
                                 PeerRpcCodec::decodeLong,
-                                answer);
+                                attemptCallback);
                     }
                 },
                 callback);
@@ -63,16 +63,16 @@ public final class LeaseRequests {
     void timeToLive(long leaseId, boolean wantsKeys, ResponseCallback<LeaseTimes> callback) {
         byte[] request = PeerRpcCodec.encodeTimeToLiveRequest(leaseId, wantsKeys);
         leaderRequests.run(
-                (leadership, answer) -> {
+                (leadership, attemptCallback) -> {
                     if (isLeader(leadership)) {
-                        timeToLiveAsLeader(leaseId, wantsKeys, answer);
+                        timeToLiveAsLeader(leaseId, wantsKeys, attemptCallback);
                     } else {
                         peers.request(
                                 leadership.leaderId(),
                                 PeerRpcCodec.LEASE_TIME_TO_LIVE,
                                 request,
                                 PeerRpcCodec::decodeLeaseTimes,
-                                answer);
+                                attemptCallback);
                     }
                 },
                 callback);

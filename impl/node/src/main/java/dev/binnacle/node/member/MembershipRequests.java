@@ -100,9 +100,9 @@ public final class MembershipRequests {
     /** The leader decides, because only it knows how much of the log a learner has. */
     void promote(long learnerId, ResponseCallback<List<ClusterMember>> callback) {
         leaderRequests.run(
-                (leadership, answer) -> {
+                (leadership, attemptCallback) -> {
                     if (leadership.leaderId() == memberId) {
-                        promoteAsLeader(learnerId, answer);
+                        promoteAsLeader(learnerId, attemptCallback);
                     } else {
                         peers.request(
                                 leadership.leaderId(),
@@ -110,7 +110,7 @@ public final class MembershipRequests {
                                 PeerRpcCodec.encodeLong(learnerId),
                                 reply ->
                                         PeerRpcCodec.decodeClusterMembers(reply).members(),
-                                answer);
+                                attemptCallback);
                     }
                 },
                 callback);

@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.binnacle.backend.LmdbBackend;
 import dev.binnacle.backend.bolt.BucketSource;
+import dev.binnacle.etcd.api.KeyValue;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.store.storage.StorageBackend.Table;
@@ -143,9 +144,9 @@ public final class EtcdDatabase implements AutoCloseable {
     }
 
     private static MvccKeyValue toKeyValue(long main, boolean isTombstone, byte[] value) throws IOException {
-        dev.binnacle.etcd.api.KeyValue stored;
+        KeyValue stored;
         try {
-            stored = dev.binnacle.etcd.api.KeyValue.parseFrom(value);
+            stored = KeyValue.parseFrom(value);
         } catch (InvalidProtocolBufferException e) {
             throw new IOException("the record of revision " + main + " is damaged: " + e.getMessage(), e);
         }

@@ -63,7 +63,7 @@ final class RequestTranslator {
         this.clusterId = clusterId;
     }
 
-    /** Decodes the data of an entry. A request of the v2 API is there as it is, or as part of the other message. */
+    /** Decodes the data of an entry. A request of the v2 API is stored directly, or inside a {@link RaftRequest}. */
     static RaftRequest decode(ByteString data) throws IOException {
         try {
             return RaftRequest.parseFrom(data);

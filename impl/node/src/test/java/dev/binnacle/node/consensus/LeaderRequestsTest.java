@@ -26,15 +26,15 @@ class LeaderRequestsTest {
             Membership.EMPTY,
             Map.of()));
     private final LeaderRequests requests = new LeaderRequests(state, 0);
-    private final List<Long> leadersAsked = new ArrayList<>();
-    private final List<ResponseCallback<String>> answers = new ArrayList<>();
+    private final List<Long> requestedLeaders = new ArrayList<>();
+    private final List<ResponseCallback<String>> attemptCallbacks = new ArrayList<>();
     private final List<Object> results = new ArrayList<>();
 
     private void run() {
         requests.<String>run(
-                (leadership, answer) -> {
-                    leadersAsked.add(leadership.leaderId());
-                    answers.add(answer);
+                (leadership, attemptCallback) -> {
+                    requestedLeaders.add(leadership.leaderId());
+                    attemptCallbacks.add(attemptCallback);
                 },
                 (value, failure) -> results.add(failure == null ? value : failure));
     }
@@ -47,12 +47,12 @@ class LeaderRequestsTest {
     @Test
     void a_request_waits_for_a_leader() {
         run();
-        assertThat(leadersAsked).isEmpty();
+        assertThat(requestedLeaders).isEmpty();
 
         changeLeader(5, 2);
-        answers.get(0).succeed("done");
+        attemptCallbacks.get(0).succeed("done");
 
-        assertThat(leadersAsked).containsExactly(2L);
+        assertThat(requestedLeaders).containsExactly(2L);
         assertThat(results).containsExactly("done");
     }
 
@@ -61,11 +61,11 @@ class LeaderRequestsTest {
         changeLeader(5, 2);
         run();
         changeLeader(6, 3);
-        answers.get(0).fail(RequestFailure.TIMEOUT_CONNECTION_LOST);
-        answers.get(1).succeed("done");
-        answers.get(0).succeed("too late");
+        attemptCallbacks.get(0).fail(RequestFailure.TIMEOUT_CONNECTION_LOST);
+        attemptCallbacks.get(1).succeed("done");
+        attemptCallbacks.get(0).succeed("too late");
 
-        assertThat(leadersAsked).containsExactly(2L, 3L);
+        assertThat(requestedLeaders).containsExactly(2L, 3L);
         assertThat(results).containsExactly("done");
     }
 
@@ -73,11 +73,11 @@ class LeaderRequestsTest {
     void a_request_that_a_former_leader_refuses_is_tried_again() {
         changeLeader(5, 2);
         run();
-        answers.get(0).fail(RequestFailure.LEADER_CHANGED);
+        attemptCallbacks.get(0).fail(RequestFailure.LEADER_CHANGED);
         requests.retryAndExpire(BEFORE_DEADLINE_NS);
         requests.retryAndExpire(BEFORE_DEADLINE_NS);
 
-        assertThat(leadersAsked).containsExactly(2L, 2L);
+        assertThat(requestedLeaders).containsExactly(2L, 2L);
         assertThat(results).isEmpty();
     }
 
@@ -85,7 +85,7 @@ class LeaderRequestsTest {
     void the_leaders_own_refusal_is_final() {
         changeLeader(5, 2);
         run();
-        answers.get(0).fail(RequestFailure.LEARNER_NOT_READY);
+        attemptCallbacks.get(0).fail(RequestFailure.LEARNER_NOT_READY);
 
         assertThat(results).containsExactly(RequestFailure.LEARNER_NOT_READY);
     }

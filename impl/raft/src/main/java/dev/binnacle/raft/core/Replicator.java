@@ -113,9 +113,8 @@ final class Replicator {
         RaftLog log = node.log();
         long previousIndex = progress.nextIndex() - 1;
         if (progress.phase() == FollowerProgress.Phase.SNAPSHOT || previousIndex < log.baseIndex()) {
-            previousIndex =
-                    0; // matches every log: the request only shows that the leader is active, and the snapshot brings
-            // the entries
+            // Index 0 matches every log. The request only shows that the leader is active.
+            previousIndex = 0;
         }
         long previousTerm = previousIndex == 0 ? 0 : log.termAt(previousIndex);
         progress.sentCommitIndex = log.commitIndex();

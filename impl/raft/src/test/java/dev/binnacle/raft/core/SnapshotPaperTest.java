@@ -192,7 +192,7 @@ class SnapshotPaperTest {
         cluster.tick(8 * TestNode.ELECTION_TICKS);
 
         assertThat(cluster.member(3).applied).isEqualTo(cluster.member(1).applied);
-        assertThat(cluster.members()).anyMatch(member -> !member.isToFail());
+        assertThat(cluster.members()).anyMatch(member -> !member.hasPendingFailure());
     }
 
     private static TestNode soleLeaderWith(String... commands) {

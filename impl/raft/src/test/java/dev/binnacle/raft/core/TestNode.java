@@ -146,7 +146,7 @@ public final class TestNode implements Output.Handler {
         failingRequest = request;
     }
 
-    boolean isToFail() {
+    boolean hasPendingFailure() {
         return failingRequest != null;
     }
 

@@ -1,6 +1,7 @@
 package dev.binnacle.simulation.cluster;
 
 import dev.binnacle.simulation.scenario.SimulationRandom;
+import dev.binnacle.wal.format.WalStorage;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,7 +18,7 @@ import java.util.TreeMap;
  * either as of the last force or as written since. The disk can be full, lose power during any operation, flip a bit of
  * confirmed data, and fail to force a file. After a failed force it treats the lost data as written, as Linux does.
  */
-final class SimulatedFiles implements dev.binnacle.wal.format.WalStorage {
+final class SimulatedFiles implements WalStorage {
     private static final int SECTOR_BYTES = 512;
     private static final int NO_LIMIT = Integer.MAX_VALUE;
 

@@ -12,6 +12,7 @@ import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.storage.StorageBackend;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The store as of one applied log entry; immutable and thread-safe. Reads of a revision that is compacted later return
@@ -65,7 +66,7 @@ public interface View {
     List<LeaseInfo> leases();
 
     /** The lease with this id, or null. */
-    @org.jspecify.annotations.Nullable
+    @Nullable
     LeaseInfo lease(long leaseId);
 
     AuthState authState();
@@ -82,7 +83,7 @@ public interface View {
             int hash,
             long compactRevision,
             long hashRevision,
-            @org.jspecify.annotations.Nullable StoreError error) {}
+            @Nullable StoreError error) {}
 
     /** @param remainingTtlSeconds from the last checkpoint, 0 for none */
     record LeaseInfo(long leaseId, long grantedTtlSeconds, long remainingTtlSeconds, List<byte[]> keys) {}

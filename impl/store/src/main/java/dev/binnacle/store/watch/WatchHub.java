@@ -29,7 +29,7 @@ public final class WatchHub {
     static final int REVISIONS_PER_BATCH_MAX = 1_000;
     /**
      * Limits the memory for one read of the history: above this size, it ends before the next revision. It is also the
-     * memory that a client takes which does not read.
+     * memory held for a client that does not read.
      */
     static final int BYTES_PER_SLICE_MAX = 512 << 10;
 

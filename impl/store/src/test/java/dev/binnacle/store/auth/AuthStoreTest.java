@@ -3,6 +3,7 @@ package dev.binnacle.store.auth;
 import static dev.binnacle.store.TestCommands.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.store.AuthRole;
 import dev.binnacle.store.AuthUser;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.Permission;
@@ -26,6 +27,7 @@ import dev.binnacle.store.command.AuthCommand.RevokePermission;
 import dev.binnacle.store.command.AuthCommand.RevokeRole;
 import dev.binnacle.store.storage.MemoryBackend;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class AuthStoreTest {
@@ -106,7 +108,7 @@ class AuthStoreTest {
         apply(grant("r", Kind.WRITE, "b", "c"), grant("r", Kind.READ, "b", "d"), grant("r", Kind.WRITE, "b", "d"));
 
         assertThat(ValueFormatter.of(state().roles()))
-                .isEqualTo(ValueFormatter.of(List.of(new dev.binnacle.store.AuthRole(
+                .isEqualTo(ValueFormatter.of(List.of(new AuthRole(
                         "r",
                         List.of(
                                 new Permission(Kind.READ, keys("a", "")),
@@ -196,7 +198,7 @@ class AuthStoreTest {
         return auth.state();
     }
 
-    private @org.jspecify.annotations.Nullable StoreError permissionError(String user, Permission needed) {
+    private @Nullable StoreError permissionError(String user, Permission needed) {
         return state().checkPermission(new Principal(user, state().revision()), needed)
                 .orElse(null);
     }

@@ -19,6 +19,7 @@ import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.storage.MemoryBackend;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -158,7 +159,7 @@ class KeySpaceAuthTest {
         return store.apply(store.appliedIndex() + 1, 1, command).response().result();
     }
 
-    private @org.jspecify.annotations.Nullable StoreError errorOf(Command command) {
+    private @Nullable StoreError errorOf(Command command) {
         return apply(command) instanceof Result.Refused refused ? refused.error() : null;
     }
 }

@@ -14,6 +14,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +50,7 @@ class WalDumpTest {
                         .replaceAll("offset=\\d+", "offset=N")
                         .replaceAll("crc=[0-9a-f]{8}", "crc=C"))
                 .startsWith("log of member a1 of cluster c1 ("
-                        + implementation.name().toLowerCase(java.util.Locale.ROOT) + ")\nsegment ")
+                        + implementation.name().toLowerCase(Locale.ROOT) + ")\nsegment ")
                 .contains(
                         "  HARD_STATE index=0 term=3 HardState[term=3, votedFor=7, commitIndex=0]"
                                 + " sequence=2 synced=1 offset=N bytes=8 crc=C ok\n",
