@@ -37,14 +37,21 @@ public final class UnquotedCells extends InputStream {
 
     @Override
     public int read() throws IOException {
-        if (line.available() == 0) {
-            String row = lines.readLine();
-            if (row == null) {
-                return -1;
-            }
+        return remainingLine().read();
+    }
+
+    @Override
+    public int read(byte[] bytes, int offset, int length) throws IOException {
+        return length == 0 ? 0 : remainingLine().read(bytes, offset, length);
+    }
+
+    /** Is empty only at the end of the file. */
+    private InputStream remainingLine() throws IOException {
+        String row = line.available() == 0 ? lines.readLine() : null;
+        if (row != null) {
             line = new ByteArrayInputStream((unquote(row) + "\n").getBytes(StandardCharsets.UTF_8));
         }
-        return line.read();
+        return line;
     }
 
     private static String unquote(String row) {
