@@ -80,7 +80,7 @@ class ManifestTest {
                 i: |-
                   two
                   lines
-                j: ''
+                j: ""
                 k: "2026-01-01"
                 l: "~"
                 m: "1_000"
