@@ -11,13 +11,11 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -45,12 +43,12 @@ record SslContextLoader(TlsFiles files, @Nullable KeyPairFiles keyFiles, boolean
         SslContextBuilder builder =
                 isClient ? clientBuilder(own, contents) : serverBuilder(Objects.requireNonNull(own), contents);
         boolean needsJdk = own != null && own.isUnsupportedByBoringSsl();
-        builder.sslProvider(OpenSsl.isAvailable() && !needsJdk ? SslProvider.OPENSSL : SslProvider.JDK);
+        SslProvider provider = OpenSsl.isAvailable() && !needsJdk ? SslProvider.OPENSSL : SslProvider.JDK;
+        builder.sslProvider(provider);
         builder.protocols(files.protocols().names());
         List<String> suites = files.protocols().suites();
         if (!suites.isEmpty()) {
-            requireSupported(suites);
-            builder.ciphers(suites);
+            builder.ciphers(CipherSuites.usable(suites, provider));
         }
         if (!alpn.isEmpty()) {
             builder.applicationProtocolConfig(new ApplicationProtocolConfig(
@@ -60,21 +58,6 @@ record SslContextLoader(TlsFiles files, @Nullable KeyPairFiles keyFiles, boolean
             return builder.build();
         } catch (IllegalArgumentException | SSLException e) {
             throw new IOException("invalid TLS settings: " + e.getMessage(), e);
-        }
-    }
-
-    /** With the JDK's TLS, Netty silently ignores unknown cipher suites. */
-    private static void requireSupported(List<String> suites) throws IOException {
-        try {
-            List<String> known =
-                    List.of(SSLContext.getDefault().getSupportedSSLParameters().getCipherSuites());
-            for (String suite : suites) {
-                if (!known.contains(suite)) {
-                    throw new IOException("unknown cipher suite " + suite + "; supported: " + known);
-                }
-            }
-        } catch (NoSuchAlgorithmException e) {
-            throw new IOException("this Java does not support TLS: " + e.getMessage(), e);
         }
     }
 

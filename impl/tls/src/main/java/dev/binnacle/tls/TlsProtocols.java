@@ -15,7 +15,7 @@ import java.util.List;
 public record TlsProtocols(TlsVersion minVersion, TlsVersion maxVersion, List<String> cipherSuites) {
     public static final TlsProtocols DEFAULT = new TlsProtocols(TlsVersion.TLS_1_2, TlsVersion.TLS_1_3, List.of());
 
-    private static final List<String> TLS_1_3_SUITES =
+    static final List<String> TLS_1_3_SUITES =
             List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
 
     public TlsProtocols {
