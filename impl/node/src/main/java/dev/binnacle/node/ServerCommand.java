@@ -78,6 +78,7 @@ public final class ServerCommand extends Subcommand {
                 return ExitCodes.SUCCESS;
             }
             loaded = ConfigLoader.load(flags, System.getenv());
+            LogSetup.createFiles(loaded.config().service().logging());
         } catch (ConfigException e) {
             return reportInvalidConfig(e);
         }

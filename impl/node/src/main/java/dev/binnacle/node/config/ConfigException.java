@@ -12,7 +12,7 @@ public final class ConfigException extends Exception {
 
     private final int exitCode;
 
-    ConfigException(int exitCode, String message) {
+    public ConfigException(int exitCode, String message) {
         super(message);
         this.exitCode = exitCode;
     }

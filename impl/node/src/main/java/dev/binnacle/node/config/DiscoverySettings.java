@@ -32,5 +32,11 @@ public sealed interface DiscoverySettings {
     /**
      * The flags {@code --discovery-insecure-* --discovery-cert --discovery-key --discovery-cacert}; files may be empty.
      */
-    record RegistryTls(boolean isOff, boolean trustsAll, String certFile, String keyFile, String caFile) {}
+    record RegistryTls(boolean isOff, boolean trustsAll, String certFile, String keyFile, String caFile) {
+        /** As in etcd, the scheme decides; without one, any TLS setting turns TLS on. */
+        public boolean isUsedFor(String endpoint) {
+            boolean isConfigured = !isOff || trustsAll || !certFile.isEmpty() || !caFile.isEmpty();
+            return endpoint.startsWith("https://") || (isConfigured && !endpoint.startsWith("http://"));
+        }
+    }
 }

@@ -272,8 +272,7 @@ public record MemberConfig(
     }
 
     /** {@code --log-level --log-format --log-outputs --enable-log-rotation --log-rotation-config-json}. */
-    public record LogSettings(
-            String level, boolean isJson, List<String> outputs, boolean rotates, String rotationJson) {
+    public record LogSettings(String level, boolean isJson, List<String> outputs, Optional<LogRotation> rotation) {
         private static final Set<String> STREAMS = Set.of("default", "stderr", "stdout", "systemd/journal");
 
         public LogSettings {

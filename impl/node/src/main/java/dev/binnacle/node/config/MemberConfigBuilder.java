@@ -19,30 +19,33 @@ import dev.binnacle.node.config.MemberConfig.UrlSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /** Converts flag values to a {@link MemberConfig}, and rejects incompatible ones. */
 final class MemberConfigBuilder {
     private static final long QUOTA_DEFAULT_BYTES = 2L << 30;
     private static final int ELECTION_MS_MAX = 50_000;
     private static final int ELECTION_PER_HEARTBEAT_MIN = 5;
-    private static final long HOUR_MS = 3_600_000L;
     private static final long WATCH_PROGRESS_MS_MIN = 100;
     private static final long PEER_IDLE_MS_MIN = 5_000;
     private static final String DEFAULT_OUTPUT = "default";
 
     private final FlagValues values;
     private final FeatureGates gates;
+    private final List<String> warnings;
 
-    private MemberConfigBuilder(FlagValues values, FeatureGates gates) {
+    private MemberConfigBuilder(FlagValues values, FeatureGates gates, List<String> warnings) {
         this.values = values;
         this.gates = gates;
+        this.warnings = warnings;
     }
 
     /** @param warnings receives what is accepted but has no effect */
     static MemberConfig build(FlagValues values, List<String> warnings) throws ConfigException {
         FeatureGates gates = FeatureGates.parse(values.text("feature-gates"), warnings);
-        return new MemberConfigBuilder(values, gates).build();
+        return new MemberConfigBuilder(values, gates, warnings).build();
     }
 
     private MemberConfig build() throws ConfigException {
@@ -115,20 +118,20 @@ final class MemberConfigBuilder {
     private AutoCompactionSettings autoCompaction() throws ConfigException {
         boolean isPeriodic = values.choice("auto-compaction-mode").equals("periodic");
         String text = values.text("auto-compaction-retention");
-        boolean isNumber = text.matches("\\d+");
-        if (!isPeriodic) {
-            if (!isNumber) {
-                throw invalid("--auto-compaction-retention \"" + text + "\" is not a number of revisions");
-            }
+        boolean isNumber = text.matches("\\d{1,18}");
+        if (isNumber && !isPeriodic) {
             return new AutoCompactionSettings(false, 0, Long.parseLong(text));
         }
-        long retentionMs = isNumber
-                ? Math.multiplyExact(Long.parseLong(text), HOUR_MS)
-                : GoDuration.parseNs(text)
-                                .orElseThrow(() -> invalid(
-                                        "--auto-compaction-retention \"" + text + "\" is not a duration such as 10h"))
-                        / 1_000_000;
-        return new AutoCompactionSettings(true, retentionMs, 0);
+        long retentionNs = GoDuration.parseNs(isNumber ? text + "h" : text)
+                .orElseThrow(() -> invalid("--auto-compaction-retention \"" + text + "\" is not "
+                        + (isPeriodic ? "a duration such as 10h" : "a number of revisions")));
+        if (!isPeriodic) {
+            // etcd keeps as many revisions as the duration has nanoseconds.
+            warnings.add("--auto-compaction-retention=" + text
+                    + " has no effect: a duration needs --auto-compaction-mode=periodic");
+            return new AutoCompactionSettings(false, 0, 0);
+        }
+        return new AutoCompactionSettings(true, TimeUnit.NANOSECONDS.toMillis(retentionNs), 0);
     }
 
     private ServiceSettings service() throws ConfigException {
@@ -176,8 +179,9 @@ final class MemberConfigBuilder {
                 level,
                 values.choice("log-format").equals("json"),
                 outputs,
-                rotates,
-                values.text("log-rotation-config-json"));
+                rotates
+                        ? Optional.of(LogRotation.parse(values.text("log-rotation-config-json"), warnings))
+                        : Optional.empty());
     }
 
     private static ConfigException invalid(String message) {

@@ -19,28 +19,32 @@ final class TlsFlags {
                 values.bool("client-cert-auth"),
                 values.text("trusted-ca-file"),
                 values.text("client-crl-file"),
-                List.of(),
+                allowedCommonNames("client"),
                 values.list("client-cert-allowed-hostname"),
                 false);
         return settings("", trust);
     }
 
     TlsSettings peer() throws ConfigException {
-        List<String> commonNames = values.list("peer-cert-allowed-cn");
-        List<String> hostnames = values.list("peer-cert-allowed-hostname");
-        if (!commonNames.isEmpty() && !hostnames.isEmpty()) {
-            throw new ConfigException(
-                    ConfigException.INVALID,
-                    "--peer-cert-allowed-cn and --peer-cert-allowed-hostname exclude each other; give one of them");
-        }
         TrustSettings trust = new TrustSettings(
                 values.bool("peer-client-cert-auth"),
                 values.text("peer-trusted-ca-file"),
                 values.text("peer-crl-file"),
-                commonNames,
-                hostnames,
+                allowedCommonNames("peer"),
+                values.list("peer-cert-allowed-hostname"),
                 values.bool("peer-skip-client-san-verification"));
         return settings("peer-", trust);
+    }
+
+    private List<String> allowedCommonNames(String port) throws ConfigException {
+        String prefix = port + "-cert-allowed-";
+        List<String> names = values.list(prefix + "cn");
+        if (!names.isEmpty() && !values.list(prefix + "hostname").isEmpty()) {
+            throw new ConfigException(
+                    ConfigException.INVALID,
+                    "--" + prefix + "cn and --" + prefix + "hostname exclude each other; give one of them");
+        }
+        return names;
     }
 
     private TlsSettings settings(String prefix, TrustSettings trust) throws ConfigException {

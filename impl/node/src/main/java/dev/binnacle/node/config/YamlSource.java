@@ -2,6 +2,7 @@ package dev.binnacle.node.config;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -24,6 +25,18 @@ import org.yaml.snakeyaml.error.YAMLException;
 final class YamlSource {
     /** Keys within maps, and their flags. */
     static final Map<String, String> KEYS = keys();
+
+    /** Keys that etcd accepts and that have no effect here, with the reason. */
+    static final Map<String, String> KEYS_WITHOUT_EFFECT = new TreeMap<>(Map.of(
+            "discovery-fallback", "etcd ignores it in a file, too.",
+            "grpc-additional-server-options", "It is for Go programs that embed etcd.",
+            "client-transport-security.skip-client-san-verification",
+                    "The address of a client is never compared with its certificate.",
+            "discovery-config.client.max-request-bytes", "Requests to the discovery service are small.",
+            "discovery-config.client.max-recv-bytes", "Responses of the discovery service are small.",
+            "discovery-config.client.secure.server-name",
+                    "The certificate of the discovery service must be valid for the host of its endpoint.",
+            "discovery-config.client.auth.token", "A member logs in with username and password."));
 
     private final Path file;
     private final List<String> warnings;
@@ -48,6 +61,7 @@ final class YamlSource {
             keys.put("peer-transport-security." + name, "peer-" + name);
         }
         keys.put("client-transport-security.crl-file", "client-crl-file");
+        keys.put("client-transport-security.allowed-cn", "client-cert-allowed-cn");
         keys.put("client-transport-security.allowed-hostname", "client-cert-allowed-hostname");
         keys.put("peer-transport-security.crl-file", "peer-crl-file");
         keys.put("peer-transport-security.allowed-cn", "peer-cert-allowed-cn");
@@ -112,13 +126,15 @@ final class YamlSource {
     private void put(String key, @Nullable Object value) throws ConfigException {
         boolean isSection = KEYS.keySet().stream().anyMatch(known -> known.startsWith(key + "."));
         String name = KEYS.getOrDefault(key, key);
-        if (value == null) {
+        if (value == null || value.equals("")) {
             return; // as if the key was not there
         }
         if (isSection && value instanceof Map<?, ?> map) {
             putAll(key + ".", map);
         } else if (isSection) {
             throw invalid(key + " has no keys of its own, such as cert-file; write them indented below it");
+        } else if (KEYS_WITHOUT_EFFECT.containsKey(key)) {
+            warnings.add("the key " + key + " has no effect: " + KEYS_WITHOUT_EFFECT.get(key));
         } else if (FlagTable.FLAGS.contains(name)) {
             values.put(name, text(FlagTable.FLAGS.get(name), value));
         } else {
@@ -131,6 +147,12 @@ final class YamlSource {
             return String.join(",", list.stream().map(String::valueOf).toList());
         }
         boolean isBareDuration = flag.resolved().kind() == Flag.Kind.DURATION && value instanceof Number;
-        return isBareDuration ? value + "ns" : String.valueOf(value);
+        // Helm writes large whole numbers as in 8e+09.
+        String text = value instanceof Double number
+                        && Double.isFinite(number)
+                        && flag.resolved().kind() != Flag.Kind.TEXT
+                ? BigDecimal.valueOf(number).stripTrailingZeros().toPlainString()
+                : String.valueOf(value);
+        return isBareDuration ? text + "ns" : text;
     }
 }

@@ -9,12 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import javax.naming.NamingException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Takes the members from the SRV records {@code _etcd-server-ssl._tcp} and {@code _etcd-server._tcp} of a domain. The
  * record with the address of this member gets its name, the others get numbers.
  */
 final class DnsDiscovery {
+    private static final Logger LOG = LoggerFactory.getLogger(DnsDiscovery.class);
+
     private final SrvLookup lookup;
 
     DnsDiscovery(SrvLookup lookup) {
@@ -35,16 +39,18 @@ final class DnsDiscovery {
             }
         }
         if (found.isEmpty()) {
-            throw new StartException("--discovery-srv: there are no SRV records " + String.join(" or ", names));
+            throw new StartException("--discovery-srv: found no SRV records " + String.join(" or ", names));
         }
         return named(found, ownName, ownUrls);
     }
 
-    private List<SrvRecord> find(String name) throws StartException {
+    /** Some DNS servers refuse names that they do not have, and most domains have only one of the two services. */
+    private List<SrvRecord> find(String name) {
         try {
             return lookup.find(name);
         } catch (NamingException e) {
-            throw new StartException("--discovery-srv: cannot look up " + name + ": " + e.getMessage(), e);
+            LOG.warn("--discovery-srv: cannot look up {}: {}", name, e.getMessage());
+            return List.of();
         }
     }
 

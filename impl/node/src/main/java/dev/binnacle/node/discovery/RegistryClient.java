@@ -9,23 +9,24 @@ import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.node.config.DiscoverySettings.Registry;
 import dev.binnacle.node.config.DiscoverySettings.RegistryTls;
 import dev.binnacle.node.config.StartException;
+import dev.binnacle.tls.KeyPairFiles;
+import dev.binnacle.tls.TlsFiles;
+import dev.binnacle.tls.TlsProtocols;
+import dev.binnacle.tls.TrustPolicy;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
-import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +51,7 @@ final class RegistryClient implements AutoCloseable {
     }
 
     private ManagedChannel channel(String endpoint) throws StartException {
-        boolean isTls = endpoint.startsWith("https://") || !settings.tls().isOff();
+        boolean isTls = settings.tls().isUsedFor(endpoint);
         NettyChannelBuilder builder = NettyChannelBuilder.forTarget(endpoint.replaceFirst("^https?://", ""))
                 .keepAliveTime(Math.max(1, settings.timeouts().keepAliveMs()), TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(Math.max(1, settings.timeouts().keepAliveTimeoutMs()), TimeUnit.MILLISECONDS);
@@ -58,18 +59,19 @@ final class RegistryClient implements AutoCloseable {
     }
 
     private static SslContext sslContext(RegistryTls tls) throws StartException {
+        if (tls.certFile().isEmpty() != tls.keyFile().isEmpty()) {
+            throw new StartException("--discovery-cert and --discovery-key go together; give both");
+        }
         try {
-            SslContextBuilder builder = GrpcSslContexts.forClient();
-            if (tls.trustsAll()) {
-                builder.trustManager(InsecureTrustManagerFactory.INSTANCE);
-            } else if (!tls.caFile().isEmpty()) {
-                builder.trustManager(new File(tls.caFile()));
-            }
-            if (!tls.certFile().isEmpty()) {
-                builder.keyManager(new File(tls.certFile()), new File(tls.keyFile()));
-            }
-            return builder.build();
-        } catch (SSLException | IllegalArgumentException e) {
+            KeyPairFiles own =
+                    tls.certFile().isEmpty() ? null : new KeyPairFiles(Path.of(tls.certFile()), Path.of(tls.keyFile()));
+            TrustPolicy authorities = tls.caFile().isEmpty()
+                    ? TrustPolicy.SYSTEM_AUTHORITIES
+                    : TrustPolicy.ofAuthorities(Path.of(tls.caFile()));
+            return new TlsFiles(
+                            null, own, tls.trustsAll() ? TrustPolicy.ALL_SERVERS : authorities, TlsProtocols.DEFAULT)
+                    .clientContext(List.of("h2"));
+        } catch (IOException | IllegalArgumentException e) {
             throw StartException.of("cannot use the TLS files of the --discovery- flags: ", e);
         }
     }

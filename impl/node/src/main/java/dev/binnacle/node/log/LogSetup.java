@@ -13,19 +13,19 @@ import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.util.FileSize;
+import ch.qos.logback.core.util.FileUtil;
+import dev.binnacle.node.config.ConfigException;
+import dev.binnacle.node.config.LogRotation;
 import dev.binnacle.node.config.MemberConfig.LogSettings;
+import java.io.File;
+import java.io.FileOutputStream;
+import java.io.IOException;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import org.slf4j.LoggerFactory;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /** Sets up the log as the flags define it. */
 public final class LogSetup {
-    private static final int FILES_KEPT_DEFAULT = 10;
-    private static final long FILE_MB_DEFAULT = 100;
-
     /**
      * gRPC logs client errors with stack traces. The field keeps a strong reference because the level is lost when the
      * logger is garbage-collected.
@@ -36,7 +36,24 @@ public final class LogSetup {
 
     /** For commands that run no member: only warnings and errors, on the standard error stream. */
     public static void applyForTool() {
-        apply(new LogSettings("warn", false, List.of("stderr"), false, ""));
+        apply(new LogSettings("warn", false, List.of("stderr"), Optional.empty()));
+    }
+
+    /** Creates the files of the log. Logback would silently drop the lines for a file that it cannot open. */
+    public static void createFiles(LogSettings logging) throws ConfigException {
+        for (String output :
+                logging.outputs().stream().filter(LogSettings::isFile).toList()) {
+            try {
+                File file = new File(output);
+                FileUtil.createMissingParentDirectories(file);
+                // Closing a named pipe would end the process that reads it.
+                if (file.isFile() || file.isDirectory() || !file.canWrite()) {
+                    new FileOutputStream(file, true).close();
+                }
+            } catch (IOException e) {
+                throw new ConfigException(ConfigException.INVALID, "--log-outputs: cannot write to " + e.getMessage());
+            }
+        }
     }
 
     /** Replaces the current setup. */
@@ -68,7 +85,7 @@ public final class LogSetup {
     private static Level level(String name) {
         return switch (name) {
             case "debug" -> Level.DEBUG;
-            case "warn" -> Level.WARN;
+            case "warn", "warning" -> Level.WARN;
             case "error", "dpanic", "panic", "fatal" -> Level.ERROR;
             default -> Level.INFO;
         };
@@ -79,7 +96,10 @@ public final class LogSetup {
         OutputStreamAppender<ILoggingEvent> appender = switch (output) {
             case "default", "stderr", "systemd/journal" -> console("System.err");
             case "stdout" -> console("System.out");
-            default -> logging.rotates() ? rotating(context, logging, output) : file(output);
+            default ->
+                logging.rotation()
+                        .map(rotation -> rotating(context, rotation, output))
+                        .orElseGet(() -> file(output));
         };
         appender.setContext(context);
         appender.setName(output);
@@ -112,34 +132,22 @@ public final class LogSetup {
         return appender;
     }
 
-    private static RollingFileAppender<ILoggingEvent> rotating(
-            LoggerContext context, LogSettings logging, String path) {
-        // JSON is YAML, so the parser of the config file also parses this flag.
-        Object rotation = new Yaml(new SafeConstructor(new LoaderOptions())).load(logging.rotationJson());
+    private static FileAppender<ILoggingEvent> rotating(LoggerContext context, LogRotation rotation, String path) {
         RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
         appender.setFile(path);
         FixedWindowRollingPolicy window = new FixedWindowRollingPolicy();
         window.setContext(context);
         window.setParent(appender);
-        window.setFileNamePattern(path + ".%i" + (isTrue(rotation, "compress") ? ".gz" : ""));
+        window.setFileNamePattern(path + ".%i" + (rotation.compresses() ? ".gz" : ""));
         window.setMinIndex(1);
-        long kept = number(rotation, "maxbackups", 0);
-        window.setMaxIndex((int) (kept == 0 ? FILES_KEPT_DEFAULT : kept));
+        window.setMaxIndex(rotation.oldFileCountMax());
         window.start();
         SizeBasedTriggeringPolicy<ILoggingEvent> trigger = new SizeBasedTriggeringPolicy<>();
         trigger.setContext(context);
-        trigger.setMaxFileSize(new FileSize(number(rotation, "maxsize", FILE_MB_DEFAULT) << 20));
+        trigger.setMaxFileSize(new FileSize(rotation.fileSizeBytesMax()));
         trigger.start();
         appender.setRollingPolicy(window);
         appender.setTriggeringPolicy(trigger);
         return appender;
-    }
-
-    private static long number(Object json, String key, long initial) {
-        return json instanceof Map<?, ?> map && map.get(key) instanceof Number number ? number.longValue() : initial;
-    }
-
-    private static boolean isTrue(Object json, String key) {
-        return json instanceof Map<?, ?> map && Boolean.TRUE.equals(map.get(key));
     }
 }

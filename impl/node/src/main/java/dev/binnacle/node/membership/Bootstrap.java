@@ -23,8 +23,10 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -65,7 +67,20 @@ public final class Bootstrap {
     /** Uses the flags only. */
     public static InitialState stateOfNewCluster(MemberConfig config) throws StartException {
         checkOwnName(config);
+        checkDistinctUrls(config.cluster().initialMembers());
         return createCluster(config);
+    }
+
+    private static void checkDistinctUrls(Map<String, List<URI>> initial) throws StartException {
+        Set<URI> seen = new HashSet<>();
+        for (URI url : initial.values().stream()
+                .flatMap(urls -> urls.stream().distinct())
+                .toList()) {
+            if (!seen.add(url)) {
+                throw new StartException(
+                        "the initial cluster has the duplicate url " + url + "; give each member its own");
+            }
+        }
     }
 
     private static void checkOwnName(MemberConfig config) throws StartException {
@@ -127,13 +142,17 @@ public final class Bootstrap {
         checkSameMembers(config.cluster().initialMembers(), cluster.members());
         List<String> own = sorted(config.urls().initialAdvertisePeer());
         for (ClusterMember member : cluster.members()) {
-            if (sorted(member.peerUrls().stream().map(URI::create).toList()).equals(own)) {
+            if (hasUrls(member, config.urls().initialAdvertisePeer())) {
                 WalIdentity identity = new WalIdentity(cluster.clusterId(), member.memberId());
                 return new InitialState(identity, cluster.members(), List.of());
             }
         }
         throw new StartException("no member of the existing cluster has the peer URLs " + String.join(",", own)
                 + "; add this member first (etcdctl member add), then start it with the same URLs");
+    }
+
+    private static boolean hasUrls(ClusterMember member, List<URI> urls) {
+        return PeerAddresses.areSame(member.peerUrls().stream().map(URI::create).toList(), urls);
     }
 
     private static void checkSameMembers(Map<String, List<URI>> initial, List<ClusterMember> members)
@@ -144,9 +163,7 @@ public final class Bootstrap {
         }
         for (Map.Entry<String, List<URI>> each : initial.entrySet()) {
             List<String> peerUrls = sorted(each.getValue());
-            boolean isKnown = members.stream()
-                    .anyMatch(member ->
-                            member.peerUrls().stream().sorted().toList().equals(peerUrls));
+            boolean isKnown = members.stream().anyMatch(member -> hasUrls(member, each.getValue()));
             if (!isKnown) {
                 throw new StartException(
                         "error validating peerURLs: unmatched member: --initial-cluster has " + each.getKey() + "="

@@ -275,6 +275,26 @@ class ConfigLoaderTest {
     }
 
     @Test
+    void a_log_file_size_of_zero_stands_for_the_default() throws ConfigException {
+        LoadedConfig loaded = TestConfig.load(
+                Map.of(),
+                "--enable-log-rotation",
+                "--log-outputs=file",
+                "--log-rotation-config-json={\"maxsize\":0,\"maxbackups\":3,\"maxage\":7}");
+
+        assertThat(loaded.config().service().logging().rotation()).contains(new LogRotation(100 << 20, 3, false));
+        assertThat(loaded.warnings()).singleElement().asString().startsWith("maxage in ");
+    }
+
+    @Test
+    void the_longer_timeout_for_peers_counts() throws ConfigException {
+        assertThat(load("--raft-read-timeout=7s", "--raft-write-timeout=9s")
+                        .timing()
+                        .peerIdleMs())
+                .isEqualTo(9_000);
+    }
+
+    @Test
     void discovery_replaces_the_initial_cluster() throws ConfigException {
         assertThat(load("--discovery-srv=example.org", "--discovery-srv-name=blue")
                         .cluster()

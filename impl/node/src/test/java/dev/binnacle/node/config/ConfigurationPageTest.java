@@ -41,7 +41,8 @@ class ConfigurationPageTest {
             page.append("\n## ").append(group).append("\n\n| flag | default | meaning |\n|---|---|---|\n");
             flags.forEach(flag -> page.append(row(code("--" + flag.name()), code(flag.defaultValue()), meaning(flag))));
         });
-        page.append("\n## Feature gates\n\nOn by default are those of stage beta.\n\n")
+        page.append("\n## Feature gates\n\nOn by default are those of stage beta.")
+                .append(" `AllAlpha` and `AllBeta` switch all of a stage.\n\n")
                 .append("| name | stage | meaning |\n|---|---|---|\n");
         for (Gate gate : Gate.values()) {
             String meaning = gate.reasonForNoEffect()
@@ -51,8 +52,9 @@ class ConfigurationPageTest {
         }
         page.append("\n## Keys of a file within maps\n\n| key | flag |\n|---|---|\n");
         YamlSource.KEYS.forEach((key, flag) -> page.append(row(code(key), code("--" + flag))));
-        page.append("\n## Accepted without effect\n\n| flag | reason |\n|---|---|\n");
+        page.append("\n## Accepted without effect\n\n| flag, or key of a file | reason |\n|---|---|\n");
         flags(Flag::hasNoEffect).forEach(flag -> page.append(row(code("--" + flag.name()), flag.help())));
+        YamlSource.KEYS_WITHOUT_EFFECT.forEach((key, reason) -> page.append(row(code(key), reason)));
         page.append("\n## Old names\n\nOf etcd 3.5 and 3.6.\n\n| flag | today |\n|---|---|\n");
         flags(Flag::isAlias).forEach(flag -> page.append(row(code("--" + flag.name()), code("--" + flag.group()))));
         return page.toString();

@@ -103,6 +103,29 @@ class YamlSourceTest {
     }
 
     @Test
+    void a_key_without_effect_gives_a_warning_with_the_reason() throws IOException, ConfigException {
+        assertThat(load("discovery-fallback: proxy").warnings())
+                .containsExactly("the key discovery-fallback has no effect: etcd ignores it in a file, too.");
+    }
+
+    @Test
+    void a_whole_number_may_have_an_exponent() throws IOException, ConfigException {
+        assertThat(load("quota-backend-bytes: 8.589934592e+09")
+                        .config()
+                        .storage()
+                        .quotaBytes())
+                .isEqualTo(8L << 30);
+    }
+
+    @Test
+    void clients_can_be_limited_to_common_names() throws IOException, ConfigException {
+        MemberConfig config =
+                load("client-transport-security: {allowed-cn: [api]}").config();
+
+        assertThat(config.service().clientTls().trust().allowedCommonNames()).containsExactly("api");
+    }
+
+    @Test
     void json_is_yaml() throws IOException, ConfigException {
         assertThat(load("{\"name\": \"n1\", \"pre-vote\": false}")
                         .config()
