@@ -24,6 +24,18 @@ fail() {
     exit 1
 }
 
+# Installs a package of Debian if its program is missing.
+need() { # program, package
+    if command -v "$1" >/dev/null; then return; fi
+    apt-get update -qq
+    DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${2:-$1}" >/dev/null
+}
+
+# Prints the folder with the sources of a Go module.
+go_module() { # path@version
+    (cd "$work" && go mod download "$1" && go list -m -f '{{.Dir}}' "$1")
+}
+
 await() { # what, seconds, command...
     local what=$1 seconds=$2
     shift 2
