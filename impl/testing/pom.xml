@@ -54,11 +54,11 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- The commands of fault-injection need it to be loaded, which happens whenever a command is looked up. -->
+    <!-- A member in its own process loads all commands on the class path, and those of fault-injection need this. -->
     <dependency>
       <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-reports</artifactId>
-      <optional>true</optional>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>

@@ -133,6 +133,13 @@ public final class RestoreCommand extends Subcommand {
         return revisionCount;
     }
 
+    /** Restores as the command does without options, but leaves the log and the output of this process alone. */
+    public static void restoreFile(Path file, MemberConfig config) throws StartException {
+        RestoreCommand command = new RestoreCommand();
+        command.file = file;
+        command.restore(config, new RevisionBump(0, false));
+    }
+
     private RestoreSummary restore(MemberConfig config, RevisionBump bump) throws StartException {
         InitialState initialState = Bootstrap.stateOfNewCluster(config);
         Path member = config.directories().dataDir().resolve("member");

@@ -102,8 +102,9 @@ public final class ProxiedCluster implements ClusterControl {
             } catch (IOException | RuntimeException | AssertionError e) {
                 if (cluster != null) {
                     cluster.close();
+                } else {
+                    DirectoryTree.delete(directory);
                 }
-                DirectoryTree.delete(directory);
                 if (attempt == START_ATTEMPTS_MAX
                         || !String.valueOf(e.getMessage()).contains("already in use")) {
                     throw e;

@@ -1,17 +1,14 @@
 package dev.binnacle.testing.server;
 
-import dev.binnacle.cli.Main;
 import dev.binnacle.node.config.ConfigException;
 import dev.binnacle.node.config.ConfigLoader;
 import dev.binnacle.node.config.FlagOptions;
 import dev.binnacle.node.config.MemberConfig;
-import java.io.ByteArrayOutputStream;
+import dev.binnacle.node.config.StartException;
+import dev.binnacle.node.restore.RestoreCommand;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -24,14 +21,18 @@ public final class EmbeddedLauncher implements Launcher {
         JdkInternals.open();
     }
 
-    @Override
-    public RunningServer launch(List<String> flags) {
+    private static MemberConfig config(List<String> flags) {
         try {
-            return launch(ConfigLoader.load(FlagOptions.parse(flags.toArray(String[]::new)), Map.of())
-                    .config());
+            return ConfigLoader.load(FlagOptions.parse(flags.toArray(String[]::new)), Map.of())
+                    .config();
         } catch (ConfigException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
+    }
+
+    @Override
+    public RunningServer launch(List<String> flags) {
+        return launch(config(flags));
     }
 
     public RunningServer launch(MemberConfig config) {
@@ -40,12 +41,10 @@ public final class EmbeddedLauncher implements Launcher {
 
     @Override
     public void restore(Path snapshot, List<String> flags) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of("restore", snapshot.toString()));
-        arguments.addAll(flags);
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
-        PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
-        if (Main.run(arguments.toArray(String[]::new), out, out) != 0) {
-            throw new IOException(output.toString(StandardCharsets.UTF_8).strip());
+        try {
+            RestoreCommand.restoreFile(snapshot, config(flags));
+        } catch (StartException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 

@@ -1,10 +1,12 @@
 package dev.binnacle.testing.server;
 
 import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import dev.binnacle.node.log.JsonLayout;
 import dev.binnacle.node.log.LogSetup;
+import org.slf4j.LoggerFactory;
 
 /** Passes each log line to the member in this JVM whose thread wrote it, and discards all others. */
 public final class MemberLogAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
@@ -23,6 +25,8 @@ public final class MemberLogAppender extends UnsynchronizedAppenderBase<ILogging
     /** Replaces Logback's default, which prints everything. The application has its own copy of Logback. */
     public static synchronized void install() {
         if (!isInstalled) {
+            // While another thread initializes SLF4J, it returns a substitute.
+            Poll.until("Logback", () -> LoggerFactory.getILoggerFactory() instanceof LoggerContext);
             isInstalled = true;
             GRPC_LOG.setFilter(line -> OWNER.get() == null);
             Logger root = LogSetup.reset("info");

@@ -7,6 +7,7 @@ import java.lang.management.ManagementFactory;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import javax.management.JMException;
+import javax.management.ObjectName;
 
 /**
  * Measures start times and heap, and checks that 100 clusters leave nothing behind. It needs Linux, a temporary folder
@@ -26,7 +29,8 @@ public final class ClusterBenchmark {
     private static final long MEMBER_HEAP_KIB_MAX = 64 << 10;
 
     /** Compiled code and the pools of the allocators still grow a little. Everything else must not grow at all. */
-    private static final Map<String, Long> GROWTH_MAX = Map.of("heap KiB", 4096L, "resident KiB", 32_768L);
+    private static final Map<String, Long> GROWTH_MAX =
+            Map.of("heap KiB", 4096L, "direct buffers KiB", 512L, "resident KiB", 16_384L);
 
     private ClusterBenchmark() {}
 
@@ -41,7 +45,7 @@ public final class ClusterBenchmark {
             System.out.printf("heap of the library with one member: %d KiB%n", memberKib);
         }
         run(WARM_UP_COUNT);
-        heapKib();
+        resources(); // loads the classes that it needs
         Thread.sleep(3_000); // shared threads of gRPC and Netty end after a second without work
         Map<String, Long> before = resources();
         run(CLUSTER_COUNT)
@@ -100,7 +104,7 @@ public final class ClusterBenchmark {
     private static Map<String, Long> resources() throws IOException {
         Map<String, Long> all = new TreeMap<>();
         // Before the garbage collection, which would close what was forgotten.
-        all.put("open files and sockets", countFiles("/proc/self/fd"));
+        countDescriptors(all);
         all.put(
                 "mapped files",
                 Files.readAllLines(Path.of("/proc/self/maps")).stream()
@@ -109,6 +113,7 @@ public final class ClusterBenchmark {
         all.put("temporary files", countFiles(System.getProperty("java.io.tmpdir")));
         all.put("threads", (long) Thread.getAllStackTraces().size());
         all.put("heap KiB", heapKib());
+        trimNativeHeap();
         all.put(
                 "direct buffers KiB",
                 ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
@@ -120,6 +125,36 @@ public final class ClusterBenchmark {
                 Long.parseLong(Files.readString(Path.of("/proc/self/status"))
                         .replaceFirst("(?s).*RssAnon:\\s*(\\d+).*", "$1")));
         return all;
+    }
+
+    /** The C library keeps freed memory, which would count as resident. */
+    private static void trimNativeHeap() throws IOException {
+        try {
+            ManagementFactory.getPlatformMBeanServer()
+                    .invoke(
+                            new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                            "systemTrimNativeHeap",
+                            null,
+                            null);
+        } catch (JMException e) {
+            throw new IOException("this JVM cannot trim its native heap", e);
+        }
+    }
+
+    /** Counts the open files by name, without numbers. The JVM opens jars on demand and keeps them open. */
+    private static void countDescriptors(Map<String, Long> counts) throws IOException {
+        try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
+            for (Path descriptor : descriptors.toList()) {
+                try {
+                    String name = Files.readSymbolicLink(descriptor).toString();
+                    if (!name.endsWith(".jar")) {
+                        counts.merge("open " + name.replaceAll(".*/|\\d", ""), 1L, Long::sum);
+                    }
+                } catch (NoSuchFileException e) {
+                    // it was closed meanwhile
+                }
+            }
+        }
     }
 
     private static long countFiles(String directory) throws IOException {

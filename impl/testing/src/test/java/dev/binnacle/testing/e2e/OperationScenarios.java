@@ -75,7 +75,11 @@ class OperationScenarios {
             assertThat(Http.get(address + "/livez")).isEqualTo("200 ok\n");
             assertThat(Http.get(address + "/health?serializable=true")).startsWith("200 {\"health\":\"true\"");
             assertThat(Http.get(address + "/health")).startsWith("503 {\"health\":\"false\"");
-            assertThat(Http.get(address + "/metrics")).contains("\netcd_server_has_leader 0.0\n");
+            assertThat(Http.get(address + "/metrics"))
+                    .contains(
+                            "\netcd_server_has_leader 0.0\n",
+                            "\nprocess_cpu_seconds_total ",
+                            "\njvm_memory_used_bytes{");
         }
         assertThat(Http.get("http://127.0.0.1:" + clientPort + "/version")).contains("\"etcdcluster\":\"not_decided\"");
         assertThat(Http.get("http://127.0.0.1:" + peerPort + "/version")).contains("\"etcdcluster\":\"not_decided\"");
