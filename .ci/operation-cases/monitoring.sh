@@ -13,7 +13,7 @@ response_of() { # URL, options of curl...
 case_endpoints() {
     local url metrics=http://127.0.0.1:2381 peer=http://127.0.0.1:2380
     serve --listen-metrics-urls=$metrics --enable-pprof
-    await 'the version of the cluster' 30 eval "http $client/version | grep '\"storage\":\"3'"
+    await 'the version of the storage' 30 eval "http $client/version | jq -e '.storage == .etcdcluster'"
     for url in {$client,$metrics}/{health{,?serializable=true},{livez,readyz}{,?verbose,/serializable_read},unknown} \
         $client/{readyz/{data_corruption,linearizable_read,non_learner},'readyz?verbose&exclude=non_learner',version,v2/keys} \
         $peer/{version,members,downgrade/enabled,unknown}; do
