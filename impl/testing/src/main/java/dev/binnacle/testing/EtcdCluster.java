@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * for each test. Without JUnit, use try-with-resources. The {@code with} methods configure this object and must come
  * first; the cluster starts when it is first used.
  *
- * <p>Thread-safe. A wait for the cluster ends after 60 s with an {@link AssertionError}.
+ * <p>Thread-safe. A wait for the cluster ends after 60 to 90 s with an {@link AssertionError}.
  */
 public final class EtcdCluster
         implements AutoCloseable, BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {

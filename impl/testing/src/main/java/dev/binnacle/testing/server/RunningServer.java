@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 public abstract class RunningServer implements AutoCloseable {
     private static final String READY = "ready to serve client requests";
     private static final int LOG_LENGTH_MAX = 1_000_000;
-    private static final long TIMEOUT_S = 60;
+    private static final long TIMEOUT_S = 90;
 
     private final StringBuilder log = new StringBuilder(); // guarded by itself
     private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
