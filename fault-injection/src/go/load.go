@@ -24,7 +24,7 @@ import (
 )
 
 const (
-	timeout     = 10 * time.Second
+	timeout     = 30 * time.Second
 	durationMax = time.Hour
 	writerCount = 50 // one for each key
 	refusalsMax = 600
@@ -90,7 +90,9 @@ func steady(endpoints []string, rate int) {
 			lastSuccess = time.Now()
 		})
 	}
+	end := time.Now()
 	puts.Wait()
+	gap = max(gap, end.Sub(lastSuccess))
 	fmt.Println(successes, failures, gap.Milliseconds(), latency.Milliseconds())
 }
 

@@ -92,7 +92,21 @@ final class RecoveryPhase {
                 membership.addVoter(false);
             });
         }
-        tryStep(errors, () -> new MembershipClient(cluster).promoteLearners());
+        tryStep(errors, this::promoteLearners);
+    }
+
+    /** A learner that was just restarted has the whole time of the recovery to catch up, like any other member. */
+    private void promoteLearners() throws IOException {
+        while (true) {
+            try {
+                new MembershipClient(cluster).promoteLearners();
+                return;
+            } catch (IOException e) {
+                if (isWaitingOver() || Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+            }
+        }
     }
 
     private interface RecoveryStep {

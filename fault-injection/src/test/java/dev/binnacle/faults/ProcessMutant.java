@@ -274,11 +274,12 @@ enum ProcessMutant {
                     "node/consensus/MemoryLimits",
                     "2 * unitBytes, unitBytes, unitBytes)",
                     "1L << 40, unitBytes, unitBytes)"),
-            new DetectionScenario(3, "workloads register", "rate 50", "at 2s small-heap one")),
+            new DetectionScenario(3, "workloads register", "rate 50", "at 2s small-heap one")
+                    .withFlags("--snapshot-count=10000")),
     WATCH_QUEUE_LIMITED_BY_COUNT(
             "the responses for a watch client are limited by number, not by bytes",
             new SourceEdit("etcd/watch/WatchResponseQueue", "? events.sizeBytes() : 0;", "? 0 : 0;"),
-            new DetectionScenario(2, "workloads register", "at 2s suspend-clients follower for 10s")),
+            new DetectionScenario(3, "workloads register", "rate 50", "at 2s suspend-clients follower for 10s")),
     LOG_LIMITED_BY_OWN_FLAG(
             "a member ends at an entry above its own --max-request-bytes",
             new SourceEdit("node/storage/WalAgent", "log.append(hardState, persist.entries());", """

@@ -10,6 +10,7 @@ import dev.binnacle.faults.cluster.CampaignCluster;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -79,17 +80,25 @@ final class AdminOperations {
         });
     }
 
-    /** Restarts all members one after the other, as for an upgrade. */
+    /** Restarts all members one after the other, as for an upgrade, starting with the leader. */
     static Fault rollingRestart() {
         return new AdminOperation("rolling-restart", context -> {
             List<String> completion = new ArrayList<>();
             List<String> failures = new ArrayList<>();
-            for (String member : context.cluster().members()) {
+            List<String> members = new ArrayList<>(context.cluster().members());
+            Collections.rotate(
+                    members, -members.indexOf(context.cluster().leader().orElse(members.get(0))));
+            for (String member : members) {
                 if (context.cluster().isRunning(member)) {
                     failures.addAll(terminateUnderWrites(context.cluster(), member));
                     context.cluster().restart(member);
-                    awaitServing(context.cluster(), member, RESTART_SECONDS_MAX);
                     completion.add(member);
+                    try {
+                        awaitServing(context.cluster(), member, RESTART_SECONDS_MAX);
+                    } catch (IOException e) {
+                        return new AdminOperation.CompletedAction(
+                                completion, "ended early: " + e.getMessage(), failures);
+                    }
                 }
             }
             return new AdminOperation.CompletedAction(completion, "every restarted member has a leader", failures);

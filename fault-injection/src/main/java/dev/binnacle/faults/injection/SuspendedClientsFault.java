@@ -6,7 +6,6 @@ import dev.binnacle.faults.api.SnapshotRequest;
 import dev.binnacle.faults.api.WatchCreateRequest;
 import dev.binnacle.faults.api.WatchGrpc;
 import dev.binnacle.faults.api.WatchRequest;
-import dev.binnacle.faults.client.Endpoint;
 import dev.binnacle.faults.client.MemberClient;
 import dev.binnacle.faults.host.Capability;
 import io.grpc.MethodDescriptor;
@@ -20,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 final class SuspendedClientsFault implements Fault {
     private static final int WATCH_COUNT = 48;
     private static final int BACKUP_COUNT = 2;
+    private static final long PAUSE_MS = 50;
 
     /** For all watches together, more than the heap of a member. */
     private static final int VALUE_COUNT = 20;
@@ -55,22 +55,29 @@ final class SuspendedClientsFault implements Fault {
                         .setPrevKv(true))
                 .build();
         for (String member : members) {
-            Endpoint endpoint = context.cluster().backend().clientEndpoint(member);
-            suspend(endpoint, WATCH_COUNT, WatchGrpc.getWatchMethod(), watch);
-            suspend(endpoint, BACKUP_COUNT, MaintenanceGrpc.getSnapshotMethod(), SnapshotRequest.getDefaultInstance());
+
+            suspend(context, member, WATCH_COUNT, WatchGrpc.getWatchMethod(), watch);
+            suspend(
+                    context,
+                    member,
+                    BACKUP_COUNT,
+                    MaintenanceGrpc.getSnapshotMethod(),
+                    SnapshotRequest.getDefaultInstance());
         }
         return members;
     }
 
-    /** One client after the other, so that the member cannot serve them all with one read. */
-    private <Q> void suspend(Endpoint endpoint, int count, MethodDescriptor<Q, ?> method, Q request) {
+    /** With pauses: watches that start together share the events that the member reads, and their memory. */
+    private <Q> void suspend(FaultContext context, String member, int count, MethodDescriptor<Q, ?> method, Q request) {
         for (int i = 0; i < count && acceptedCount == clients.size(); i++) {
-            MemberClient client = new MemberClient(endpoint);
+            MemberClient client = new MemberClient(context.cluster().backend().clientEndpoint(member));
             clients.add(client);
             boolean isAccepted = client.callWithoutReading(method, request)
                     .completeOnTimeout(false, FaultWrites.TIMEOUT_MS, TimeUnit.MILLISECONDS)
                     .join();
             acceptedCount += isAccepted ? 1 : 0;
+            context.admin().clock().waitMs(PAUSE_MS);
+            FaultWrites.withoutEffect(context.cluster().client(member), 0); // a busy member gets more time
         }
     }
 
