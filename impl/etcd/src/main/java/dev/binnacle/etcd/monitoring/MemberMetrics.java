@@ -18,11 +18,16 @@ import java.lang.management.ManagementFactory;
  * _total}.
  */
 public final class MemberMetrics {
-    /** {@link JvmMetrics} keeps its registry for ever. That of a member would keep the member in memory after its end. */
-    private static final PrometheusRegistry JVM_METRICS = new PrometheusRegistry();
+    /**
+     * Shared by all members of a JVM, because {@link JvmMetrics} never releases a registry. Created at the first scrape, because it
+     * starts the server for management beans, which would take a tenth of the member's start.
+     */
+    private static final class JvmRegistry {
+        static final PrometheusRegistry INSTANCE = new PrometheusRegistry();
 
-    static {
-        JvmMetrics.builder().register(JVM_METRICS);
+        static {
+            JvmMetrics.builder().register(INSTANCE);
+        }
     }
 
     private final PrometheusRegistry registry;
@@ -126,7 +131,7 @@ public final class MemberMetrics {
     }
 
     private void process() {
-        registry.register((MultiCollector) JVM_METRICS::scrape);
+        registry.register((MultiCollector) () -> JvmRegistry.INSTANCE.scrape());
         factory.counter(
                 "process_network_receive_bytes_total",
                 "Bytes received from the network by the system or container of the process.",
