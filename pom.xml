@@ -87,8 +87,8 @@
     <!-- Releases from 1.84 to 1.85 have no executable; code made by 1.83 runs on 1.85. -->
     <protoc-gen-grpc-java.version>1.83.1</protoc-gen-grpc-java.version>
 
-    <!-- Tests tagged "slow" take minutes: `./mvnw verify -DexcludedGroups=none -Dgroups=slow` runs them, and so does .ci/run. -->
-    <excludedGroups>slow</excludedGroups>
+    <!-- See the profile "slow". -->
+    <excludedGroups>slow,exhaustive</excludedGroups>
 
     <root.dir>${maven.multiModuleProjectDirectory}</root.dir>
     <!-- Lint names that only newer compilers know; set by the profile at the end. -->
@@ -645,13 +645,17 @@
 
   <profiles>
     <profile>
-      <!-- Error Prone and NullAway, which triple the time of the compiler. -->
+      <!-- Runs the tests tagged "slow" instead of the others; with -Dgroups=exhaustive, the longest ones. -->
+      <id>slow</id>
+      <properties>
+        <groups>slow</groups>
+        <excludedGroups>none</excludedGroups>
+        <jvm.args.compiler/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Error Prone and NullAway, which triple the time of the compiler. CI builds with them. -->
       <id>lint</id>
-      <activation>
-        <property>
-          <name>!lint.skip</name>
-        </property>
-      </activation>
       <build>
         <pluginManagement>
           <plugins>

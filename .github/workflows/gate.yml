@@ -24,7 +24,8 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with: { distribution: temurin, java-version: '${{ matrix.java }}', cache: maven }
-      - run: ./mvnw -B verify
+      - run: ./mvnw -B verify -Plint
+      - run: ./mvnw -B verify -Pslow
 
   campaign:
     runs-on: ubuntu-24.04

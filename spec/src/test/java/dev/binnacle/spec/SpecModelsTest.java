@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Checks every small model with TLC. The checks run once, in parallel; each test looks at one result. */
-@Tag("slow")
+@Tag("exhaustive")
 class SpecModelsTest {
     private static List<ModelCheckResult> results = List.of();
 

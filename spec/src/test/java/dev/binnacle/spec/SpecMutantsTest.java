@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestFactory;
  * in the specification either.
  */
 @Tag("jdk-independent")
-@Tag("slow")
+@Tag("exhaustive")
 class SpecMutantsTest {
     private static final int MUTANT_COUNT_MIN = 15;
 

@@ -37,7 +37,7 @@ class PlantedViolationsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("exhaustive")
     void in_two_hundred_histories_of_up_to_a_million_operations() {
         assertNamed(140, 1_000, 10_000);
         assertNamed(48, 10_000, 100_000);

@@ -1,0 +1,56 @@
+# Sourced by `run` and `extended`: stages with their times, a last line that begins with PASSED or FAILED, and the tools that both need.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+
+started=$SECONDS
+stage='start'
+tests_total=0
+
+verdict() {
+    local exit_code=$? minutes=$(((SECONDS - started + 59) / 60))
+    if [ "$stage" = 'done' ]; then
+        echo "PASSED: $tests_total tests, ${minutes} min"
+    else
+        echo "FAILED in: $stage (exit $exit_code, ${minutes} min)"
+    fi
+}
+trap verdict EXIT
+trap 'exit 143' TERM
+trap 'exit 130' INT
+
+stage() {
+    stage=$1
+    echo
+    echo "== $stage (after $(((SECONDS - started) / 60)):$(printf %02d $(((SECONDS - started) % 60))) min)"
+}
+
+# Adds the tests of the last build, from Surefire's reports, and deletes the reports.
+count_tests() {
+    local count
+    count=$(find . -path '*/target/surefire-reports/TEST-*.xml' -exec sed -n 's/^<testsuite .* tests="\([0-9]*\)".*/\1/p' {} + |
+        awk '{ n += $1 } END { print n + 0 }')
+    [ "$count" -gt 0 ]
+    tests_total=$((tests_total + count))
+    find . -path '*/target/surefire-reports' -prune -exec rm -r {} +
+}
+
+updated=
+install() {
+    [ -n "$updated" ] || apt-get update -qq
+    updated=yes
+    DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@"
+}
+
+has() { command -v "$1" >/dev/null; }
+
+stage 'install missing tools'
+if ! javac -version 2>&1 | grep -Eq '^javac (1[7-9]|[2-9][0-9])'; then
+    install openjdk-17-jdk-headless
+fi
+has etcdctl || install etcd-client
+has ip || install iproute2
+has iptables-restore || install iptables
+has curl || install curl
+has openssl || install openssl
+has chromium || install chromium
+has go || { echo 'Go is needed to build etcd for the comparisons: install a current release'; exit 1; }
