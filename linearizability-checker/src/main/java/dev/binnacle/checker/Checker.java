@@ -119,7 +119,7 @@ public final class Checker {
         return SearchReport.of(result);
     }
 
-    /** A history in which nothing can be wrong is no evidence, so it must not pass. */
+    /** A history in which nothing can be wrong is not evidence, so it must not pass. */
     private static <S> void requireObservation(History history, Specification<S> specification) {
         int returned = 0;
         boolean[] isKnown = new boolean[history.shapes().size()];

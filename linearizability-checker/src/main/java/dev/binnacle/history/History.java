@@ -58,7 +58,7 @@ public final class History {
         return clients[operation];
     }
 
-    /** The client as reports name it: {@code client 3}, or its name in the file if that is no number. */
+    /** The client as reports name it: {@code client 3}, or its name in the file if that is not a number. */
     public String clientName(int operation) {
         return clientName(clients[operation], clientNames);
     }

@@ -29,7 +29,7 @@ public final class HistoryBuilder {
     private int eventCount;
 
     private EventPlaces places = EventPlaces.NONE;
-    private @Nullable Map<Object, Integer> namedClients; // those whose name is no small whole number
+    private @Nullable Map<Object, Integer> namedClients; // those whose name is not a small whole number
 
     /** Changes a recorded shape to what it means, or to {@code null} if operations of this shape carry no information. */
     interface ShapeChange {
@@ -37,7 +37,7 @@ public final class HistoryBuilder {
         Shape change(Shape recorded);
     }
 
-    /** Returns the number of a client. A name that is no small whole number is kept for reports. */
+    /** Returns the number of a client. A name that is not a small whole number is kept for reports. */
     int client(Object name) {
         Long number = Numbers.whole(name);
         if (number != null && number >= 0 && number < FIRST_NAMED_CLIENT) {

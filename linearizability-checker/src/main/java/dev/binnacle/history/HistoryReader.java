@@ -13,7 +13,7 @@ import java.nio.file.Path;
 
 /**
  * Reads a history in any supported format, which it detects from the content: Jepsen's EDN, JSON, text and binary files and logs,
- * porcupine's key-value lines, and Binnacle's JSON lines. Titles above the data, empty lines and everything that is no operation
+ * porcupine's key-value lines, and Binnacle's JSON lines. Titles above the data, empty lines and everything that is not an operation
  * are skipped.
  */
 public final class HistoryReader {
@@ -136,7 +136,7 @@ public final class HistoryReader {
         return colon >= 0 && head.charAt(colon) == ':';
     }
 
-    /** Returns the index of the next character that is no white space, -1 if there is none. */
+    /** Returns the index of the next character that is not white space, -1 if there is none. */
     private static int indexOfText(String head, int start) {
         for (int index = start; index < head.length(); index++) {
             if (!Character.isWhitespace(head.charAt(index))) {

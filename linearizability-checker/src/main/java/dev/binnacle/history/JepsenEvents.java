@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Collects the events of a Jepsen history, whatever it was written in: maps with {@code :process}, {@code :type}, {@code :f} and
  * {@code :value}. {@code :fail} means that the operation did not happen, {@code :info} that its outcome is unknown, and a read of
- * {@code nil} matches any state (as in knossos). Events of the nemesis are skipped, and so is everything that is no event.
+ * {@code nil} matches any state (as in knossos). Events of the nemesis are skipped, and so is everything that is not an event.
  *
  * <p>{@code jepsen.independent} writes each value as a tuple {@code [key value]}. A pair may also be an ordinary value; the calls
  * decide it, because only a tuple can have a key and no value: {@code [key nil]}.
@@ -62,7 +62,7 @@ final class JepsenEvents implements HistoryBuilder.ShapeChange {
     private boolean hasClock;
     private boolean hasUnusualNames; // of fields: with a namespace, or in another letter case
     private int nemesisEvents;
-    private @Nullable Map<?, ?> other; // the first map that is no event
+    private @Nullable Map<?, ?> other; // the first map that is not an event
 
     /** Adds an event, or all events of a list or of a test map. */
     void add(Object value, long line) throws IOException {
@@ -127,7 +127,7 @@ final class JepsenEvents implements HistoryBuilder.ShapeChange {
                 && !step.isEmpty()
                 && MICRO_OPERATIONS.contains(step.get(0).toString());
         if (!isTransaction) {
-            throw new IOException("an operation without :f, whose value is no transaction: " + value);
+            throw new IOException("an operation without :f, whose value is not a transaction: " + value);
         }
         return "txn";
     }

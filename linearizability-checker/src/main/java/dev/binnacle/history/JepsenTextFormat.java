@@ -53,7 +53,7 @@ final class JepsenTextFormat {
     private static final String NO_EVENT =
             "the log has no operation of a client; Jepsen writes them to history.edn as well";
 
-    /** Returns {@code null} if the line is no event. */
+    /** Returns {@code null} if the line is not an event. */
     private @Nullable SmallMap<String> event(byte[] entry) throws IOException {
         replaceSemicolons(entry);
         Object process;

@@ -83,7 +83,7 @@ final class ObjectView {
             }
             StoredValue value = reader.read(record);
             if (!value.isKubernetesObject()) {
-                throw new InspectionException(match.key() + " is no object of Kubernetes"
+                throw new InspectionException(match.key() + " is not an object of Kubernetes"
                         + (value.format() == StoredValue.Format.ENCRYPTED
                                 ? ": " + value.content().getAsString()
                                 : ""));

@@ -115,11 +115,11 @@ public final class TlsConfigMapper {
                 tls.protocol().cipherSuites());
     }
 
-    private static TlsVersion version(String name, TlsVersion initial) {
+    private static TlsVersion version(String name, TlsVersion defaultVersion) {
         return switch (name) {
             case "TLS1.2" -> TlsVersion.TLS_1_2;
             case "TLS1.3" -> TlsVersion.TLS_1_3;
-            default -> initial;
+            default -> defaultVersion;
         };
     }
 }

@@ -27,13 +27,13 @@ class SimulationProperties {
     private static final String FIRST = "20261124";
 
     @Property(tries = 60, seed = FIRST, shrinking = ShrinkingMode.OFF)
-    void every_seed_keeps_the_spec(@ForAll long seed) {
+    void every_seed_satisfies_the_specification(@ForAll long seed) {
         assertNoViolation(Simulation.run(seed));
     }
 
     /** Clusters of every size, with and without pre-vote and check-quorum, under all kinds of faults. */
     @Property(tries = 40, seed = FIRST, shrinking = ShrinkingMode.OFF)
-    void every_cluster_size_keeps_the_spec(
+    void every_cluster_size_satisfies_the_specification(
             @ForAll long seed,
             @ForAll @IntRange(min = 1, max = 7) int voterCount,
             @ForAll boolean usesPreVote,
@@ -49,7 +49,7 @@ class SimulationProperties {
 
     /** Arbitrary sequences of actions, also those that no generator would produce; jqwik shrinks a failing one. */
     @Property(tries = 150, seed = FIRST)
-    void every_sequence_of_actions_keeps_the_spec(
+    void every_sequence_of_actions_satisfies_the_specification(
             @ForAll("actionSequences") List<ScenarioAction> actions,
             @ForAll @IntRange(min = 1, max = 5) int voterCount) {
         int endMs =

@@ -55,7 +55,7 @@ final class ModelClasses {
         try {
             return entry.toURI().toURL();
         } catch (MalformedURLException e) {
-            throw new IllegalArgumentException("--class-path: " + entry + " is no path", e);
+            throw new IllegalArgumentException("--class-path: " + entry + " is not a path", e);
         }
     }
 }

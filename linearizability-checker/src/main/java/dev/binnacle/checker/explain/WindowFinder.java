@@ -49,7 +49,7 @@ final class WindowFinder<S> {
     @Nullable
     Window<S> shortestUntil(int end) {
         int after = firstCalledFrom(end);
-        int tooLate = after; // a stretch that begins here is no violation
+        int tooLate = after; // a stretch that begins here is not a violation
         for (int size = FIRST_SIZE; size < after; size *= GROWTH) {
             int start = after - size;
             Window<S> window = startingAt(start, end);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks etcd's guarantees for watches against the replayed history: ordered, unique, atomic, reliable, resumable and
- * bookmarkable events, and correct filters, previous values and creations. A late event is no violation.
+ * bookmarkable events, and correct filters, previous values and creations. A late event is not a violation.
  */
 final class WatchChecker {
     private final EtcdOperations operations;

@@ -346,7 +346,7 @@ public final class EdnReader {
         }
     }
 
-    /** A spreadsheet may have replaced the commas between fields: {@code :process 0; :type :ok}. That is no comment. */
+    /** A spreadsheet may have replaced the commas between fields: {@code :process 0; :type :ok}. That is not a comment. */
     private void skipComment() throws IOException {
         boolean separatesFields = depth > 0
                 && position > 1

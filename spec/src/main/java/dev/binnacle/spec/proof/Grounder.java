@@ -22,16 +22,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class Grounder {
     private final Context context;
-    private final Interpretation world;
+    private final Interpretation interpretation;
     private final BoolExpr isTrue;
     private final BoolExpr isFalse;
     private final Map<String, Map<Fact, BoolExpr>> facts = new HashMap<>();
     private final Map<Variable, BoolExpr[]> unknowns = new HashMap<>();
 
     /** {@code world} has the sizes of the sorts, the functions and the fixed relations. */
-    Grounder(Context context, Interpretation world) {
+    Grounder(Context context, Interpretation interpretation) {
         this.context = context;
-        this.world = world;
+        this.interpretation = interpretation;
         this.isTrue = context.mkTrue();
         this.isFalse = context.mkFalse();
     }
@@ -44,7 +44,7 @@ final class Grounder {
 
     /** Introduces a value to be found, and returns the condition that it is one of the values of its sort. */
     List<BoolExpr> addUnknown(Variable variable) {
-        BoolExpr[] isValue = new BoolExpr[world.size(variable.sort())];
+        BoolExpr[] isValue = new BoolExpr[interpretation.size(variable.sort())];
         List<BoolExpr> conditions = new ArrayList<>();
         for (int value = 0; value < isValue.length; value++) {
             isValue[value] = context.mkBoolConst(variable.name() + "=" + value);
@@ -88,7 +88,7 @@ final class Grounder {
             return;
         }
         Variable variable = variables.get(0);
-        for (int value = 0; value < world.size(variable.sort()); value++) {
+        for (int value = 0; value < interpretation.size(variable.sort()); value++) {
             values.put(variable, value);
             instantiate(variables.subList(1, variables.size()), formula, values, neutral, instances);
         }
@@ -123,7 +123,7 @@ final class Grounder {
                 || formula instanceof Formula.Less
                 || formula instanceof Formula.AtMost
                 || (formula instanceof Formula.Fact fact
-                        && world.vocabulary().fixed().containsKey(fact.relation()));
+                        && interpretation.vocabulary().fixed().containsKey(fact.relation()));
         if (!isStatic) {
             return null;
         }
@@ -136,7 +136,7 @@ final class Grounder {
             columns[i] = value;
         }
         if (formula instanceof Formula.Fact fact) {
-            return world.facts(fact.relation()).contains(columns);
+            return interpretation.facts(fact.relation()).contains(columns);
         } else if (formula instanceof Formula.Equal) {
             return columns[0] == columns[1];
         }
@@ -148,7 +148,7 @@ final class Grounder {
             Integer argument = valueOf(application.argument(), values);
             return argument == null
                     ? null
-                    : (Integer) world.function(application.function()).get(argument);
+                    : (Integer) interpretation.function(application.function()).get(argument);
         }
         return term instanceof Variable ? values.get(term) : (Integer) 0;
     }

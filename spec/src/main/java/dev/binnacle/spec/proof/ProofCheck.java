@@ -20,7 +20,7 @@ record ProofCheck(
     enum Outcome {
         PROVED,
         VIOLATED,
-        /** The solver gave up or reached its limit. This is no proof, and fails like a violation. */
+        /** The solver gave up or reached its limit. This is not proof, and fails like a violation. */
         UNKNOWN
     }
 

@@ -35,18 +35,19 @@ final class SmallCluster implements AutoCloseable {
     private final Context context = new Context();
     private final ProofModel model;
     private final SExpression worldText;
-    private final Interpretation world;
+    private final Interpretation interpretation;
     private final Interpretation initialState;
     private final Grounder grounder;
     private final Solver solver;
 
     /** Prepares the search in a cluster with these sizes, terms and configurations. */
-    SmallCluster(ProofModel model, SExpression world) {
+    SmallCluster(ProofModel model, SExpression interpretation) {
         this.model = model;
-        this.worldText = world;
-        this.world = Interpretation.parse(model.vocabulary(), world);
-        this.initialState = new ModelInterpreter(model, Interpretation.parse(model.vocabulary(), world)).state();
-        this.grounder = new Grounder(context, this.world);
+        this.worldText = interpretation;
+        this.interpretation = Interpretation.parse(model.vocabulary(), interpretation);
+        this.initialState =
+                new ModelInterpreter(model, Interpretation.parse(model.vocabulary(), interpretation)).state();
+        this.grounder = new Grounder(context, this.interpretation);
         this.solver = context.mkSolver();
         model.invariant().forEach(conjunct -> add(grounder.forAll(conjunct.formula())));
     }
@@ -88,7 +89,7 @@ final class SmallCluster implements AutoCloseable {
     private void excludeHighValues() {
         for (String sort : model.vocabulary().sorts()) {
             boolean isExcluded = !Set.of("server", "quorum").contains(sort); // these belong to the cluster
-            for (int value = world.size(sort) - 1; value > 0 && isExcluded; value--) {
+            for (int value = interpretation.size(sort) - 1; value > 0 && isExcluded; value--) {
                 List<BoolExpr> isAbsent =
                         factsWith(sort, value).stream().map(context::mkNot).toList();
                 isExcluded = solver.check(isAbsent.toArray(BoolExpr[]::new)) == Status.SATISFIABLE;
@@ -178,14 +179,14 @@ final class SmallCluster implements AutoCloseable {
     }
 
     private List<Fact> tuples(List<String> sorts) {
-        int count = sorts.stream().mapToInt(world::size).reduce(1, (a, b) -> a * b);
+        int count = sorts.stream().mapToInt(interpretation::size).reduce(1, (a, b) -> a * b);
         List<Fact> all = new ArrayList<>();
         for (int number = 0; number < count; number++) {
             int[] columns = new int[sorts.size()];
             int rest = number;
             for (int i = columns.length - 1; i >= 0; i--) {
-                columns[i] = rest % world.size(sorts.get(i));
-                rest /= world.size(sorts.get(i));
+                columns[i] = rest % interpretation.size(sorts.get(i));
+                rest /= interpretation.size(sorts.get(i));
             }
             all.add(new Fact(columns));
         }

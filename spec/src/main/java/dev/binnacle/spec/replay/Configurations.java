@@ -6,21 +6,21 @@ import java.util.List;
 
 /** Numbers the configurations of a cluster, and defines their quorums: the smallest majorities of their voters. */
 final class Configurations {
-    private final Interpretation world;
+    private final Interpretation interpretation;
     private final List<int[]> voters = new ArrayList<>();
     private int quorumCount;
 
-    Configurations(Interpretation world) {
-        this.world = world;
+    Configurations(Interpretation interpretation) {
+        this.interpretation = interpretation;
     }
 
     /** Adds the next configuration. Only neighbours have common members in all their quorums. */
     void add(int... newVoters) {
         int config = voters.size();
         voters.add(newVoters);
-        world.setSize("config", voters.size());
+        interpretation.setSize("config", voters.size());
         for (int earlier = 0; earlier < config - 1; earlier++) {
-            world.facts("notAdjacent").add(new Fact(earlier, config));
+            interpretation.facts("notAdjacent").add(new Fact(earlier, config));
         }
         int majority = newVoters.length / 2 + 1;
         for (int subset = 0; subset < 1 << newVoters.length; subset++) {
@@ -29,18 +29,18 @@ final class Configurations {
             }
         }
         for (int voter : newVoters) {
-            world.setSize("server", Math.max(world.size("server"), voter + 1));
+            interpretation.setSize("server", Math.max(interpretation.size("server"), voter + 1));
         }
     }
 
     private void addQuorum(int config, int[] members, int subset) {
-        world.facts("quorumOf").add(new Fact(quorumCount, config));
+        interpretation.facts("quorumOf").add(new Fact(quorumCount, config));
         for (int i = 0; i < members.length; i++) {
             if ((subset >> i & 1) == 1) {
-                world.facts("member").add(new Fact(members[i], quorumCount));
+                interpretation.facts("member").add(new Fact(members[i], quorumCount));
             }
         }
         quorumCount++;
-        world.setSize("quorum", quorumCount);
+        interpretation.setSize("quorum", quorumCount);
     }
 }

@@ -39,8 +39,8 @@ public final class ModelInterpreter {
     private List<Integer> parametersOfLastStep = List.of();
 
     /** Starts in the initial state, with all relations. */
-    public ModelInterpreter(ProofModel model, Interpretation world) {
-        this(model, world, model.vocabulary().relations().keySet());
+    public ModelInterpreter(ProofModel model, Interpretation interpretation) {
+        this(model, interpretation, model.vocabulary().relations().keySet());
     }
 
     /**
@@ -48,9 +48,9 @@ public final class ModelInterpreter {
      *
      * @param kept the relations to keep up to date; the others stay empty
      */
-    ModelInterpreter(ProofModel model, Interpretation world, Set<String> kept) {
+    ModelInterpreter(ProofModel model, Interpretation interpretation, Set<String> kept) {
         this.model = model;
-        this.state = world;
+        this.state = interpretation;
         this.kept = kept;
         update(compile(model.initialState(), List.of()), new int[0]);
     }

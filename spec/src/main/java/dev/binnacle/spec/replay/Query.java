@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 final class Query {
     /** Part of a search. Continues with the next part for each match, until {@code found} returns true. */
     interface Step {
-        boolean run(Interpretation world, int[] values, Predicate<int[]> found);
+        boolean run(Interpretation interpretation, int[] values, Predicate<int[]> found);
     }
 
     private final Step first;
@@ -39,11 +39,11 @@ final class Query {
      * @param known the values of the variables that are known, in order
      * @return whether {@code found} returned true
      */
-    boolean find(Interpretation world, Predicate<int[]> found, int... known) {
+    boolean find(Interpretation interpretation, Predicate<int[]> found, int... known) {
         if (known.length != knownCount) {
             throw new IllegalArgumentException(knownCount + " values needed, not " + known.length);
         }
-        return first.run(world, Arrays.copyOf(known, positions.size()), found);
+        return first.run(interpretation, Arrays.copyOf(known, positions.size()), found);
     }
 
     /** The position of a variable in the values that {@link #find} passes on. */

@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class QueryCompiler {
     private interface Condition {
-        boolean test(Interpretation world, int[] values);
+        boolean test(Interpretation interpretation, int[] values);
     }
 
     private interface Value {
-        int of(Interpretation world, int[] values);
+        int of(Interpretation interpretation, int[] values);
     }
 
     private final Vocabulary vocabulary;
@@ -68,13 +68,13 @@ final class QueryCompiler {
             return search;
         }
         Condition[] all = tests.toArray(Condition[]::new);
-        return (world, values, found) -> {
+        return (interpretation, values, found) -> {
             for (Condition test : all) {
-                if (!test.test(world, values)) {
+                if (!test.test(interpretation, values)) {
                     return false;
                 }
             }
-            return search.run(world, values, found);
+            return search.run(interpretation, values, found);
         };
     }
 
@@ -115,7 +115,7 @@ final class QueryCompiler {
         open.forEach(formula -> unknown.addAll(formula.freeVariables()));
         unknown.removeAll(known);
         if (unknown.isEmpty()) {
-            return (world, values, found) -> found.test(values);
+            return (interpretation, values, found) -> found.test(values);
         }
         return enumerate(unknown.iterator().next(), open, known, wanted);
     }
@@ -180,15 +180,16 @@ final class QueryCompiler {
                 positionByColumn.keySet().stream().mapToInt(Integer::intValue).toArray();
         int[] targets =
                 positionByColumn.values().stream().mapToInt(Integer::intValue).toArray();
-        return (world, values, found) -> {
-            FactTable facts = world.facts(relation);
-            Collection<Fact> candidates =
-                    keyMask == 0 ? facts.all() : facts.indexBy(keyMask).find(valuesOf(world, keyValues, values));
+        return (interpretation, values, found) -> {
+            FactTable facts = interpretation.facts(relation);
+            Collection<Fact> candidates = keyMask == 0
+                    ? facts.all()
+                    : facts.indexBy(keyMask).find(valuesOf(interpretation, keyValues, values));
             for (Fact candidate : candidates) {
                 for (int i = 0; i < columns.length; i++) {
                     values[targets[i]] = candidate.column(columns[i]);
                 }
-                if (next.run(world, values, found)) {
+                if (next.run(interpretation, values, found)) {
                     return true;
                 }
             }
@@ -196,10 +197,10 @@ final class QueryCompiler {
         };
     }
 
-    private static int[] valuesOf(Interpretation world, Value[] terms, int[] values) {
+    private static int[] valuesOf(Interpretation interpretation, Value[] terms, int[] values) {
         int[] result = new int[terms.length];
         for (int i = 0; i < result.length; i++) {
-            result[i] = terms[i].of(world, values);
+            result[i] = terms[i].of(interpretation, values);
         }
         return result;
     }
@@ -212,9 +213,9 @@ final class QueryCompiler {
             conditions.add(part);
             steps.add(plan(conditions, known, wanted));
         }
-        return (world, values, found) -> {
+        return (interpretation, values, found) -> {
             for (Query.Step step : steps) {
-                if (step.run(world, values, found)) {
+                if (step.run(interpretation, values, found)) {
                     return true;
                 }
             }
@@ -239,18 +240,18 @@ final class QueryCompiler {
         Set<Variable> knownAfter = new HashSet<>(known);
         knownAfter.add(variable);
         Query.Step next = plan(open, knownAfter, wanted);
-        return (world, values, found) -> {
+        return (interpretation, values, found) -> {
             int first = 0;
             for (Value bound : lowest) {
-                first = Math.max(first, bound.of(world, values));
+                first = Math.max(first, bound.of(interpretation, values));
             }
-            int last = world.size(variable.sort()) - 1;
+            int last = interpretation.size(variable.sort()) - 1;
             for (Value bound : highest) {
-                last = Math.min(last, bound.of(world, values));
+                last = Math.min(last, bound.of(interpretation, values));
             }
             for (int value = first; value <= last; value++) {
                 values[position] = value;
-                if (next.run(world, values, found)) {
+                if (next.run(interpretation, values, found)) {
                     return true;
                 }
             }
@@ -266,13 +267,13 @@ final class QueryCompiler {
         Term right = comparison.terms().get(1);
         if (right.equals(variable) && isKnown(left, known)) {
             Value bound = value(left);
-            lowest.add((world, values) -> bound.of(world, values) + gap);
+            lowest.add((interpretation, values) -> bound.of(interpretation, values) + gap);
             if (isEqual) {
                 highest.add(bound);
             }
         } else if (left.equals(variable) && isKnown(right, known)) {
             Value bound = value(right);
-            highest.add((world, values) -> bound.of(world, values) - gap);
+            highest.add((interpretation, values) -> bound.of(interpretation, values) - gap);
             if (isEqual) {
                 lowest.add(bound);
             }
@@ -282,13 +283,14 @@ final class QueryCompiler {
     private Value value(Term term) {
         if (term instanceof Variable variable) {
             int position = positionOf(variable);
-            return (world, values) -> values[position];
+            return (interpretation, values) -> values[position];
         } else if (term instanceof Term.Application application) {
             String function = application.function();
             Value argument = value(application.argument());
-            return (world, values) -> world.function(function).get(argument.of(world, values));
+            return (interpretation, values) ->
+                    interpretation.function(function).get(argument.of(interpretation, values));
         }
-        return (world, values) -> 0; // a constant
+        return (interpretation, values) -> 0; // a constant
     }
 
     /** A test of a normalized formula whose free variables have values. */
@@ -297,9 +299,9 @@ final class QueryCompiler {
             boolean isOr = formula instanceof Formula.Or;
             Condition[] parts =
                     formula.parts().stream().map(part -> test(part, known)).toArray(Condition[]::new);
-            return (world, values) -> {
+            return (interpretation, values) -> {
                 for (Condition part : parts) {
-                    if (part.test(world, values) == isOr) {
+                    if (part.test(interpretation, values) == isOr) {
                         return isOr;
                     }
                 }
@@ -307,22 +309,23 @@ final class QueryCompiler {
             };
         } else if (formula instanceof Formula.Not not) {
             Condition part = test(not.part(), known);
-            return (world, values) -> !part.test(world, values);
+            return (interpretation, values) -> !part.test(interpretation, values);
         } else if (formula instanceof Formula.Exists || formula instanceof Formula.ForAll) {
             boolean isForAll = formula instanceof Formula.ForAll;
             Query.Step search = plan(List.of(bodyOf(formula).normalized(isForAll)), known, List.of());
-            return (world, values) -> search.run(world, values, found -> true) != isForAll;
+            return (interpretation, values) -> search.run(interpretation, values, found -> true) != isForAll;
         } else if (formula instanceof Formula.Fact fact) {
             int relation = Interpretation.numberOf(vocabulary, fact.relation());
             Value[] columns = fact.arguments().stream().map(this::value).toArray(Value[]::new);
-            return (world, values) -> world.facts(relation).contains(valuesOf(world, columns, values));
+            return (interpretation, values) ->
+                    interpretation.facts(relation).contains(valuesOf(interpretation, columns, values));
         }
         Value left = value(formula.terms().get(0));
         Value right = value(formula.terms().get(1));
         if (formula instanceof Formula.Equal) {
-            return (world, values) -> left.of(world, values) == right.of(world, values);
+            return (interpretation, values) -> left.of(interpretation, values) == right.of(interpretation, values);
         }
         int gap = formula instanceof Formula.Less ? 1 : 0;
-        return (world, values) -> left.of(world, values) + gap <= right.of(world, values);
+        return (interpretation, values) -> left.of(interpretation, values) + gap <= right.of(interpretation, values);
     }
 }

@@ -24,14 +24,14 @@ public final class RunPlayer {
 
     /** Plays a run until a step is not as expected, or a property does not hold after it. */
     public static RunResult play(ProofModel model, ProofRun run, List<Conjunct> properties) {
-        Interpretation world = Interpretation.parse(model.vocabulary(), run.world());
+        Interpretation interpretation = Interpretation.parse(model.vocabulary(), run.interpretation());
         for (Conjunct axiom : model.axioms()) {
-            if (Query.violations(model.vocabulary(), axiom.formula()).find(world, found -> true)) {
+            if (Query.violations(model.vocabulary(), axiom.formula()).find(interpretation, found -> true)) {
                 throw new IllegalArgumentException("the values of " + run.name() + " violate " + axiom.name());
             }
         }
-        ModelInterpreter interpreter = new ModelInterpreter(model, world);
-        ValueNames names = new ValueNames(world);
+        ModelInterpreter interpreter = new ModelInterpreter(model, interpretation);
+        ValueNames names = new ValueNames(interpretation);
         List<String> steps = new ArrayList<>();
         for (ProofRun.Step step : run.steps()) {
             if (interpreter.take(step.action().name(), step.arguments()) == step.isRefused()) {

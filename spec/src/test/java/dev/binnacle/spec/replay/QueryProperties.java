@@ -27,19 +27,20 @@ class QueryProperties {
     @Property(tries = 500)
     void a_search_agrees_with_trying_all_values(@ForAll long seed) {
         Random random = new Random(seed);
-        Interpretation world = new Interpretation(VOCABULARY);
-        world.setSize("value", SIZE);
+        Interpretation interpretation = new Interpretation(VOCABULARY);
+        interpretation.setSize("value", SIZE);
         for (int i = 0; i < SIZE * SIZE; i++) {
             if (random.nextBoolean()) {
-                world.facts("edge").add(new FactTable.Fact(i / SIZE, i % SIZE));
-                world.facts("mark").add(new FactTable.Fact(i % SIZE));
+                interpretation.facts("edge").add(new FactTable.Fact(i / SIZE, i % SIZE));
+                interpretation.facts("mark").add(new FactTable.Fact(i % SIZE));
             }
         }
         Formula formula = formula(random, 3);
 
-        boolean isViolated = Query.violations(VOCABULARY, formula).find(world, found -> true);
+        boolean isViolated = Query.violations(VOCABULARY, formula).find(interpretation, found -> true);
 
-        boolean holds = holds(new Formula.ForAll(List.copyOf(formula.freeVariables()), formula), world, Map.of());
+        boolean holds =
+                holds(new Formula.ForAll(List.copyOf(formula.freeVariables()), formula), interpretation, Map.of());
         assertThat(isViolated).as(formula::toString).isEqualTo(!holds);
     }
 
@@ -61,14 +62,14 @@ class QueryProperties {
         };
     }
 
-    private static boolean holds(Formula formula, Interpretation world, Map<Variable, Integer> values) {
+    private static boolean holds(Formula formula, Interpretation interpretation, Map<Variable, Integer> values) {
         List<Boolean> parts = new ArrayList<>();
         if (formula.boundVariables().isEmpty()) {
-            formula.parts().forEach(part -> parts.add(holds(part, world, values)));
+            formula.parts().forEach(part -> parts.add(holds(part, interpretation, values)));
         }
         if (formula instanceof Formula.Exists || formula instanceof Formula.ForAll) {
             boolean isForAll = formula instanceof Formula.ForAll;
-            return holdsForSome(formula, 0, world, new HashMap<>(values), !isForAll) != isForAll;
+            return holdsForSome(formula, 0, interpretation, new HashMap<>(values), !isForAll) != isForAll;
         } else if (formula instanceof Formula.And) {
             return !parts.contains(false);
         } else if (formula instanceof Formula.Or) {
@@ -84,20 +85,24 @@ class QueryProperties {
                 .mapToInt(term -> Objects.requireNonNull(values.get(term)))
                 .toArray();
         if (formula instanceof Formula.Fact fact) {
-            return world.facts(fact.relation()).contains(columns);
+            return interpretation.facts(fact.relation()).contains(columns);
         }
         return formula instanceof Formula.Less ? columns[0] < columns[1] : columns[0] == columns[1];
     }
 
     /** Whether the body has the given result for any values of the bound variables. */
     private static boolean holdsForSome(
-            Formula quantified, int position, Interpretation world, Map<Variable, Integer> values, boolean result) {
+            Formula quantified,
+            int position,
+            Interpretation interpretation,
+            Map<Variable, Integer> values,
+            boolean result) {
         if (position == quantified.boundVariables().size()) {
-            return holds(quantified.parts().get(0), world, values) == result;
+            return holds(quantified.parts().get(0), interpretation, values) == result;
         }
         for (int value = 0; value < SIZE; value++) {
             values.put(quantified.boundVariables().get(position), value);
-            if (holdsForSome(quantified, position + 1, world, values, result)) {
+            if (holdsForSome(quantified, position + 1, interpretation, values, result)) {
                 return true;
             }
         }

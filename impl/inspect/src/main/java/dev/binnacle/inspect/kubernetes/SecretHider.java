@@ -20,7 +20,7 @@ public final class SecretHider {
     }
 
     /**
-     * Returns a copy without secret values, or the content itself if it is no Secret.
+     * Returns a copy without secret values, or the content itself if it is not a Secret.
      *
      * @param previous an earlier version: values that differ from it are marked, so that a comparison shows them
      */

@@ -51,7 +51,7 @@ public record ClusterClient(
             } catch (IOException e) {
                 failures.add(endpoint + ": " + e.getMessage() + " (in " + file.getParent() + ")");
             } catch (IllegalArgumentException e) {
-                failures.add(endpoint + ": it is no host and port: " + e.getMessage());
+                failures.add(endpoint + ": it is not a host and port: " + e.getMessage());
             }
             Files.deleteIfExists(file);
         }

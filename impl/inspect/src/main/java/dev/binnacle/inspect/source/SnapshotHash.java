@@ -14,7 +14,7 @@ import java.util.concurrent.FutureTask;
 /** Verifies the hash at the end of a snapshot on a thread of its own, while the snapshot is read. */
 final class SnapshotHash {
     static final int SIZE_BYTES = 32;
-    /** A database has whole pages. With a hash at its end, its size is no multiple of a page. */
+    /** A database has whole pages. With a hash at its end, its size is not a multiple of a page. */
     private static final int PAGE_BYTES_MIN = 512;
 
     private static final int BUFFER_BYTES = 1 << 20;

@@ -62,7 +62,7 @@ public final class SourceFiles {
                 return openDatabase(directory.toString(), "data dir of etcd", etcd, null);
             }
         }
-        throw new IOException("it is no data dir: it has neither member/" + ETCD_DATABASE + " (etcd) nor member/"
+        throw new IOException("it is not a data dir: it has neither member/" + ETCD_DATABASE + " (etcd) nor member/"
                 + BINNACLE_DATABASE + " (Binnacle)");
     }
 

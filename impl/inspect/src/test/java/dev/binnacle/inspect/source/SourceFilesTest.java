@@ -99,7 +99,8 @@ class SourceFilesTest {
         assertThat(failure(foreign))
                 .isEqualTo("cannot read foreign.db: it is a database of another program, not of etcd or Binnacle");
         assertThat(failure(directory))
-                .endsWith("it is no data dir: it has neither member/snap/db (etcd) nor member/kv/data.mdb (Binnacle)");
+                .endsWith(
+                        "it is not a data dir: it has neither member/snap/db (etcd) nor member/kv/data.mdb (Binnacle)");
     }
 
     @Test

@@ -57,7 +57,7 @@ import picocli.CommandLine.Parameters;
 public final class RestoreCommand extends Subcommand {
     private static final int HASH_BYTES = 32;
     private static final int PAGE_BYTES_MIN =
-            512; // a database has whole pages; with a hash at its end the size is no multiple
+            512; // a database has whole pages; with a hash at its end the size is not a multiple
 
     private static final Set<String> LISTED_FLAGS =
             Set.of("name", "data-dir", "initial-cluster", "initial-advertise-peer-urls", "initial-cluster-token");

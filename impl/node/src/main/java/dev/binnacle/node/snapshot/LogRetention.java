@@ -18,7 +18,7 @@ final class LogRetention {
         retained = new RetainedEntries(index, nowNs + durationNs);
     }
 
-    /** The first chunk is no progress: a follower without disk space requests it again and again. */
+    /** The first chunk is not progress: a follower without disk space requests it again and again. */
     void onChunkRequested(long index, long offset, long nowNs) {
         if (offset > 0) {
             retained = new RetainedEntries(index, nowNs + durationNs);

@@ -61,7 +61,7 @@ public final class RecordCodec {
         return (HEADER_BYTES + payloadBytes + ALIGNMENT_BYTES - 1) & -ALIGNMENT_BYTES;
     }
 
-    /** Returns the code of {@code kind} on disk. It is never 0, which means that the record is no entry. */
+    /** Returns the code of {@code kind} on disk. It is never 0, which means that the record is not an entry. */
     public static int entryKindCode(EntryKind kind) {
         return switch (kind) {
             case NOOP -> 1;
