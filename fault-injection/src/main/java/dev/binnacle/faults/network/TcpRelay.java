@@ -140,8 +140,11 @@ public final class TcpRelay implements AutoCloseable {
 
         void connect() throws IOException, InterruptedException {
             Route route = router.route(caller);
+            synchronized (this) {
+                // Creates the descriptor. On JDK 17, a close during its creation may leave it open.
+                target.setTcpNoDelay(true);
+            }
             target.connect(new InetSocketAddress(server.getInetAddress(), targetPort));
-            target.setTcpNoDelay(true);
             caller.setTcpNoDelay(true);
             forward(route.toTarget(), caller, target);
             forward(route.toCaller(), target, caller);

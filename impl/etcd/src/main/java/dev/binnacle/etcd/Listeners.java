@@ -19,6 +19,7 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.unix.UnixChannelOption;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -176,6 +177,12 @@ final class Listeners {
     }
 
     private static void shutDown(EventLoopGroup threads) {
+        // A loop closes only registered connections, so those that were just accepted must be registered first.
+        for (EventExecutor loop : threads) {
+            if (!loop.isShuttingDown()) {
+                loop.submit(() -> {}).awaitUninterruptibly(FORCED_CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
+            }
+        }
         threads.shutdownGracefully(0, FORCED_CLOSE_SECONDS_MAX, TimeUnit.SECONDS)
                 .awaitUninterruptibly(FORCED_CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
     }
