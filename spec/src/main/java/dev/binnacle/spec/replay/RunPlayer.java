@@ -24,7 +24,7 @@ public final class RunPlayer {
 
     /** Plays a run until a step is not as expected, or a property does not hold after it. */
     public static RunResult play(ProofModel model, ProofRun run, List<Conjunct> properties) {
-        Interpretation interpretation = Interpretation.parse(model.vocabulary(), run.interpretation());
+        Interpretation interpretation = Interpretation.parse(model.vocabulary(), run.world());
         for (Conjunct axiom : model.axioms()) {
             if (Query.violations(model.vocabulary(), axiom.formula()).find(interpretation, found -> true)) {
                 throw new IllegalArgumentException("the values of " + run.name() + " violate " + axiom.name());
