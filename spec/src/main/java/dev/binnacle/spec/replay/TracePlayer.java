@@ -77,6 +77,7 @@ public final class TracePlayer {
             case "finish-read" -> finishRead(server, world.indexOf(step.argument(0)));
             case "served-read" -> finishedIndexes.contains(world.indexOf(step.argument(0)));
             case "restore" -> restoring.add(server);
+            case "restore-failed" -> restoring.remove(server);
             case "restored" -> restoreSnapshot(server, world.indexOf(step.argument(0)));
             case "state" -> hasState(step);
             // The model has no pre-votes, and nothing depends on these steps.
@@ -223,7 +224,12 @@ public final class TracePlayer {
     private boolean restoreSnapshot(int server, int index) {
         restoring.remove(server);
         joining.remove(server);
-        return model.commitOf(server) == index || model.take("RestoreSnapshot", "s", server, "n", index);
+        if (model.commitOf(server) != index && !model.take("RestoreSnapshot", "s", server, "n", index)) {
+            return false;
+        }
+        // The reply to the snapshot acknowledges its entries, unless the member has moved on to a later term.
+        model.take("AcknowledgeCommitted", "s", server, "n", index);
+        return true;
     }
 
     // ---- reads
