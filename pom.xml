@@ -718,6 +718,7 @@
             <version>3.12.0</version>
             <configuration>
               <jarOutputDirectory>${project.build.directory}/release</jarOutputDirectory>
+              <sourcepath>${project.build.sourceDirectory}:${project.build.directory}/generated-sources/protobuf</sourcepath>
               <doclint>none</doclint>
               <quiet>true</quiet>
               <detectOfflineLinks>false</detectOfflineLinks>
