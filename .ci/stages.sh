@@ -44,7 +44,7 @@ install() {
 has() { command -v "$1" >/dev/null; }
 
 stage 'install missing tools'
-if ! javac -version 2>&1 | grep -Eq '^javac (1[7-9]|[2-9][0-9])'; then
+if ! javac -version 2>&1 | grep -E '^javac (1[7-9]|[2-9][0-9])' >/dev/null; then
     install openjdk-17-jdk-headless
 fi
 has etcdctl || install etcd-client
