@@ -14,7 +14,7 @@ abstract sealed class BufferedWrite permits BufferedWrite.RecordWrite, BufferedW
     /** Estimated memory of a write beyond its keys and values: its objects and map entries. */
     private static final int OVERHEAD_BYTES = 200;
 
-    /** Set by the applying thread before it publishes the next boundary; not changed afterwards. */
+    /** Set by the applying thread before it publishes the next boundary; cleared after the commit. */
     @Nullable
     BufferedWrite next;
 

@@ -88,7 +88,10 @@ final class WriteBuffer {
         BufferedWrite from = flushedBoundary;
         flushedBoundary = boundary;
         while (from != boundary) {
-            from = nextWrite(from);
+            BufferedWrite next = nextWrite(from);
+            // A write in the old generation would otherwise keep all later ones alive until a full collection.
+            from.next = null;
+            from = next;
             from.evictFrom(this);
         }
     }

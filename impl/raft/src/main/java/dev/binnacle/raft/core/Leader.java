@@ -75,6 +75,15 @@ final class Leader extends RaftRole {
         return matches;
     }
 
+    @Override
+    long replicatedIndex() {
+        long index = log.lastIndex();
+        for (FollowerProgress peer : peers) {
+            index = Math.min(index, peer.matchIndex());
+        }
+        return index;
+    }
+
     // ---- ticks ----
 
     @Override

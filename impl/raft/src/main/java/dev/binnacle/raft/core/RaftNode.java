@@ -23,6 +23,9 @@ import java.util.function.Consumer;
  * the current step. Roles change this state through its methods; only this class changes the role.
  */
 final class RaftNode {
+    /** Entries that no follower needs take this fraction of the log's memory: the next leader may have to send the newest ones. */
+    private static final int RECENT_ENTRIES_FRACTION = 512;
+
     private final RaftConfig config;
     private final RaftLog log;
     private final ElectionTimer electionTimer;
@@ -275,6 +278,9 @@ final class RaftNode {
         if (index > appliedIndex) {
             appliedIndex = index;
             log.releaseThrough(appliedIndex, config.limits().logSizeBytesMax());
+            log.releaseThrough(
+                    Math.min(appliedIndex, role.replicatedIndex()),
+                    config.limits().logSizeBytesMax() / RECENT_ENTRIES_FRACTION);
         }
     }
 

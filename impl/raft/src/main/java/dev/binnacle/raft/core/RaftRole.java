@@ -40,6 +40,11 @@ abstract sealed class RaftRole implements Message.Handler permits PassiveRole, C
     /** Whether a leader is known to be active, so that elections are rejected (thesis §4.2.3, §6.4.1). */
     abstract boolean isInLease();
 
+    /** Every member that gets its entries from this one has the log up to this index. */
+    long replicatedIndex() {
+        return node.log().lastIndex();
+    }
+
     abstract void propose(List<byte[]> payloads);
 
     abstract void propose(ConfigurationChange change);

@@ -489,4 +489,28 @@ class ReplicationPaperTest {
             }
         }
     }
+
+    /** Not in the paper. */
+    @Test
+    void entries_stay_in_memory_only_while_a_follower_of_this_member_needs_them() {
+        for (long leader : List.of(1L, 2L)) {
+            TestCluster cluster = TestCluster.of(3);
+            cluster.elect(1);
+            cluster.isolate(3);
+            for (int i = 0; i < 4; i++) {
+                cluster.member(1).propose("v".repeat(150));
+                cluster.deliverAll();
+            }
+            cluster.member(1).step(new Input.TransferRequested(leader));
+            cluster.deliverAll();
+
+            cluster.heal();
+            cluster.tick(4 * TestNode.HEARTBEAT_TICKS);
+
+            assertThat(cluster.member(3).applied.size()).isEqualTo(4);
+            assertThat(cluster.member(leader).outputs(Output.ReadEntries.class).isEmpty())
+                    .as("leader %d", leader)
+                    .isEqualTo(leader == 1);
+        }
+    }
 }
