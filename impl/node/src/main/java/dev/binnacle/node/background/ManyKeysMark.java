@@ -19,7 +19,7 @@ public final class ManyKeysMark implements StoreObserver {
     static final String FILE = "many-keys";
 
     private static final Logger LOG = LoggerFactory.getLogger(ManyKeysMark.class);
-    private static final long INTERVAL_NS = 60_000_000_000L;
+    private static final long INTERVAL_NS = 5_000_000_000L;
     private static final RangeQuery COUNT = new RangeQuery(
             KeyRange.all(),
             0,

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /**
  * Validates requests independently of the store's contents. The etcd API validates a request before it is proposed, so
@@ -93,14 +93,20 @@ public record RequestValidator(int txnOpsMax) {
                     Math.max(txn.success().size(), txn.failure().size()));
             OperationValidator inner = new OperationValidator(opsMax - ops);
             return errorIf(ops > opsMax, RequestError.TOO_MANY_OPS)
-                    .or(() -> first(txn.compares().stream()
-                            .map(compare -> checkKey(compare.keys().key()))))
-                    .or(() -> first(txn.success().stream().map(operation -> operation.accept(inner))))
-                    .or(() -> first(txn.failure().stream().map(operation -> operation.accept(inner))));
+                    .or(() -> firstError(
+                            txn.compares(), compare -> checkKey(compare.keys().key())))
+                    .or(() -> firstError(txn.success(), operation -> operation.accept(inner)))
+                    .or(() -> firstError(txn.failure(), operation -> operation.accept(inner)));
         }
 
-        private static Optional<RequestError> first(Stream<Optional<RequestError>> errors) {
-            return errors.flatMap(Optional::stream).findFirst();
+        private static <T> Optional<RequestError> firstError(List<T> items, Function<T, Optional<RequestError>> check) {
+            for (T item : items) {
+                Optional<RequestError> error = check.apply(item);
+                if (error.isPresent()) {
+                    return error;
+                }
+            }
+            return Optional.empty();
         }
 
         private static Optional<RequestError> checkKey(byte[] key) {
@@ -162,13 +168,14 @@ public record RequestValidator(int txnOpsMax) {
             return true;
         }
 
-        /** Adds a put; returns false if a delete covers it or {@code otherPuts} contains it. */
+        /** Adds a put; returns false if a delete covers it or {@code otherPuts}, a subset of the puts, contains it. */
         private boolean add(byte[] key, Set<byte[]> otherPuts) {
-            if (otherPuts.contains(key) || deletes.stream().anyMatch(delete -> covers(delete, key))) {
-                return false;
+            for (KeyRange delete : deletes) {
+                if (covers(delete, key)) {
+                    return false;
+                }
             }
-            puts.add(key);
-            return true;
+            return puts.add(key) || !otherPuts.contains(key);
         }
 
         /** As in etcd, an open-ended delete conflicts with no put; the two are executed in their order. */

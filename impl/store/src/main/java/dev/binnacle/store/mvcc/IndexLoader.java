@@ -2,43 +2,24 @@ package dev.binnacle.store.mvcc;
 
 import dev.binnacle.store.Invariant;
 import dev.binnacle.store.storage.StorageBackend;
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.CRC32C;
 
 /**
  * Rebuilds the index from the backend's records. Records are ordered by revision, so their keys arrive in random order.
- * Collecting them in a hash map and inserting them in key order is faster than searching the tree for each record.
+ * Collecting them in a hash table and sorting them once is faster than searching the tree for each record.
  */
 final class IndexLoader implements StorageBackend.KeyVisitor {
-    private final Map<HashedKey, KeyHistory> histories = new HashMap<>();
+    private final CRC32C checksum = new CRC32C();
+    private final KeyNumbers numbers = new KeyNumbers(this::hash);
+    private final List<KeyHistory> histories = new ArrayList<>(); // by the number of the key
     private long lastMain;
 
-    /** A key with a cached hash code. */
-    private static final class HashedKey implements Comparable<HashedKey> {
-        final byte[] key;
-        private final int hash;
-
-        HashedKey(byte[] key) {
-            this.key = key;
-            this.hash = Arrays.hashCode(key);
-        }
-
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof HashedKey name && hash == name.hash && Arrays.equals(key, name.key);
-        }
-
-        @Override
-        public int hashCode() {
-            return hash;
-        }
-
-        @Override
-        public int compareTo(HashedKey other) {
-            return Arrays.compareUnsigned(key, other.key);
-        }
+    private int hash(byte[] key) {
+        checksum.reset();
+        checksum.update(key, 0, key.length);
+        return (int) checksum.getValue();
     }
 
     @Override
@@ -47,7 +28,13 @@ final class IndexLoader implements StorageBackend.KeyVisitor {
         lastMain = main;
         if (key.length > 0) { // a record without a key only raises the revision (etcdutl snapshot restore)
             KeyHistory.Change change = new KeyHistory.Change(main, sub, createRevision, version);
-            histories.compute(new HashedKey(key), (name, before) -> append(before, change, lease));
+            int number = numbers.numberOf(key);
+            if (number == histories.size()) {
+                histories.add(KeyHistory.startingWith(change, lease));
+            } else {
+                KeyHistory before = histories.get(number);
+                histories.set(number, change.isDelete() ? before.delete(main, sub) : before.put(main, sub, lease));
+            }
         }
         return true;
     }
@@ -57,23 +44,15 @@ final class IndexLoader implements StorageBackend.KeyVisitor {
         return lastMain;
     }
 
-    void fill(KeyTree<KeyHistory> tree) {
-        HashedKey[] names = histories.keySet().toArray(new HashedKey[0]);
-        Arrays.sort(names);
-        for (HashedKey name : names) {
-            KeyHistory history = histories.get(name);
-            if (history != null) {
-                tree.put(name.key, history);
-            }
-        }
+    KeyTree<KeyHistory> buildTree() {
+        List<byte[]> keys = numbers.keys();
+        int[] order = KeySort.order(keys);
+        return KeyTree.ofSorted(order.length, rank -> keys.get(order[rank]), rank -> histories.get(order[rank]));
     }
 
-    private static KeyHistory append(@Nullable KeyHistory before, KeyHistory.Change change, long lease) {
-        if (before == null) {
-            return KeyHistory.startingWith(change, lease);
+    void attachKeys(ReplicatedLeases leases) {
+        for (int number = 0; number < histories.size(); number++) {
+            leases.move(numbers.keys().get(number), 0, histories.get(number).lease());
         }
-        return change.isDelete()
-                ? before.delete(change.main(), change.sub())
-                : before.put(change.main(), change.sub(), lease);
     }
 }

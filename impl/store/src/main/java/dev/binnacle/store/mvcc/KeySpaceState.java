@@ -5,7 +5,7 @@ import dev.binnacle.store.storage.StorageBackend;
 /** The mutable state of the key space: index, leases and revisions. Only the applying thread uses it. */
 final class KeySpaceState {
     final StorageBackend backend;
-    final KeyTree<KeyHistory> tree = new KeyTree<>();
+    final KeyTree<KeyHistory> tree;
     final ReplicatedLeases leases;
     long revision = 1;
     long compactRevision = KeyReader.NEVER_COMPACTED;
@@ -16,12 +16,9 @@ final class KeySpaceState {
         this.leases = ReplicatedLeases.load(backend);
         IndexLoader loader = new IndexLoader();
         backend.scanKeys(0, Long.MAX_VALUE, loader);
-        loader.fill(tree);
+        tree = loader.buildTree();
         revision = Math.max(revision, loader.lastMain());
-        tree.visitFrom(new byte[0], (key, history) -> {
-            leases.move(key, 0, history.lease());
-            return true;
-        });
+        loader.attachKeys(leases);
     }
 
     /** A reader of the current state; valid until the next write. */

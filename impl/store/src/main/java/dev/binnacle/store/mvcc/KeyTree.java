@@ -1,6 +1,9 @@
 package dev.binnacle.store.mvcc;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +47,35 @@ final class KeyTree<V extends KeyTree.Counted> {
 
     private KeyTree(Node root) {
         this.root = root;
+    }
+
+    /** A tree of {@code count} entries, whose keys ascend with their rank. */
+    static <V extends Counted> KeyTree<V> ofSorted(int count, IntFunction<byte[]> keys, IntFunction<V> values) {
+        KeyTree<V> tree = new KeyTree<>();
+        List<Node> level = tree.buildLevel(true, count, keys, values);
+        while (level.size() > 1) {
+            List<Node> children = level;
+            level = tree.buildLevel(false, children.size(), rank -> children.get(rank).keys[0], children::get);
+        }
+        if (!level.isEmpty()) {
+            tree.root = level.get(0);
+        }
+        return tree;
+    }
+
+    private List<Node> buildLevel(boolean isLeaf, int count, IntFunction<byte[]> keys, IntFunction<?> contents) {
+        List<Node> level = new ArrayList<>();
+        for (int first = 0; first < count; first += WIDTH_MAX) {
+            Node node = new Node(edit, isLeaf, WIDTH_MAX);
+            node.count = Math.min(WIDTH_MAX, count - first);
+            for (int slot = 0; slot < node.count; slot++) {
+                node.keys[slot] = keys.apply(first + slot);
+                node.slots[slot] = contents.apply(first + slot);
+            }
+            node.counted = countedBelow(node);
+            level.add(node);
+        }
+        return level;
     }
 
     /** An independent tree with the same contents, created in constant time. */

@@ -5,6 +5,7 @@ import dev.binnacle.store.MvccKeyValue;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,9 +145,17 @@ public final class EtcdRecordCodec {
             super(sizeBytes);
         }
 
+        /** The lock of the superclass would take a fifth of a compaction, which hashes every record. */
+        private void add(int value) {
+            if (count == buf.length) {
+                buf = Arrays.copyOf(buf, 2 * count + 1);
+            }
+            buf[count++] = (byte) value;
+        }
+
         void number(int field, long value) {
             if (value != 0) {
-                write((field << 3) | VARINT);
+                add((field << 3) | VARINT);
                 varint(value);
             }
         }
@@ -159,7 +168,7 @@ public final class EtcdRecordCodec {
 
         /** Adds an embedded message, also if it is empty. */
         void message(int field, byte[] value) {
-            write((field << 3) | LENGTH_DELIMITED);
+            add((field << 3) | LENGTH_DELIMITED);
             varint(value.length);
             write(value, 0, value.length);
         }
@@ -167,10 +176,10 @@ public final class EtcdRecordCodec {
         private void varint(long value) {
             long remaining = value;
             while ((remaining & ~0x7fL) != 0) {
-                write((int) ((remaining & 0x7f) | 0x80));
+                add((int) ((remaining & 0x7f) | 0x80));
                 remaining >>>= 7;
             }
-            write((int) remaining);
+            add((int) remaining);
         }
     }
 }
