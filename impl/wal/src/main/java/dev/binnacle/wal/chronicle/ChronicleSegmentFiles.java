@@ -20,6 +20,7 @@ import net.openhft.chronicle.queue.ExcerptAppender;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
 import net.openhft.chronicle.wire.DocumentContext;
+import net.openhft.posix.PosixAPI;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,8 @@ final class ChronicleSegmentFiles implements SegmentFiles {
         System.setProperty("chronicle.analytics.disable", "true");
         System.setProperty("chronicle.announcer.disable", "true");
         System.setProperty("chronicle.disk.monitor.disable", "true");
+        // This log needs none of Chronicle's native calls, and linking them takes a tenth of a member's start.
+        PosixAPI.useNoOpPosixApi();
     }
 
     ChronicleSegmentFiles(WalConfig config, WalStorage storage) {

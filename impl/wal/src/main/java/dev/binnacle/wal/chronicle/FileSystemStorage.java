@@ -12,12 +12,29 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.agrona.CloseHelper;
 
 /** Accesses the file system of the machine. */
 final class FileSystemStorage implements WalStorage {
     /** File systems known to overwrite the blocks of a file in place, unlike btrfs or ZFS. */
     private static final Set<String> IN_PLACE_FILE_SYSTEMS = Set.of("ext2", "ext3", "ext4", "xfs", "tmpfs");
+
+    private static final int WAITING_FILES_MAX = 8;
+
+    /** Its thread ends when it has no work. */
+    private static final Executor CLOSER = new ThreadPoolExecutor(
+            0,
+            1,
+            1,
+            TimeUnit.MILLISECONDS,
+            new ArrayBlockingQueue<>(WAITING_FILES_MAX),
+            task -> new Thread(task, "wal-delete"),
+            new ThreadPoolExecutor.CallerRunsPolicy());
 
     @Override
     public StorageFile open(Path file) throws IOException {
@@ -47,9 +64,15 @@ final class FileSystemStorage implements WalStorage {
         }
     }
 
+    /** The kernel frees the pages of a deleted file when it is closed. For a segment that takes longer than many syncs, so another thread does it. */
     @Override
     public void delete(Path file) throws IOException {
-        Files.delete(file);
+        FileChannel open = FileChannel.open(file, StandardOpenOption.READ);
+        try {
+            Files.delete(file);
+        } finally {
+            CLOSER.execute(() -> CloseHelper.quietClose(open));
+        }
     }
 
     @Override
