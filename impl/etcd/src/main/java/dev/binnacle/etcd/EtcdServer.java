@@ -27,6 +27,7 @@ import dev.binnacle.etcd.rpc.LeaderMonitor;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.MethodFactory;
 import dev.binnacle.etcd.rpc.MetricFactory;
+import dev.binnacle.etcd.rpc.ResponseMemory;
 import dev.binnacle.etcd.rpc.RpcMetrics;
 import dev.binnacle.etcd.rpc.StreamingCallRegistry;
 import dev.binnacle.etcd.service.CommandRunner;
@@ -42,6 +43,7 @@ import dev.binnacle.etcd.watch.WatchResponseMapper;
 import dev.binnacle.etcd.watch.WatchService;
 import dev.binnacle.store.command.RequestValidator;
 import io.grpc.ServerServiceDefinition;
+import io.netty.channel.epoll.Epoll;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -86,6 +88,12 @@ public final class EtcdServer implements AutoCloseable {
         this.readExecutor = readExecutor;
         this.passwordHasher = passwordHasher;
         this.acceptsCalls = acceptsCalls;
+    }
+
+    /** Initializes the classes that would delay the first requests. Thread-safe. */
+    public static void warmUp() {
+        var unused = Epoll.isAvailable();
+        JsonGateway.warmUp();
     }
 
     /** Starts with etcd's default authentication settings. */
@@ -134,7 +142,8 @@ public final class EtcdServer implements AutoCloseable {
                 new CallPreconditions(member, metrics, new Authenticator(member, authentication)),
                 metrics,
                 streamingCalls,
-                config.limits().messageBytesMax());
+                config.limits().messageBytesMax(),
+                new ResponseMemory(config.limits().responseBytesMax()));
         List<ServerServiceDefinition> services = new ArrayList<>(
                 services(config.limits(), context, methods, readExecutor, watchMetrics, listeners.scheduler()));
         services.add(new AuthService(context, passwordHasher)

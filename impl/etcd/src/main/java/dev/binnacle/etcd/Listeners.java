@@ -1,11 +1,15 @@
 package dev.binnacle.etcd;
 
 import dev.binnacle.etcd.ServerConfig.KeepAliveConfig;
+import dev.binnacle.etcd.api.KVGrpc;
+import dev.binnacle.etcd.api.LeaseGrpc;
+import dev.binnacle.etcd.http.DirectMethods;
 import dev.binnacle.etcd.http.HttpService;
 import dev.binnacle.etcd.http.SharedPortNegotiator;
 import dev.binnacle.etcd.http.SharedPortNegotiator.PortProtocols;
 import dev.binnacle.etcd.rpc.LazyGzip;
 import dev.binnacle.etcd.rpc.ReceivedMessage;
+import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerStreamTracer;
@@ -25,6 +29,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -41,6 +46,13 @@ final class Listeners {
 
     /** The default of Go's gRPC library, which etcd uses. */
     private static final int METADATA_BYTES_MAX = 16 << 20;
+
+    private static final Set<String> FREQUENT_METHODS = Set.of(
+            KVGrpc.getRangeMethod().getFullMethodName(),
+            KVGrpc.getPutMethod().getFullMethodName(),
+            KVGrpc.getDeleteRangeMethod().getFullMethodName(),
+            KVGrpc.getTxnMethod().getFullMethodName(),
+            LeaseGrpc.getLeaseGrantMethod().getFullMethodName());
 
     private final ServerConfig config;
     private final ServerStreamTracer.Factory byteCounter;
@@ -74,22 +86,33 @@ final class Listeners {
         PortProtocols clientProtocols =
                 addresses.clientHttpUrls().isEmpty() ? PortProtocols.GRPC_AND_HTTP : PortProtocols.GRPC;
         for (ListenAddress address : ListenAddress.of(addresses.clientUrls(), config.tls())) {
-            clientServers.add(
-                    listen(address, services, negotiator(address, clientProtocols, clientHttp, acceptsCalls)));
+            clientServers.add(listen(
+                    address, services, negotiator(address, services, clientProtocols, clientHttp, acceptsCalls)));
         }
         for (ListenAddress address : ListenAddress.of(addresses.clientHttpUrls(), config.tls())) {
-            clientHttpServers.add(
-                    listen(address, List.of(), negotiator(address, PortProtocols.HTTP, clientHttp, () -> true)));
+            clientHttpServers.add(listen(
+                    address, List.of(), negotiator(address, List.of(), PortProtocols.HTTP, clientHttp, () -> true)));
         }
         for (ListenAddress address : ListenAddress.of(addresses.metricsUrls(), config.tls())) {
-            metricsServers.add(
-                    listen(address, List.of(), negotiator(address, PortProtocols.HTTP, metricsHttp, () -> true)));
+            metricsServers.add(listen(
+                    address, List.of(), negotiator(address, List.of(), PortProtocols.HTTP, metricsHttp, () -> true)));
         }
     }
 
     private SharedPortNegotiator negotiator(
-            ListenAddress address, PortProtocols protocols, HttpService http, BooleanSupplier acceptsCalls) {
-        return new SharedPortNegotiator(protocols, address.tls(), http, bufferedMessageBytesMax(), acceptsCalls);
+            ListenAddress address,
+            List<ServerServiceDefinition> services,
+            PortProtocols protocols,
+            HttpService http,
+            BooleanSupplier acceptsCalls) {
+        DirectMethods direct = DirectMethods.of(
+                services.stream()
+                        .flatMap(service -> service.getMethods().stream())
+                        .filter(method -> FREQUENT_METHODS.contains(
+                                method.getMethodDescriptor().getFullMethodName())),
+                byteCounter.newServerStreamTracer("", new Metadata()));
+        return new SharedPortNegotiator(
+                protocols, address.tls(), http, bufferedMessageBytesMax(), direct, acceptsCalls);
     }
 
     private Server listen(

@@ -90,6 +90,11 @@ public record ServerConfig(
                     Runtime.getRuntime().maxMemory() / WATCH_PART_OF_HEAP);
         }
 
+        /** Memory of all large responses to single requests that clients have not received yet. */
+        public long responseBytesMax() {
+            return 3 * watchBytesMax;
+        }
+
         /** Largest message that is parsed. */
         public int messageBytesMax() {
             return Math.addExact(requestBytesMax, MESSAGE_OVERHEAD_BYTES);

@@ -30,5 +30,8 @@ public enum StoreError {
     AUTH_FAILED,
     AUTH_NOT_ENABLED,
     AUTH_OLD_REVISION,
-    INVALID_AUTH_MANAGEMENT
+    INVALID_AUTH_MANAGEMENT,
+
+    /** The exception: it depends on the memory of the member, and the command has taken effect. */
+    RESPONSE_TOO_LARGE
 }

@@ -124,6 +124,7 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> implements HttpExchange.Exch
         if (!isClosed) {
             isClosed = true;
             responseWriter.close(status);
+            handler.onComplete();
         }
     }
 
@@ -143,6 +144,7 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> implements HttpExchange.Exch
     public Attributes getAttributes() {
         return Attributes.newBuilder()
                 .set(SharedPortNegotiator.EVENT_LOOP, exchange.eventLoop())
+                .set(SharedPortNegotiator.IS_JSON, true)
                 .set(SharedPortNegotiator.CALL_RESET, () -> exchange::reset)
                 .build();
     }

@@ -1,5 +1,11 @@
 package dev.binnacle.etcd.gateway;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.util.JsonFormat;
+import dev.binnacle.etcd.api.KVGrpc;
+import dev.binnacle.etcd.api.KeyValue;
+import dev.binnacle.etcd.api.RangeResponse;
+import dev.binnacle.etcd.api.ResponseHeader;
 import dev.binnacle.etcd.http.HttpExchange;
 import dev.binnacle.etcd.http.HttpRequest;
 import dev.binnacle.etcd.http.HttpResponse;
@@ -9,6 +15,9 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +67,22 @@ public final class JsonGateway implements HttpService {
         this.executor = executor;
         this.authenticatesByCertificate = authenticatesByCertificate;
         this.fallback = fallback;
+    }
+
+    /** Converts one request and one response, so that no client waits while protobuf builds its descriptors. */
+    public static void warmUp() {
+        byte[] request = "{\"success\":[{\"request_range\":{\"key\":\"YQ==\"}},{\"request_put\":{\"key\":\"YQ==\"}}]}"
+                .getBytes(StandardCharsets.UTF_8);
+        try {
+            new JsonRequestReader<>(KVGrpc.getTxnMethod(), request, false).next();
+            var unused = JsonFormat.printer()
+                    .print(RangeResponse.newBuilder()
+                            .setHeader(ResponseHeader.newBuilder().setMemberId(-1))
+                            .addKvs(KeyValue.newBuilder().setKey(ByteString.copyFrom(request)))
+                            .build());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static Metadata.Key<String> key(String name) {

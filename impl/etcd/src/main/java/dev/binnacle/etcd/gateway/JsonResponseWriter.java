@@ -6,6 +6,8 @@ import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.util.JsonFormat;
 import dev.binnacle.etcd.http.HttpExchange;
 import dev.binnacle.etcd.http.HttpResponse;
+import dev.binnacle.etcd.rpc.EtcdErrors;
+import dev.binnacle.store.StoreError;
 import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -24,6 +26,9 @@ final class JsonResponseWriter {
      * Larger messages are converted by the executor, so that they do not delay other connections of this event loop.
      */
     private static final int INLINE_BYTES_MAX = 64 * 1024;
+
+    /** The conversion to JSON takes about five times the size of a message. */
+    private static final long MESSAGE_BYTES_MAX = Runtime.getRuntime().maxMemory() / 20;
 
     private final HttpExchange exchange;
     private final boolean isStream;
@@ -67,6 +72,10 @@ final class JsonResponseWriter {
     }
 
     private void respond(Message message) {
+        if (message.getSerializedSize() > MESSAGE_BYTES_MAX) {
+            fail(EtcdErrors.of(StoreError.RESPONSE_TOO_LARGE));
+            return;
+        }
         Runnable task = () -> exchange.respond(HttpResponse.of(200, CONTENT_TYPE, utf8(print(message))));
         if (message.getSerializedSize() <= INLINE_BYTES_MAX) {
             task.run();

@@ -35,13 +35,14 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
     private static final Logger LOG = LoggerFactory.getLogger(HttpVersionDetector.class);
     private static final int HTTP2_PREFACE_START = 0x50524920; // "PRI "
     private static final long DETECTION_SECONDS_MAX = 30;
-    private static final long HOLD_INTERVAL_MS = 50;
+    private static final long HOLD_INTERVAL_MS = 10;
     /** Go's default limit, which etcd has. */
     private static final int HTTP1_HEADER_BYTES_MAX = 1 << 20;
 
     private final SharedPortNegotiator.PortProtocols protocols;
     private final @Nullable PortTls tls;
     private final LimitedHttpService httpService;
+    private final DirectMethods directMethods;
     private final BooleanSupplier acceptsCalls;
     private final GrpcHttp2ConnectionHandler grpcHandler;
     private @Nullable Future<?> timeout;
@@ -51,11 +52,13 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
             SharedPortNegotiator.PortProtocols protocols,
             @Nullable PortTls tls,
             LimitedHttpService httpService,
+            DirectMethods directMethods,
             BooleanSupplier acceptsCalls,
             GrpcHttp2ConnectionHandler grpcHandler) {
         this.protocols = protocols;
         this.tls = tls;
         this.httpService = httpService;
+        this.directMethods = directMethods;
         this.acceptsCalls = acceptsCalls;
         this.grpcHandler = grpcHandler;
     }
@@ -117,17 +120,18 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
         ChannelPipeline pipeline = context.pipeline();
         Http2CallReset callReset =
                 new Http2CallReset(grpcHandler, grpcHandler.decoder().frameListener());
-        grpcHandler.decoder().frameListener(callReset);
+        Attributes attributes = attributes(context, callReset);
+        DirectCallHandler calls = new DirectCallHandler(grpcHandler, callReset, directMethods, attributes);
+        grpcHandler.decoder().frameListener(calls);
         if (protocols != SharedPortNegotiator.PortProtocols.GRPC) {
             boolean handlesAllStreams = protocols == SharedPortNegotiator.PortProtocols.HTTP;
             HttpClientIdentity client = HttpClientIdentity.of(pipeline);
             grpcHandler
                     .decoder()
-                    .frameListener(
-                            new Http2RequestHandler(grpcHandler, callReset, httpService, client, handlesAllStreams));
+                    .frameListener(new Http2RequestHandler(grpcHandler, calls, httpService, client, handlesAllStreams));
         }
         pipeline.addAfter(context.name(), null, grpcHandler);
-        grpcHandler.handleProtocolNegotiationCompleted(attributes(context, callReset), null);
+        grpcHandler.handleProtocolNegotiationCompleted(attributes, null);
         pipeline.remove(this);
     }
 

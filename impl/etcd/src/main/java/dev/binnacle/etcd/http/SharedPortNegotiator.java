@@ -24,6 +24,9 @@ public final class SharedPortNegotiator implements InternalProtocolNegotiator.Pr
     /** Attribute of calls over TLS: the common name in the client certificate, if there is one. */
     public static final Attributes.Key<String> COMMON_NAME = Attributes.Key.create("dev.binnacle.etcd.common-name");
 
+    /** Attribute of the calls of the JSON gateway. */
+    public static final Attributes.Key<Boolean> IS_JSON = Attributes.Key.create("dev.binnacle.etcd.is-json");
+
     /** The protocols that a port serves. */
     public enum PortProtocols {
         GRPC_AND_HTTP,
@@ -34,6 +37,7 @@ public final class SharedPortNegotiator implements InternalProtocolNegotiator.Pr
     private final PortProtocols protocols;
     private final @Nullable PortTls tls;
     private final LimitedHttpService httpService;
+    private final DirectMethods directMethods;
     private final BooleanSupplier acceptsCalls;
 
     /**
@@ -47,10 +51,12 @@ public final class SharedPortNegotiator implements InternalProtocolNegotiator.Pr
             @Nullable PortTls tls,
             HttpService httpService,
             int httpBodyBytesMax,
+            DirectMethods directMethods,
             BooleanSupplier acceptsCalls) {
         this.protocols = protocols;
         this.tls = tls;
         this.httpService = new LimitedHttpService(httpService, httpBodyBytesMax);
+        this.directMethods = directMethods;
         this.acceptsCalls = acceptsCalls;
     }
 
@@ -61,7 +67,7 @@ public final class SharedPortNegotiator implements InternalProtocolNegotiator.Pr
 
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpcHandler) {
-        return new HttpVersionDetector(protocols, tls, httpService, acceptsCalls, grpcHandler);
+        return new HttpVersionDetector(protocols, tls, httpService, directMethods, acceptsCalls, grpcHandler);
     }
 
     @Override

@@ -3,7 +3,6 @@ package dev.binnacle.etcd.kv;
 import dev.binnacle.etcd.api.LeaseGrantRequest;
 import dev.binnacle.etcd.api.LeaseGrantResponse;
 import dev.binnacle.etcd.api.LeaseGrpc;
-import dev.binnacle.etcd.api.LeaseKeepAliveRequest;
 import dev.binnacle.etcd.api.LeaseKeepAliveResponse;
 import dev.binnacle.etcd.api.LeaseLeasesRequest;
 import dev.binnacle.etcd.api.LeaseLeasesResponse;
@@ -17,7 +16,6 @@ import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.InvalidRequestException;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.MethodFactory;
-import dev.binnacle.etcd.rpc.StreamingCall;
 import dev.binnacle.etcd.rpc.UnaryCall;
 import dev.binnacle.etcd.service.CommandRunner;
 import dev.binnacle.etcd.service.RequestMapper;
@@ -37,11 +35,9 @@ import dev.binnacle.store.mvcc.View.LeaseInfo;
 import dev.binnacle.store.request.LeaseTimes;
 import dev.binnacle.store.request.RequestFailure;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.Status;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** etcd's Lease service. */
 public final class LeaseService {
@@ -68,7 +64,8 @@ public final class LeaseService {
         return ServerServiceDefinition.builder(LeaseGrpc.SERVICE_NAME)
                 .addMethod(methods.unary(LeaseGrpc.getLeaseGrantMethod(), this::grant))
                 .addMethod(methods.unary(LeaseGrpc.getLeaseRevokeMethod(), this::revoke))
-                .addMethod(methods.stream(LeaseGrpc.getLeaseKeepAliveMethod(), KeepAliveStream::new))
+                .addMethod(methods.stream(
+                        LeaseGrpc.getLeaseKeepAliveMethod(), stream -> new KeepAliveStream(stream, this::renew)))
                 .addMethod(methods.unary(LeaseGrpc.getLeaseTimeToLiveMethod(), this::timeToLive))
                 .addMethod(methods.unary(LeaseGrpc.getLeaseLeasesMethod(), this::leases))
                 .build();
@@ -173,66 +170,26 @@ public final class LeaseService {
         }));
     }
 
-    /**
-     * One keep-alive stream. The next request is read after the response to the current one, which keeps the responses
-     * in order.
-     */
-    private final class KeepAliveStream implements StreamingCall.RequestListener<LeaseKeepAliveRequest> {
-        private final StreamingCall<LeaseKeepAliveResponse> stream;
-        private boolean isBusy;
-        private boolean isHalfClosed;
-
-        KeepAliveStream(StreamingCall<LeaseKeepAliveResponse> stream) {
-            this.stream = stream;
+    private void renew(long leaseId, VerifiedIdentity identity, KeepAliveStream.Renewal renewal) {
+        View view = member.view();
+        Optional<StoreError> error =
+                checkPermission(identity.principalAt(view.authState()), Permission.Kind.WRITE, view, leaseId);
+        if (error.isPresent()) {
+            renewal.fail(EtcdErrors.of(error.get()));
+            return;
         }
-
-        @Override
-        public void onMessage(LeaseKeepAliveRequest request) {
-            isBusy = true;
-            stream.authenticate(identity -> renew(request, identity));
-        }
-
-        private void renew(LeaseKeepAliveRequest request, VerifiedIdentity identity) {
-            View view = member.view();
-            Optional<StoreError> error = checkPermission(
-                    identity.principalAt(view.authState()), Permission.Kind.WRITE, view, request.getID());
-            if (error.isPresent()) {
-                stream.close(EtcdErrors.of(error.get()));
-                return;
-            }
-            // The revision before the renewal: at a later revision the lease may already have expired.
-            ResponseHeader header = responseMapper.header(view.revision());
-            long leaseId = request.getID();
-            member.leaseKeepAlive(
-                    leaseId, (ttl, failure) -> stream.onEventLoop(() -> respond(header, leaseId, ttl, failure)));
-        }
-
-        private void respond(
-                ResponseHeader header, long leaseId, @Nullable Long ttl, @Nullable RequestFailure failure) {
-            isBusy = false;
+        // The revision before the renewal: at a later revision the lease may already have expired.
+        ResponseHeader header = responseMapper.header(view.revision());
+        member.leaseKeepAlive(leaseId, (ttl, failure) -> {
             if (ttl == null) {
-                stream.close(EtcdErrors.of(failure == null ? RequestFailure.STOPPED : failure));
-                return;
-            }
-            stream.send(LeaseKeepAliveResponse.newBuilder()
-                    .setHeader(header)
-                    .setID(leaseId)
-                    .setTTL(ttl)
-                    .build());
-            if (isHalfClosed) {
-                stream.close(Status.OK);
+                renewal.fail(EtcdErrors.of(failure == null ? RequestFailure.STOPPED : failure));
             } else {
-                stream.requestNext();
+                renewal.succeed(LeaseKeepAliveResponse.newBuilder()
+                        .setHeader(header)
+                        .setID(leaseId)
+                        .setTTL(ttl)
+                        .build());
             }
-        }
-
-        @Override
-        public void onHalfClose() {
-            if (isBusy) {
-                isHalfClosed = true;
-            } else {
-                stream.close(Status.OK);
-            }
-        }
+        });
     }
 }

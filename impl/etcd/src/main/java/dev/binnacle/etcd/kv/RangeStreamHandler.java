@@ -135,7 +135,12 @@ public final class RangeStreamHandler {
 
         private void onChunk(RangeCursor cursor, StoreResponse storeResponse) {
             if (storeResponse.result() instanceof Result.Refused refused) {
-                stream.close(EtcdErrors.of(refused.error()));
+                if (refused.error() == StoreError.RESPONSE_TOO_LARGE && cursor.keysPerChunk > 1) {
+                    cursor.keysPerChunk = 1; // large values follow small ones
+                    read(cursor);
+                } else {
+                    stream.close(EtcdErrors.of(refused.error()));
+                }
                 return;
             }
             Result.Range chunk = (Result.Range) storeResponse.result();

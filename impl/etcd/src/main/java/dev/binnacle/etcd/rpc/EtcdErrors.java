@@ -83,6 +83,10 @@ public final class EtcdErrors {
     private static final Status TOO_MANY_LEARNERS =
             status(Status.FAILED_PRECONDITION, "etcdserver: too many learner members in cluster");
 
+    static final Status RESPONSE_MEMORY_FULL = status(
+            Status.RESOURCE_EXHAUSTED,
+            "etcdserver: the request was executed, but the member has no memory for its response"
+                    + " until clients have read earlier ones");
     static final Status INTERNAL_ERROR = status(Status.INTERNAL, "etcdserver: internal error");
     public static final Status MISSING_MESSAGE =
             status(Status.INTERNAL, "the call needs one request message, but received none");
@@ -160,6 +164,11 @@ public final class EtcdErrors {
         return switch (error) {
             case KEY_NOT_FOUND -> KEY_NOT_FOUND;
             case COMPACTED -> status(Status.OUT_OF_RANGE, "etcdserver: mvcc: required revision has been compacted");
+            case RESPONSE_TOO_LARGE ->
+                status(
+                        Status.RESOURCE_EXHAUSTED,
+                        "etcdserver: the request was executed, but its response is too large for the member's heap;"
+                                + " request fewer keys at once, or give the member more memory");
             case FUTURE_REVISION ->
                 status(Status.OUT_OF_RANGE, "etcdserver: mvcc: required revision is a future revision");
             case LEASE_NOT_FOUND -> status(Status.NOT_FOUND, "etcdserver: requested lease not found");

@@ -9,13 +9,16 @@ public final class MethodFactory {
     private final CallPreconditions preconditions;
     private final RpcMetrics metrics;
     private final StreamingCallRegistry streamingCalls;
+    private final ResponseMemory responseMemory;
     private final int messageBytesMax;
 
     public MethodFactory(
             CallPreconditions preconditions,
             RpcMetrics metrics,
             StreamingCallRegistry streamingCalls,
-            int messageBytesMax) {
+            int messageBytesMax,
+            ResponseMemory responseMemory) {
+        this.responseMemory = responseMemory;
         this.preconditions = preconditions;
         this.metrics = metrics;
         this.streamingCalls = streamingCalls;
@@ -34,7 +37,8 @@ public final class MethodFactory {
             UnaryCallHandler.UnaryRequestHandler<Q, R> handler) {
         return ServerMethodDefinition.create(
                 withSizeLimit(method),
-                new UnaryCallHandler<>(preconditions, metrics.forMethod(method), isAllowedOnLearner, handler));
+                new UnaryCallHandler<>(
+                        preconditions, metrics.forMethod(method), responseMemory, isAllowedOnLearner, handler));
     }
 
     /** A method that learners reject. */

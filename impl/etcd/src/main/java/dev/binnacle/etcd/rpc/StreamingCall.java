@@ -103,6 +103,11 @@ public final class StreamingCall<R> {
         metrics.countSent();
     }
 
+    /** Whether a request may be read before the earlier ones have responses. Invalid JSON ends its stream at once, which would lose them. */
+    public boolean mayReadAhead() {
+        return serverCall.getAttributes().get(SharedPortNegotiator.IS_JSON) == null;
+    }
+
     /** Requests one more message from the client. */
     public void requestNext() {
         if (!isClosed) {

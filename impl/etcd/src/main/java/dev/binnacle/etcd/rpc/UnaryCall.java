@@ -1,5 +1,6 @@
 package dev.binnacle.etcd.rpc;
 
+import com.google.protobuf.MessageLite;
 import dev.binnacle.etcd.token.VerifiedIdentity;
 import dev.binnacle.store.Principal;
 import dev.binnacle.store.Result;
@@ -27,12 +28,15 @@ public final class UnaryCall<R> {
     private final ServerCall<?, R> serverCall;
     private final EventExecutor eventLoop;
     private final MethodMetrics metrics;
+    private final ResponseMemory memory;
     private final long startNs = System.nanoTime();
     private @Nullable Object request; // for the log of slow calls
+    private int reservedBytes; // owned by the event loop
     private boolean isClosed; // owned by the event loop
     private VerifiedIdentity identity = VerifiedIdentity.ANONYMOUS; // set before the handler is called
 
-    UnaryCall(ServerCall<?, R> serverCall, EventExecutor eventLoop, MethodMetrics metrics) {
+    UnaryCall(ServerCall<?, R> serverCall, EventExecutor eventLoop, MethodMetrics metrics, ResponseMemory memory) {
+        this.memory = memory;
         this.serverCall = serverCall;
         this.eventLoop = eventLoop;
         this.metrics = metrics;
@@ -87,7 +91,19 @@ public final class UnaryCall<R> {
     }
 
     public void send(R response) {
-        onEventLoop(() -> close(response, Status.OK));
+        int sizeBytes = ((MessageLite) response).getSerializedSize();
+        if (!memory.tryReserve(sizeBytes)) {
+            fail(EtcdErrors.RESPONSE_MEMORY_FULL);
+            return;
+        }
+        onEventLoop(() -> {
+            if (isClosed) {
+                memory.release(sizeBytes);
+            } else {
+                reservedBytes = sizeBytes;
+                close(response, Status.OK);
+            }
+        });
     }
 
     public void fail(Status status) {
@@ -174,8 +190,15 @@ public final class UnaryCall<R> {
         }
     }
 
+    /** The response has left this member. */
+    void onComplete() {
+        memory.release(reservedBytes);
+        reservedBytes = 0;
+    }
+
     /** The client has cancelled the call or disconnected. */
     void onCancel() {
+        onComplete();
         if (!isClosed) {
             isClosed = true;
             metrics.recordHandled(Status.Code.CANCELLED, System.nanoTime() - startNs);

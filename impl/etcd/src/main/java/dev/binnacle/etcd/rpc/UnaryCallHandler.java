@@ -20,16 +20,19 @@ public final class UnaryCallHandler<Q, R> implements ServerCallHandler<ReceivedM
 
     private final CallPreconditions preconditions;
     private final MethodMetrics metrics;
+    private final ResponseMemory responseMemory;
     private final Predicate<Q> isAllowedOnLearner;
     private final UnaryRequestHandler<Q, R> handler;
 
     UnaryCallHandler(
             CallPreconditions preconditions,
             MethodMetrics metrics,
+            ResponseMemory responseMemory,
             Predicate<Q> isAllowedOnLearner,
             UnaryRequestHandler<Q, R> handler) {
         this.preconditions = preconditions;
         this.metrics = metrics;
+        this.responseMemory = responseMemory;
         this.isAllowedOnLearner = isAllowedOnLearner;
         this.handler = handler;
     }
@@ -39,7 +42,7 @@ public final class UnaryCallHandler<Q, R> implements ServerCallHandler<ReceivedM
         metrics.countStarted();
         EventExecutor eventLoop = Objects.requireNonNull(call.getAttributes().get(SharedPortNegotiator.EVENT_LOOP));
         call.request(2); // gRPC reports the half-close only if a second message is requested
-        return new UnaryRequestListener(new UnaryCall<>(call, eventLoop, metrics), headers);
+        return new UnaryRequestListener(new UnaryCall<>(call, eventLoop, metrics, responseMemory), headers);
     }
 
     private void handle(ReceivedMessage<Q> received, Metadata headers, UnaryCall<R> call) {
@@ -99,6 +102,11 @@ public final class UnaryCallHandler<Q, R> implements ServerCallHandler<ReceivedM
             } else {
                 handle(received, headers, call);
             }
+        }
+
+        @Override
+        public void onComplete() {
+            call.onComplete();
         }
 
         @Override

@@ -4,6 +4,7 @@ import dev.binnacle.etcd.rpc.MetricFactory;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.Command;
+import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Histogram;
 import java.util.function.Supplier;
 
@@ -14,6 +15,8 @@ public final class RequestMetrics {
 
     private final Histogram requests;
     private final Histogram ranges;
+    private final DistributionDataPoint successfulRanges;
+    private final DistributionDataPoint successfulRangeRequests;
     private final CommandTimer commands;
 
     public RequestMetrics(MetricFactory factory) {
@@ -26,6 +29,8 @@ public final class RequestMetrics {
                 "success");
         ranges = factory.histogram(
                 "etcd_server_range_duration_seconds", "Time to read a range of the store.", 0.0001, 20, "success");
+        successfulRanges = ranges.labelValues("true");
+        successfulRangeRequests = requests.labelValues(RANGE, "true");
         commands = new CommandTimer(requests::labelValues);
     }
 
@@ -37,9 +42,10 @@ public final class RequestMetrics {
     public StoreResponse range(long requestStartNs, Supplier<StoreResponse> read) {
         long startNs = System.nanoTime();
         StoreResponse response = read.get();
-        String success = success(response);
-        ranges.labelValues(success).observe(MetricFactory.secondsSince(startNs));
-        requests.labelValues(RANGE, success).observe(MetricFactory.secondsSince(requestStartNs));
+        boolean isRefused = response.result() instanceof Result.Refused;
+        (isRefused ? ranges.labelValues("false") : successfulRanges).observe(MetricFactory.secondsSince(startNs));
+        (isRefused ? requests.labelValues(RANGE, "false") : successfulRangeRequests)
+                .observe(MetricFactory.secondsSince(requestStartNs));
         return response;
     }
 

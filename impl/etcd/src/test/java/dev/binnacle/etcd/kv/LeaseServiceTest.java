@@ -18,7 +18,9 @@ import dev.binnacle.etcd.fixture.TestServer;
 import dev.binnacle.store.request.RequestFailure;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -115,6 +117,28 @@ class LeaseServiceTest {
         assertThat(unknown.getTTL()).isZero();
         assertThat(client.next().getTTL()).isEqualTo(90);
         client.requests.onCompleted();
+        assertThat(client.ended.take()).isEqualTo("OK");
+    }
+
+    @Test
+    void keep_alives_of_a_stream_run_concurrently_up_to_a_limit_and_keep_their_order() throws InterruptedException {
+        LinkedBlockingDeque<Runnable> renewals = new LinkedBlockingDeque<>();
+        server.member.keepAliveExecutor = renewals::push;
+        KeepAliveClient client = new KeepAliveClient();
+        long[] ids = LongStream.rangeClosed(1, 1000).toArray();
+        server.put("connects", "");
+
+        client.renew(ids);
+        client.requests.onCompleted();
+        server.put("follows the keep-alives on the connection", "");
+        server.put("follows their delivery", "");
+        assertThat(renewals).hasSize(KeepAliveStream.PENDING_COUNT_MAX);
+        server.member.keepAliveExecutor = Runnable::run;
+        renewals.forEach(Runnable::run); // the newest first
+
+        for (long id : ids) {
+            assertThat(client.next().getID()).isEqualTo(id);
+        }
         assertThat(client.ended.take()).isEqualTo("OK");
     }
 

@@ -207,6 +207,7 @@ public final class MembershipRequests {
                     AUTH_FAILED,
                     AUTH_NOT_ENABLED,
                     AUTH_OLD_REVISION,
+                    RESPONSE_TOO_LARGE,
                     INVALID_AUTH_MANAGEMENT ->
                 throw new AssertionError("a membership change never fails with " + error);
         };

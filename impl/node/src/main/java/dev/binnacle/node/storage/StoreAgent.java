@@ -10,6 +10,7 @@ import dev.binnacle.node.consensus.ProposalHeader;
 import dev.binnacle.node.consensus.ReadRequest;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.store.ApplyResult;
+import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
@@ -167,7 +168,9 @@ public final class StoreAgent implements Agent {
         if (pendingProposals.isOwn(proposal)) {
             unpublished.add(new AppliedEntry(ProposalHeader.sequence(proposal), result));
         } else if (!result.events().isEmpty()) {
-            unpublished.add(new AppliedEntry(AppliedEntry.NO_SEQUENCE, result));
+            // No client waits here, so the keys and values of the response need not stay in memory.
+            StoreResponse empty = new StoreResponse(result.response().revision(), new Result.Done());
+            unpublished.add(new AppliedEntry(AppliedEntry.NO_SEQUENCE, new ApplyResult(empty, result.events())));
         }
         for (StoreObserver observer : observers) {
             observer.applied(command.unwrapped(), result.response());

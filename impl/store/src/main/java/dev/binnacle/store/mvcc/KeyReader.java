@@ -57,8 +57,12 @@ record KeyReader(KeyTree<KeyHistory> tree, StorageBackend backend, long revision
         return query.revision() < 0 && query.revision() < compactRevision ? StoreError.COMPACTED : errorOf(query);
     }
 
-    /** @throws CompactedException if a concurrent compaction has removed a record */
-    Result.Range range(RangeQuery query) {
+    /**
+     * The result lacks keys if they exceed {@code budget}.
+     *
+     * @throws CompactedException if a concurrent compaction has removed a record
+     */
+    Result.Range range(RangeQuery query, ResponseBudget budget) {
         long at = query.revision() <= 0 ? revision : query.revision();
         if (query.projection() == Projection.COUNT_ONLY) {
             return new Result.Range(List.of(), false, count(query.keys(), at));
@@ -74,7 +78,7 @@ record KeyReader(KeyTree<KeyHistory> tree, StorageBackend backend, long revision
             found.removeIf(key -> !isWithin(query.bounds(), key.change));
         }
         boolean hasMore = found.size() > limit;
-        return new Result.Range(project(query, found, at, limit), hasMore, count);
+        return new Result.Range(project(query, found, at, limit, budget), hasMore, count);
     }
 
     /**
@@ -104,6 +108,13 @@ record KeyReader(KeyTree<KeyHistory> tree, StorageBackend backend, long revision
         return history == null || history.isDeleted() ? null : read(history.main(), history.sub(), revision);
     }
 
+    /** The existing keys of a range, ascending. */
+    List<byte[]> presentKeys(KeyRange range) {
+        List<byte[]> keys = new ArrayList<>();
+        visit(range, (key, history) -> history.isDeleted() || keys.add(key));
+        return keys;
+    }
+
     boolean isPresent(byte[] key) {
         KeyHistory history = tree.get(key);
         return history != null && !history.isDeleted();
@@ -114,11 +125,11 @@ record KeyReader(KeyTree<KeyHistory> tree, StorageBackend backend, long revision
         return at < scheduledCompactRevision(backend);
     }
 
-    private List<MvccKeyValue> project(RangeQuery query, List<LiveKey> found, long at, long limit) {
+    private List<MvccKeyValue> project(
+            RangeQuery query, List<LiveKey> found, long at, long limit, ResponseBudget budget) {
         boolean isKeysOnly = query.projection() == Projection.KEYS_ONLY;
         if (query.sort().target() == Sort.Target.VALUE) {
-            List<MvccKeyValue> all = new ArrayList<>(found.size());
-            found.forEach(key -> all.add(read(key.change.main(), key.change.sub(), at)));
+            List<MvccKeyValue> all = readAll(found, false, at, budget);
             all.sort(withDirection(Comparator.comparing(MvccKeyValue::value, Arrays::compareUnsigned), query.sort()));
             List<MvccKeyValue> first = all.subList(0, (int) Math.min(limit, all.size()));
             return isKeysOnly ? first.stream().map(KeyReader::withoutValue).toList() : List.copyOf(first);
@@ -126,10 +137,17 @@ record KeyReader(KeyTree<KeyHistory> tree, StorageBackend backend, long revision
         if (!query.sort().equals(Sort.BY_KEY)) {
             found.sort(withDirection(comparator(query.sort().target()), query.sort()));
         }
-        int size = (int) Math.min(limit, found.size());
-        List<MvccKeyValue> kvs = new ArrayList<>(size);
-        for (LiveKey key : found.subList(0, size)) {
-            kvs.add(isKeysOnly ? keyOnly(key) : read(key.change.main(), key.change.sub(), at));
+        return readAll(found.subList(0, (int) Math.min(limit, found.size())), isKeysOnly, at, budget);
+    }
+
+    private List<MvccKeyValue> readAll(List<LiveKey> keys, boolean isKeysOnly, long at, ResponseBudget budget) {
+        List<MvccKeyValue> kvs = new ArrayList<>(keys.size());
+        for (LiveKey key : keys) {
+            MvccKeyValue kv = isKeysOnly ? keyOnly(key) : read(key.change.main(), key.change.sub(), at);
+            if (!budget.add(kv)) {
+                return new ArrayList<>();
+            }
+            kvs.add(kv);
         }
         return kvs;
     }

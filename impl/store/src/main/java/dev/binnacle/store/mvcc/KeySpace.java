@@ -37,6 +37,7 @@ public final class KeySpace {
     private final ClusterMembership membership;
     private final Alarms alarms;
     private final AuthStore auth;
+    private final long responseSizeBytesMax;
     private List<View.HashKv> compactionHashes = List.of();
     private long appliedIndex;
     private long appliedTerm;
@@ -50,6 +51,7 @@ public final class KeySpace {
         this.state = new KeySpaceState(backend);
         this.membership = new ClusterMembership(backend, config.learnersMax());
         this.alarms = new Alarms(backend);
+        this.responseSizeBytesMax = config.responseSizeBytesMax();
         this.auth = new AuthStore(backend);
         this.appliedIndex = backend.appliedIndex();
         this.appliedTerm = backend.appliedTerm();
@@ -82,12 +84,13 @@ public final class KeySpace {
 
     /** Applies the command of log entry {@code index}. Entries must be applied once and in order. */
     public ApplyResult apply(long index, long term, Command command) {
-        WriteTxn writeTxn = new WriteTxn(state);
+        ResponseBudget budget = new ResponseBudget(responseSizeBytesMax);
+        WriteTxn writeTxn = new WriteTxn(state, budget);
         Result result = checkPermission(command)
                 .<Result>map(Result.Refused::new)
                 .orElseGet(() -> command.accept(new Applier(index, writeTxn)));
         markApplied(index, term);
-        return new ApplyResult(new StoreResponse(state.revision, result), writeTxn.events());
+        return new ApplyResult(new StoreResponse(state.revision, budget.check(result)), writeTxn.events());
     }
 
     private Optional<StoreError> checkPermission(Command command) {
@@ -123,7 +126,8 @@ public final class KeySpace {
         KeyReader reader = new KeyReader(state.tree.copy(), backend, state.revision, state.compactRevision);
         StoreView.Cluster cluster = new StoreView.Cluster(
                 alarms.raised(), membership.members(), membership.removed(), membership.versions(), auth.state());
-        return new StoreView(reader, state.leases.copy(), cluster, compactionHashes, appliedIndex);
+        return new StoreView(
+                reader, state.leases.copy(), cluster, compactionHashes, appliedIndex, responseSizeBytesMax);
     }
 
     /**

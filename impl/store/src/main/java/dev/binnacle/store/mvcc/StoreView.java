@@ -23,7 +23,8 @@ record StoreView(
         ReplicatedLeases replicatedLeases,
         Cluster cluster,
         List<HashKv> compactionHashes,
-        long appliedIndex)
+        long appliedIndex,
+        long responseSizeBytesMax)
         implements View {
 
     /** The state other than keys and leases. */
@@ -54,7 +55,8 @@ record StoreView(
             return refused(error);
         }
         try {
-            return new StoreResponse(revision(), keys.range(query));
+            ResponseBudget budget = new ResponseBudget(responseSizeBytesMax);
+            return new StoreResponse(revision(), budget.check(keys.range(query, budget)));
         } catch (CompactedException e) {
             return refused(StoreError.COMPACTED);
         }
@@ -72,12 +74,13 @@ record StoreView(
             if (error != null) {
                 return refused(error);
             }
+            ResponseBudget budget = new ResponseBudget(responseSizeBytesMax);
             List<Result.ResponseOp> responses =
                     new ArrayList<>(branch.operations().size());
             for (TxnOp operation : branch.operations()) {
-                responses.add(new Result.ResponseOp(revision(), keys.range((RangeQuery) operation)));
+                responses.add(new Result.ResponseOp(revision(), keys.range((RangeQuery) operation, budget)));
             }
-            return new StoreResponse(revision(), new Result.Txn(branch.succeeded(), responses));
+            return new StoreResponse(revision(), budget.check(new Result.Txn(branch.succeeded(), responses)));
         } catch (CompactedException e) {
             return refused(StoreError.COMPACTED);
         }

@@ -21,10 +21,12 @@ final class WriteTxn {
     private static final byte[] NO_VALUE = {};
 
     private final KeySpaceState state;
+    private final ResponseBudget budget;
     private final long main;
     private final List<Event> events = new ArrayList<>(1);
 
-    WriteTxn(KeySpaceState state) {
+    WriteTxn(KeySpaceState state, ResponseBudget budget) {
+        this.budget = budget;
         this.state = state;
         this.main = state.revision + 1;
     }
@@ -92,7 +94,7 @@ final class WriteTxn {
 
         @Override
         public Result onRange(RangeQuery range) {
-            return state.reader().range(range);
+            return state.reader().range(range, budget);
         }
 
         @Override
@@ -125,7 +127,7 @@ final class WriteTxn {
         state.tree.put(put.key(), after);
         state.leases.move(put.key(), leaseBefore, lease);
         append(false, new MvccKeyValue(put.key(), after.createRevision(), main, after.version(), value, lease));
-        return new Result.Put(put.wantsPrevious() ? previous : null);
+        return new Result.Put(put.wantsPrevious() && previous != null && budget.add(previous) ? previous : null);
     }
 
     /** The key existed before the transaction, but an earlier operation of the transaction may have deleted it. */
@@ -135,15 +137,18 @@ final class WriteTxn {
 
     private Result.DeleteRange execute(TxnOp.DeleteRange delete) {
         KeyReader reader = state.reader();
-        RangeQuery.Projection projection =
-                delete.wantsPrevious() ? RangeQuery.Projection.FULL : RangeQuery.Projection.KEYS_ONLY;
-        RangeQuery query =
-                new RangeQuery(delete.keys(), 0, 0, RangeQuery.Sort.BY_KEY, RangeQuery.RevisionBounds.NONE, projection);
-        List<MvccKeyValue> deleted = reader.range(query).kvs();
-        for (MvccKeyValue kv : deleted) {
-            delete(kv.key());
-        }
-        return new Result.DeleteRange(deleted.size(), delete.wantsPrevious() ? deleted : List.of());
+        RangeQuery query = new RangeQuery(
+                delete.keys(),
+                0,
+                0,
+                RangeQuery.Sort.BY_KEY,
+                RangeQuery.RevisionBounds.NONE,
+                RangeQuery.Projection.FULL);
+        List<MvccKeyValue> previous =
+                delete.wantsPrevious() ? reader.range(query, budget).kvs() : List.of();
+        List<byte[]> keys = reader.presentKeys(delete.keys());
+        keys.forEach(this::delete);
+        return new Result.DeleteRange(keys.size(), previous);
     }
 
     private void delete(byte[] key) {

@@ -1,0 +1,97 @@
+package dev.binnacle.etcd.http;
+
+import com.google.protobuf.MessageLite;
+import io.grpc.Attributes;
+import io.grpc.KnownLength;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.Status;
+import java.io.ByteArrayInputStream;
+import org.jspecify.annotations.Nullable;
+
+/** A call of {@link DirectCallHandler}. The handler of its method sees no difference to one of gRPC. Owned by the event loop. */
+final class DirectCall<Q, R> extends ServerCall<Q, R> {
+    private final ServerMethodDefinition<Q, R> method;
+    private final Attributes attributes;
+    private final DirectResponseWriter writer;
+    private final int streamId;
+    private @Nullable Listener<Q> listener;
+    private boolean hasSentHeaders;
+    private boolean isClosed;
+    private boolean isCancelled;
+
+    private static final class RequestStream extends ByteArrayInputStream implements KnownLength {
+        RequestStream(byte[] bytes) {
+            super(bytes);
+        }
+    }
+
+    DirectCall(ServerMethodDefinition<Q, R> method, Attributes attributes, DirectResponseWriter writer, int streamId) {
+        this.method = method;
+        this.attributes = attributes;
+        this.writer = writer;
+        this.streamId = streamId;
+    }
+
+    void start(Metadata headers, byte[] request) {
+        Listener<Q> started = method.getServerCallHandler().startCall(this, headers);
+        listener = started;
+        started.onMessage(getMethodDescriptor().parseRequest(new RequestStream(request)));
+        started.onHalfClose();
+    }
+
+    /** The response is written, or the client has reset the stream or disconnected. */
+    void onStreamClosed() {
+        isCancelled = !isClosed;
+        if (listener != null && isCancelled) {
+            listener.onCancel();
+        } else if (listener != null) {
+            listener.onComplete();
+        }
+    }
+
+    @Override
+    public void request(int count) {
+        // The only request is delivered at the start.
+    }
+
+    @Override
+    public void sendHeaders(Metadata headers) {
+        hasSentHeaders = true;
+        if (!isCancelled) {
+            writer.writeHeaders(streamId);
+        }
+    }
+
+    @Override
+    public void sendMessage(R message) {
+        if (!isCancelled) {
+            writer.writeMessage(streamId, (MessageLite) message);
+        }
+    }
+
+    @Override
+    public void close(Status status, Metadata trailers) {
+        isClosed = true;
+        if (!isCancelled) {
+            writer.writeStatus(streamId, status, hasSentHeaders);
+        }
+    }
+
+    @Override
+    public boolean isCancelled() {
+        return isCancelled;
+    }
+
+    @Override
+    public Attributes getAttributes() {
+        return attributes;
+    }
+
+    @Override
+    public MethodDescriptor<Q, R> getMethodDescriptor() {
+        return method.getMethodDescriptor();
+    }
+}

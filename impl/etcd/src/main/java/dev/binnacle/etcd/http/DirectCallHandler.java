@@ -1,0 +1,156 @@
+package dev.binnacle.etcd.http;
+
+import io.grpc.Attributes;
+import io.grpc.InternalMetadata;
+import io.grpc.Metadata;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.netty.GrpcHttp2ConnectionHandler;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2FrameListener;
+import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.util.AsciiString;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes the most frequent gRPC calls from the HTTP/2 frames directly to their handlers. gRPC's streams, contexts and queues would take a third of
+ * the time of such a call, and most of its memory.
+ *
+ * <p>It takes a call only if one frame has its whole request, uncompressed, and ends the stream. gRPC gets all other calls with all their frames,
+ * so this class has no errors of the protocol to handle. Owned by the event loop of the connection.
+ */
+final class DirectCallHandler extends Http2FrameListenerDecorator {
+    private static final AsciiString ENCODING = AsciiString.of("grpc-encoding");
+    private static final AsciiString BINARY_SUFFIX = AsciiString.of(Metadata.BINARY_HEADER_SUFFIX);
+
+    private final GrpcHttp2ConnectionHandler grpcHandler;
+    private final Http2Connection connection;
+    private final Http2Connection.PropertyKey state; // of a stream: its WaitingHeaders, then its DirectCall
+    private final DirectMethods methods;
+    private final Attributes attributes;
+    private @Nullable DirectResponseWriter writer;
+
+    private record WaitingHeaders(Http2Headers headers, ServerMethodDefinition<?, ?> method) {}
+
+    DirectCallHandler(
+            GrpcHttp2ConnectionHandler grpcHandler,
+            Http2FrameListener grpcListener,
+            DirectMethods methods,
+            Attributes attributes) {
+        super(grpcListener);
+        this.grpcHandler = grpcHandler;
+        this.connection = grpcHandler.connection();
+        this.state = connection.newKey();
+        this.methods = methods;
+        this.attributes = attributes;
+        connection.addListener(new Http2ConnectionAdapter() {
+            @Override
+            public void onStreamClosed(Http2Stream stream) {
+                Object removed = stream.removeProperty(state);
+                if (removed instanceof DirectCall<?, ?> call) {
+                    call.onStreamClosed();
+                }
+            }
+        });
+    }
+
+    /** Netty's decoder calls this overload for all headers. */
+    @Override
+    public void onHeadersRead(
+            ChannelHandlerContext context,
+            int streamId,
+            Http2Headers headers,
+            int streamDependency,
+            short weight,
+            boolean exclusive,
+            int padding,
+            boolean endOfStream)
+            throws Http2Exception {
+        Http2Stream stream = connection.stream(streamId);
+        WaitingHeaders waiting = stream.removeProperty(state);
+        ServerMethodDefinition<?, ?> method = endOfStream ? null : directMethod(headers);
+        if (waiting != null) { // these are trailers
+            passToGrpc(context, streamId, waiting);
+        } else if (method != null) {
+            stream.setProperty(state, new WaitingHeaders(headers, method));
+            return;
+        }
+        super.onHeadersRead(context, streamId, headers, streamDependency, weight, exclusive, padding, endOfStream);
+    }
+
+    private @Nullable ServerMethodDefinition<?, ?> directMethod(Http2Headers headers) {
+        boolean isPlain = HttpMethod.POST.asciiName().contentEquals(headers.method())
+                && DirectResponseWriter.CONTENT_TYPE.contentEquals(headers.get(HttpHeaderNames.CONTENT_TYPE))
+                && !headers.contains(ENCODING);
+        return isPlain && headers.path() instanceof AsciiString path
+                ? methods.byPath().get(path)
+                : null;
+    }
+
+    private void passToGrpc(ChannelHandlerContext context, int streamId, WaitingHeaders waiting) throws Http2Exception {
+        super.onHeadersRead(
+                context, streamId, waiting.headers, 0, Http2CodecUtil.DEFAULT_PRIORITY_WEIGHT, false, 0, false);
+    }
+
+    @Override
+    public int onDataRead(ChannelHandlerContext context, int streamId, ByteBuf data, int padding, boolean endOfStream)
+            throws Http2Exception {
+        Http2Stream stream = connection.stream(streamId);
+        WaitingHeaders waiting = stream.removeProperty(state); // no frame follows the one that started a DirectCall
+        if (waiting != null && endOfStream && isOneMessage(data)) {
+            startCall(context, stream, waiting, data);
+            return data.readableBytes() + padding;
+        }
+        if (waiting != null) {
+            passToGrpc(context, streamId, waiting);
+        }
+        return super.onDataRead(context, streamId, data, padding, endOfStream);
+    }
+
+    private static boolean isOneMessage(ByteBuf data) {
+        int sizeBytes = data.readableBytes() - DirectResponseWriter.PREFIX_BYTES;
+        return sizeBytes >= 0
+                && data.getByte(data.readerIndex()) == 0
+                && data.getInt(data.readerIndex() + 1) == sizeBytes;
+    }
+
+    private void startCall(ChannelHandlerContext context, Http2Stream stream, WaitingHeaders waiting, ByteBuf data) {
+        if (writer == null) {
+            writer = new DirectResponseWriter(grpcHandler, context, methods.byteCounter());
+        }
+        byte[] request = new byte[data.readableBytes() - DirectResponseWriter.PREFIX_BYTES];
+        data.getBytes(data.readerIndex() + DirectResponseWriter.PREFIX_BYTES, request);
+        methods.byteCounter().inboundUncompressedSize(request.length);
+        DirectCall<?, ?> call = new DirectCall<>(waiting.method, attributes, writer, stream.id());
+        stream.setProperty(state, call);
+        call.start(metadata(waiting.headers), request);
+    }
+
+    /** Without binary values, which no method reads. */
+    private static Metadata metadata(Http2Headers headers) {
+        byte[][] namesAndValues = new byte[2 * headers.size()][];
+        int count = 0;
+        for (Map.Entry<CharSequence, CharSequence> header : headers) {
+            AsciiString name = AsciiString.of(header.getKey());
+            if (!Http2Headers.PseudoHeaderName.hasPseudoHeaderFormat(name) && !name.endsWith(BINARY_SUFFIX)) {
+                namesAndValues[2 * count] = bytes(name);
+                namesAndValues[2 * count + 1] = bytes(AsciiString.of(header.getValue()));
+                count++;
+            }
+        }
+        return InternalMetadata.newMetadata(count, namesAndValues);
+    }
+
+    private static byte[] bytes(AsciiString text) {
+        return text.isEntireArrayUsed() ? text.array() : text.toByteArray();
+    }
+}

@@ -1,0 +1,103 @@
+package dev.binnacle.etcd.http;
+
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.MessageLite;
+import io.grpc.InternalMetadata;
+import io.grpc.InternalStatus;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.StreamTracer;
+import io.grpc.netty.GrpcHttp2ConnectionHandler;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2ConnectionEncoder;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.util.AsciiString;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/** Writes the responses of the {@link DirectCall}s of one connection, and flushes those of a batch together. Owned by the event loop. */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the stream, which its call observes
+final class DirectResponseWriter {
+    static final AsciiString CONTENT_TYPE = AsciiString.of("application/grpc");
+
+    /** Before each message: whether it is compressed (1 byte) and its size (4). */
+    static final int PREFIX_BYTES = 5;
+
+    private static final Http2Headers HEADERS = newHeaders();
+    private static final Http2Headers SUCCESS = addStatus(new DefaultHttp2Headers(), Status.OK);
+
+    private final GrpcHttp2ConnectionHandler connection;
+    private final Http2ConnectionEncoder encoder;
+    private final ChannelHandlerContext context;
+    private final StreamTracer byteCounter;
+    private boolean isFlushScheduled;
+
+    DirectResponseWriter(
+            GrpcHttp2ConnectionHandler connection, ChannelHandlerContext context, StreamTracer byteCounter) {
+        this.connection = connection;
+        this.encoder = connection.encoder();
+        this.context = context;
+        this.byteCounter = byteCounter;
+    }
+
+    private static Http2Headers newHeaders() {
+        return new DefaultHttp2Headers()
+                .status(HttpResponseStatus.OK.codeAsText())
+                .set(HttpHeaderNames.CONTENT_TYPE, CONTENT_TYPE);
+    }
+
+    private static Http2Headers addStatus(Http2Headers headers, Status status) {
+        Metadata trailers = new Metadata();
+        trailers.put(InternalStatus.CODE_KEY, status);
+        if (status.getDescription() != null) {
+            trailers.put(InternalStatus.MESSAGE_KEY, status.getDescription());
+        }
+        byte[][] namesAndValues = InternalMetadata.serialize(trailers);
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            headers.add(new AsciiString(namesAndValues[i]), new AsciiString(namesAndValues[i + 1]));
+        }
+        return headers;
+    }
+
+    void writeHeaders(int streamId) {
+        encoder.writeHeaders(context, streamId, HEADERS, 0, false, context.newPromise());
+    }
+
+    void writeMessage(int streamId, MessageLite message) {
+        int sizeBytes = message.getSerializedSize();
+        ByteBuf data =
+                context.alloc().ioBuffer(PREFIX_BYTES + sizeBytes).writeByte(0).writeInt(sizeBytes);
+        try {
+            CodedOutputStream target = CodedOutputStream.newInstance(data.nioBuffer(PREFIX_BYTES, sizeBytes));
+            message.writeTo(target);
+            target.flush();
+        } catch (IOException e) {
+            data.release();
+            throw new UncheckedIOException(e); // not possible: the buffer has the size of the message
+        }
+        byteCounter.outboundUncompressedSize(sizeBytes);
+        encoder.writeData(
+                context, streamId, data.writerIndex(PREFIX_BYTES + sizeBytes), 0, false, context.newPromise());
+    }
+
+    /** Ends the stream. */
+    void writeStatus(int streamId, Status status, boolean hasSentHeaders) {
+        Http2Headers trailers = hasSentHeaders && status.isOk()
+                ? SUCCESS
+                : addStatus(hasSentHeaders ? new DefaultHttp2Headers() : newHeaders(), status);
+        encoder.writeHeaders(context, streamId, trailers, 0, true, context.newPromise());
+        if (!isFlushScheduled) {
+            isFlushScheduled = true;
+            context.executor().execute(this::flush);
+        }
+    }
+
+    private void flush() {
+        isFlushScheduled = false;
+        connection.flush(context);
+    }
+}

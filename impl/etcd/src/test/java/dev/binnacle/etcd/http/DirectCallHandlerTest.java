@@ -1,0 +1,112 @@
+package dev.binnacle.etcd.http;
+
+import static dev.binnacle.etcd.fixture.RawHttp2Client.DATA;
+import static dev.binnacle.etcd.fixture.RawHttp2Client.END_HEADERS;
+import static dev.binnacle.etcd.fixture.RawHttp2Client.END_STREAM;
+import static dev.binnacle.etcd.fixture.RawHttp2Client.HEADERS;
+import static dev.binnacle.etcd.fixture.RawHttp2Client.RST_STREAM;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.etcd.ServerConfig;
+import dev.binnacle.etcd.fixture.RawHttp2Client;
+import dev.binnacle.etcd.fixture.TestServer;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A request in one frame is served directly, and a split one by gRPC. Clients see no difference. */
+class DirectCallHandlerTest {
+    private static final byte[] RANGE_HEADERS = RawHttp2Client.headers(
+            ":method",
+            "POST",
+            ":scheme",
+            "http",
+            ":path",
+            "/etcdserverpb.KV/Range",
+            ":authority",
+            "a",
+            "te",
+            "trailers",
+            "content-type",
+            "application/grpc");
+    private static final String LARGE_VALUE = "v".repeat(200_000);
+
+    /** Has memory for one response with the large value. */
+    private final TestServer server =
+            new TestServer(TestServer.withLimits(new ServerConfig.ServerLimits(1 << 20, 128, 100, 2, 100_000)));
+
+    @AfterEach
+    void close() {
+        server.close();
+    }
+
+    private static void sendRange(RawHttp2Client client, int streamId, String key, int firstFrameBytes)
+            throws IOException {
+        byte[] request = TestServer.rangeRequest(key).toByteArray();
+        byte[] data = ByteBuffer.allocate(5 + request.length)
+                .put((byte) 0)
+                .putInt(request.length)
+                .put(request)
+                .array();
+        client.send(HEADERS, END_HEADERS, streamId, RANGE_HEADERS);
+        if (firstFrameBytes > 0) {
+            client.send(DATA, 0, streamId, Arrays.copyOf(data, firstFrameBytes));
+        }
+        client.send(DATA, END_STREAM, streamId, Arrays.copyOfRange(data, firstFrameBytes, data.length));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 5, 8})
+    void the_response_does_not_depend_on_the_frames_of_the_request(int firstFrameBytes) throws IOException {
+        server.put("k", "v");
+        try (RawHttp2Client client = new RawHttp2Client(server.address())) {
+            sendRange(client, 1, "k", firstFrameBytes);
+
+            assertThat(client.next(DATA).payload())
+                    .endsWith(server.kv().range(TestServer.rangeRequest("k")).toByteArray());
+            assertThat(client.next(HEADERS).flags() & END_STREAM).isEqualTo(END_STREAM);
+        }
+    }
+
+    @Test
+    void calls_without_a_whole_request_leave_their_connection_usable() throws IOException {
+        try (RawHttp2Client client = new RawHttp2Client(server.address())) {
+            for (int streamId = 1; streamId <= 7; streamId += 2) {
+                client.send(HEADERS, END_HEADERS, streamId, RANGE_HEADERS);
+            }
+            client.send(RST_STREAM, 0, 1, new byte[4]);
+            client.send(DATA, END_STREAM, 3, new byte[0]);
+            client.send(DATA, END_STREAM, 5, new byte[] {0, 0, 0, 0, 9, 1});
+            sendRange(client, 9, "k", 0);
+
+            assertThat(client.next(DATA).streamId()).isEqualTo(9);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void responses_that_a_client_does_not_read_are_limited_until_it_cancels(int firstFrameBytes) throws IOException {
+        server.put("large", LARGE_VALUE);
+        try (RawHttp2Client client = new RawHttp2Client(server.address())) {
+            sendRange(client, 1, "large", firstFrameBytes);
+            client.next(DATA); // it opens no window for the rest
+
+            assertThat(TestServer.errorOf(() -> server.kv().range(TestServer.rangeRequest("large"))))
+                    .startsWith("RESOURCE_EXHAUSTED")
+                    .contains("until clients have read");
+            server.put("small", "is not limited");
+
+            client.send(RST_STREAM, 0, 1, new byte[4]);
+            sendRange(client, 3, "small", 0);
+            client.next(HEADERS);
+            for (int i = 0; i < 3; i++) {
+                assertThat(server.kv().range(TestServer.rangeRequest("large")).getKvsCount())
+                        .isOne();
+            }
+        }
+    }
+}

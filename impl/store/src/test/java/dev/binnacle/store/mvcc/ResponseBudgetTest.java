@@ -1,0 +1,82 @@
+package dev.binnacle.store.mvcc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.store.KeyRange;
+import dev.binnacle.store.Result;
+import dev.binnacle.store.StoreError;
+import dev.binnacle.store.TestCommands;
+import dev.binnacle.store.command.Command;
+import dev.binnacle.store.command.RangeQuery;
+import dev.binnacle.store.command.TxnOp;
+import dev.binnacle.store.storage.MemoryBackend;
+import java.util.List;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ResponseBudgetTest {
+    private static final Result TOO_LARGE = new Result.Refused(StoreError.RESPONSE_TOO_LARGE);
+
+    private final KeySpace store = KeySpace.open(new MemoryBackend(), new StoreConfig(1, 2500));
+
+    private Result apply(Command command) {
+        return store.apply(store.appliedIndex() + 1, 1, command).response().result();
+    }
+
+    private static RangeQuery first(int limit) {
+        return new RangeQuery(
+                KeyRange.all(),
+                0,
+                limit,
+                RangeQuery.Sort.BY_KEY,
+                RangeQuery.RevisionBounds.NONE,
+                RangeQuery.Projection.FULL);
+    }
+
+    @BeforeEach
+    void fill() {
+        List.of("a", "b", "c").forEach(key -> apply(TestCommands.put(key, "v".repeat(1000))));
+    }
+
+    @Test
+    void a_range_above_the_limit_is_refused_and_its_pages_are_not() {
+        assertThat(store.view().range(first(3)).result()).isEqualTo(TOO_LARGE);
+        assertThat(((Result.Range) store.view().range(first(2)).result()).kvs()).hasSize(2);
+    }
+
+    @Test
+    void the_ranges_of_a_transaction_share_the_limit() {
+        TxnOp.Txn txn = new TxnOp.Txn(List.of(), List.of(first(2), first(1)), List.of());
+
+        assertThat(store.view().readOnlyTxn(txn).result()).isEqualTo(TOO_LARGE);
+    }
+
+    @Test
+    void a_delete_takes_effect_although_its_previous_values_are_too_large() {
+        assertThat(apply(new TxnOp.DeleteRange(KeyRange.all(), true))).isEqualTo(TOO_LARGE);
+        assertThat(((Result.Range) store.view().range(first(1)).result()).count())
+                .isZero();
+    }
+
+    @Property(tries = 100)
+    void members_with_different_limits_have_the_same_state_and_events(@ForAll("commands") List<Command> commands) {
+        KeySpace limited = KeySpace.open(new MemoryBackend(), new StoreConfig(1, 0));
+        KeySpace unlimited = KeySpace.open(new MemoryBackend(), StoreConfig.DEFAULT);
+
+        for (Command command : commands) {
+            long index = limited.appliedIndex() + 1;
+            assertThat(limited.apply(index, 1, command).events())
+                    .hasSameSizeAs(unlimited.apply(index, 1, command).events());
+            assertThat(limited.view().hashKv(0)).isEqualTo(unlimited.view().hashKv(0));
+        }
+    }
+
+    @Provide
+    Arbitrary<List<Command>> commands() {
+        return TestCommands.commands().list().ofMinSize(10).ofMaxSize(40);
+    }
+}
