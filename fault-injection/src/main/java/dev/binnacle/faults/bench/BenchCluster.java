@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -124,6 +125,12 @@ final class BenchCluster implements AutoCloseable {
     private long firstWriteNs(Collection<BenchMember> targets) throws IOException {
         CompletableFuture<Long> firstResponseNs = new CompletableFuture<>();
         long endNs = System.nanoTime() + TIMEOUT_NS;
+        for (BenchMember member : targets) {
+            // Failing gRPC calls would take a core from the members that start.
+            while (!member.isListening() && member.isAlive() && System.nanoTime() < endNs) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_INTERVAL_MS));
+            }
+        }
         while (System.nanoTime() < endNs) {
             for (BenchMember member : targets) {
                 requireAlive(member);

@@ -10,6 +10,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,6 +103,15 @@ final class BenchMember implements AutoCloseable {
 
     boolean isAlive() {
         return process.isAlive();
+    }
+
+    boolean isListening() {
+        try (Socket socket = new Socket()) {
+            socket.connect(clientAddress());
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** For frequent attempts: resets the back-off, so that a member that was not reachable is dialled at once. */
