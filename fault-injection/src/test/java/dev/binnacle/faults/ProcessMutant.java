@@ -272,8 +272,8 @@ enum ProcessMutant {
             "the log in memory is limited by entries, not by bytes",
             new SourceEdit(
                     "node/consensus/MemoryLimits",
-                    "2 * unitBytes, unitBytes, unitBytes)",
-                    "1L << 40, unitBytes, unitBytes)"),
+                    "2 * unitBytes, unitBytes, unitBytes,",
+                    "1L << 40, unitBytes, unitBytes,"),
             new DetectionScenario(3, "workloads register", "rate 50", "at 2s small-heap one")
                     .withFlags("--snapshot-count=10000")),
     WATCH_QUEUE_LIMITED_BY_COUNT(

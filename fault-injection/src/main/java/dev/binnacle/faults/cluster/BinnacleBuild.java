@@ -50,7 +50,8 @@ public record BinnacleBuild(Path root, Path jar, String version) {
             command.add("@" + cdsArguments);
         }
         command.addAll(javaOptions);
-        command.addAll(List.of("-cp", jar + ":" + jar.resolveSibling("lib") + "/*", "dev.binnacle.cli.Main", "server"));
+        command.addAll(List.of(
+                "-cp", jar + ":" + jar.resolveSibling("lib") + "/*", "dev.binnacle.node.MemberProcess", "server"));
         return command;
     }
 }

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
+import org.lmdbjava.Meta;
 
 /**
  * Stores records and tables in LMDB.
@@ -63,6 +64,11 @@ public final class LmdbBackend implements StorageBackend, AutoCloseable {
      */
     public static LmdbBackend open(Path directory, BackendConfig config) {
         return open(config, new Database(directory, config, DurableFiles.DISK));
+    }
+
+    /** Loads the native library, which the first {@link #open} does otherwise. Thread-safe. */
+    public static void loadLibrary() {
+        var unused = Meta.version();
     }
 
     static LmdbBackend open(BackendConfig config, Database database) {

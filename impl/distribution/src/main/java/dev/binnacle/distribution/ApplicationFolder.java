@@ -2,6 +2,8 @@ package dev.binnacle.distribution;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -36,17 +38,31 @@ record ApplicationFolder(Path root, Path packageFiles, PackageInfo info) {
         copy(module.resolve("src/main/package/bin/binnacle"), root.resolve("bin/binnacle"), true);
         copy(module.resolve("src/main/package/conf/binnacle.yml"), root.resolve("conf/binnacle.yml"), false);
         copy(repository.resolve("LICENSE"), root.resolve("LICENSE"), false);
-        copy(module.resolve("src/main/package/lib/memory.sh"), root.resolve("lib/memory.sh"), false);
+        copy(module.resolve("src/main/package/lib/jvm-options.sh"), root.resolve("lib/jvm-options.sh"), false);
         copy(repository.resolve(".mvn/member.args"), root.resolve("lib/java.args"), false);
         copy(repository.resolve(".mvn/member-jdk23.args"), root.resolve("lib/java-23.args"), false);
         try (Stream<Path> jars = Files.list(module.resolve("target/lib"))) {
             for (Path jar : jars.filter(ApplicationFolder::isForLinux).toList()) {
-                copy(jar, root.resolve("lib").resolve(jar.getFileName()), false);
+                Path packaged = root.resolve("lib").resolve(jar.getFileName());
+                copy(jar, packaged, false);
+                removeSignature(packaged);
             }
         }
         application.writeClassPathJar();
         application.setFileTimes();
         return application;
+    }
+
+    /** The JVM would verify the signature of Bouncy Castle's jars at each start, which takes a quarter of a second. */
+    private static void removeSignature(Path jar) throws IOException {
+        try (FileSystem content = FileSystems.newFileSystem(jar);
+                Stream<Path> files = Files.walk(content.getPath("/"), 2)) {
+            for (Path file : files.toList()) {
+                if (file.toString().matches("/META-INF/.*\\.(SF|RSA|DSA|EC)")) {
+                    Files.delete(file);
+                }
+            }
+        }
     }
 
     private static boolean isForLinux(Path jar) {

@@ -45,7 +45,7 @@ final class TrainingRequests implements AutoCloseable {
                         .usePlaintext()
                         .build())
                 .toList();
-        // The member has just created its own certificate.
+        // The certificate was just created for this run.
         withTls = NettyChannelBuilder.forAddress("127.0.0.1", tlsPort)
                 .sslContext(GrpcSslContexts.forClient()
                         .trustManager(InsecureTrustManagerFactory.INSTANCE)

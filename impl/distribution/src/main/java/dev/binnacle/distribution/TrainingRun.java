@@ -59,32 +59,39 @@ final class TrainingRun {
     private void train() throws IOException, InterruptedException {
         Path cache = application.root().resolve(CACHE);
         MemberPorts trained = cluster.get(0);
-        for (MemberPorts member : cluster) {
-            start(member, member.equals(trained) ? "-XX:AOTCacheOutput=" + cache : "-XX:TieredStopAtLevel=1");
+        // The others create a certificate: every member would load the classes for that, if they were in the cache.
+        List<MemberPorts> others = cluster.subList(1, cluster.size());
+        for (MemberPorts member : others) {
+            start(member, "-XX:TieredStopAtLevel=1", "--auto-tls");
         }
-        for (int member = 0; member < cluster.size(); member++) {
-            awaitReady(processes.get(member), log(cluster.get(member)));
+        for (int member = 0; member < others.size(); member++) {
+            awaitReady(processes.get(member), log(others.get(member)));
         }
+        Path certificates = directory.resolve(others.get(0).name()).resolve("fixtures/client");
+        String[] tlsFlags = {
+            "--cert-file=" + certificates.resolve("cert.pem"), "--key-file=" + certificates.resolve("key.pem")
+        };
+        Process process = start(trained, "-XX:AOTCacheOutput=" + cache, tlsFlags);
+        awaitReady(process, log(trained));
         try (TrainingRequests requests =
                 new TrainingRequests(cluster.stream().map(MemberPorts::client).toList(), trained.clientTls())) {
             requests.send();
         } catch (ExecutionException | StatusRuntimeException e) {
             throw new IOException("a request of the training run failed: " + Files.readString(log(trained)), e);
         }
-        processes.get(0).destroy(); // the JVM writes the cache when it ends
-        if (!processes.get(0).waitFor(STOP_TIMEOUT_S, TimeUnit.SECONDS) || !Files.exists(cache)) {
+        process.destroy(); // the JVM writes the cache when it ends
+        if (!process.waitFor(STOP_TIMEOUT_S, TimeUnit.SECONDS) || !Files.exists(cache)) {
             throw new IOException("the training run created no AOT cache: " + Files.readString(log(trained)));
         }
     }
 
-    private void start(MemberPorts member, String javaOptions) throws IOException {
+    private Process start(MemberPorts member, String javaOptions, String... tlsFlags) throws IOException {
         String clientUrls = "http://127.0.0.1:" + member.client() + ",https://127.0.0.1:" + member.clientTls();
         ProcessBuilder command = new ProcessBuilder(
                 application.launcher().toString(),
                 "server",
                 "--name=" + member.name(),
                 "--data-dir=" + directory.resolve(member.name()),
-                "--auto-tls",
                 "--election-timeout=5000", // no election on a busy machine
                 "--listen-client-urls=" + clientUrls,
                 "--advertise-client-urls=" + clientUrls,
@@ -95,9 +102,12 @@ final class TrainingRun {
                                 .map(each -> each.name() + "=" + each.peerUrl())
                                 .collect(Collectors.joining(",")));
         command.environment().put("BINNACLE_JAVA_OPTS", javaOptions);
-        processes.add(command.redirectErrorStream(true)
+        command.command().addAll(List.of(tlsFlags));
+        Process process = command.redirectErrorStream(true)
                 .redirectOutput(log(member).toFile())
-                .start());
+                .start();
+        processes.add(process);
+        return process;
     }
 
     private Path log(MemberPorts member) {

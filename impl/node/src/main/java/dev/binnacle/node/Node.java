@@ -11,6 +11,7 @@ import dev.binnacle.node.agent.WakeupSignal;
 import dev.binnacle.node.background.AutoCompaction;
 import dev.binnacle.node.background.ClusterVersionProposer;
 import dev.binnacle.node.background.FirstElection;
+import dev.binnacle.node.background.HeapGrowthLimit;
 import dev.binnacle.node.background.HeapMonitor;
 import dev.binnacle.node.background.LeaderLeases;
 import dev.binnacle.node.background.ManyKeysMark;
@@ -28,6 +29,7 @@ import dev.binnacle.node.consensus.LeaderRequests;
 import dev.binnacle.node.consensus.MemoryLimits;
 import dev.binnacle.node.consensus.PendingProposals;
 import dev.binnacle.node.consensus.TransferWaiters;
+import dev.binnacle.node.consensus.agent.CommitIndexCoalescer;
 import dev.binnacle.node.consensus.agent.ConsensusAgent;
 import dev.binnacle.node.consensus.agent.CoreDriver;
 import dev.binnacle.node.consensus.agent.LogLostException;
@@ -76,6 +78,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -143,7 +146,7 @@ public final class Node implements AutoCloseable {
                 config.storage().backend().isSynced());
         this.store = new StoreAgent(
                 storage.backend(),
-                new StoreConfig(config.cluster().learnersMax()),
+                new StoreConfig(config.cluster().learnersMax(), memoryLimits.responseSizeBytesMax()),
                 pendingProposals,
                 storeSignal,
                 new SlowApplyMonitor(registry, config.timing().slowApplyMs()));
@@ -261,8 +264,11 @@ public final class Node implements AutoCloseable {
                 pendingProposals,
                 new ReconfigurationRules(config.cluster().learnersMax()),
                 requestTimeoutNs());
+        CommitIndexCoalescer transport = new CommitIndexCoalescer(peers::send, System::nanoTime, task -> {
+            var unused = peers.eventLoop().schedule(task, CommitIndexCoalescer.DELAY_NS, TimeUnit.NANOSECONDS);
+        });
         HeartbeatMonitor heartbeats = new HeartbeatMonitor(
-                new MetricFactory(registry), config.timing().heartbeatMs(), System::nanoTime, peers::send);
+                new MetricFactory(registry), config.timing().heartbeatMs(), System::nanoTime, transport);
         OutputDispatcher outputs =
                 new OutputDispatcher(wal, store, snapshotWorker, heartbeats, consensusState, requests);
         CoreDriver driver =
@@ -357,6 +363,9 @@ public final class Node implements AutoCloseable {
         store.addObserver(new PeerMetrics(registry, storage.identity().memberId(), peers::stats));
         store.addObserver(publisher);
         store.addObserver(new HeapMonitor());
+        if (Boolean.getBoolean(HeapGrowthLimit.PROPERTY)) {
+            store.addObserver(new HeapGrowthLimit(Runtime.getRuntime()::totalMemory, System::gc));
+        }
         store.addObserver(new ManyKeysMark(config.directories().dataDir().resolve("member"), MANY_KEYS));
         consensusState.addListener(transferWaiters);
         consensusState.addListener((before, now) -> store.execute(agent -> leaderRequests.onLeaderChange()));
@@ -418,6 +427,11 @@ public final class Node implements AutoCloseable {
     /** Whether this member knows its cluster, from its data or as one of the initial members. */
     public boolean knowsCluster() {
         return !store.view().members().isEmpty();
+    }
+
+    /** Whether this member has started with data, in a cluster whose other members can serve without it. */
+    boolean isRejoining() {
+        return storage.initialMembers().isEmpty() && store.view().members().size() > 2;
     }
 
     /** Serves gRPC and JSON calls from now on. Until then the client port has only health checks and metrics. */

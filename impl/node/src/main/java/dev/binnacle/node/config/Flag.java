@@ -56,6 +56,11 @@ record Flag(String name, Kind kind, List<String> choices, String defaultValue, S
         return group.equals(NO_EFFECT);
     }
 
+    /** Whether the flag alone means true. */
+    boolean isBoolean() {
+        return resolved().kind == Kind.BOOL || resolved().isAlias();
+    }
+
     boolean isAlias() {
         return kind == Kind.ALIAS;
     }

@@ -48,8 +48,7 @@ public final class FlagOptions {
     }
 
     private static OptionSpec.Builder option(Flag flag) {
-        boolean isBoolean =
-                flag.resolved().kind() == Flag.Kind.BOOL || flag.resolved().isAlias();
+        boolean isBoolean = flag.isBoolean();
         String defaultText = flag.defaultValue().isEmpty()
                 ? ""
                 : " (default: " + flag.defaultValue().replace("%", "%%") + ")";

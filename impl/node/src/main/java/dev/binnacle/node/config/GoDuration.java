@@ -18,19 +18,29 @@ final class GoDuration {
         }
         boolean isNegative = text.startsWith("-");
         String rest = isNegative || text.startsWith("+") ? text.substring(1) : text;
-        BigDecimal totalNs = BigDecimal.ZERO;
+        long totalNs = 0;
         Matcher part = PART.matcher(rest);
         int end = 0;
-        while (end < rest.length() && part.find(end) && part.start() == end) {
-            totalNs = totalNs.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unitNs(part.group(2)))));
-            end = part.end();
-        }
-        boolean isWhole = !rest.isEmpty() && end == rest.length();
-        if (!isWhole || totalNs.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
+        try {
+            while (end < rest.length() && part.find(end) && part.start() == end) {
+                totalNs = Math.addExact(totalNs, multiply(part.group(1), unitNs(part.group(2))));
+                end = part.end();
+            }
+        } catch (ArithmeticException | NumberFormatException tooLarge) {
             return Optional.empty();
         }
-        long ns = totalNs.longValue();
-        return Optional.of(isNegative ? -ns : ns);
+        boolean isWhole = !rest.isEmpty() && end == rest.length();
+        return isWhole ? Optional.of(isNegative ? -totalNs : totalNs) : Optional.empty();
+    }
+
+    /** Whole numbers need no {@link BigDecimal}, whose first use takes 25 ms on JDK 25. */
+    private static long multiply(String number, long unitNs) {
+        return number.contains(".")
+                ? new BigDecimal(number)
+                        .multiply(BigDecimal.valueOf(unitNs))
+                        .toBigInteger()
+                        .longValueExact()
+                : Math.multiplyExact(Long.parseLong(number), unitNs);
     }
 
     private static long unitNs(String unit) {

@@ -11,20 +11,22 @@ import dev.binnacle.raft.RaftConfig;
  * @param logSizeBytesMax entries of the log in memory, and entries between two compactions of the log
  * @param inflightSizeBytesMax entries on their way to one follower
  * @param writeBufferSizeBytesMax applied writes that the database has not committed yet
+ * @param responseSizeBytesMax keys and values in one response
  */
 public record MemoryLimits(
         long pendingSizeBytesMax,
         long unappliedSizeBytesMax,
         long logSizeBytesMax,
         long inflightSizeBytesMax,
-        long writeBufferSizeBytesMax) {
+        long writeBufferSizeBytesMax,
+        long responseSizeBytesMax) {
     private static final long UNIT_BYTES_MIN = 4L << 20;
     private static final long UNIT_BYTES_MAX = 64L << 20;
 
-    /** The limits are 2, 4, 2, 1 and 1 sixteenths of the heap, and at most those of a heap of 1 GiB. */
+    /** The limits are 2, 4, 2, 1 and 1 sixteenths of the heap, and at most those of a heap of 1 GiB. A response may take a quarter. */
     public static MemoryLimits ofHeap(long heapBytes) {
         long unitBytes = Math.max(UNIT_BYTES_MIN, Math.min(heapBytes / 16, UNIT_BYTES_MAX));
-        return new MemoryLimits(2 * unitBytes, 4 * unitBytes, 2 * unitBytes, unitBytes, unitBytes);
+        return new MemoryLimits(2 * unitBytes, 4 * unitBytes, 2 * unitBytes, unitBytes, unitBytes, heapBytes / 4);
     }
 
     public RaftConfig.Limits raftLimits() {

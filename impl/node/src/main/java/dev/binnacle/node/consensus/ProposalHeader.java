@@ -3,7 +3,10 @@ package dev.binnacle.node.consensus;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 
 /**
  * Precedes the encoded command in a log entry. It has the id of the member that proposed it, and a sequence number of
@@ -16,6 +19,8 @@ public final class ProposalHeader {
 
     /** Proposer id of commands that no client waits for. */
     public static final long NO_PROPOSER = 0;
+
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private ProposalHeader() {}
 
@@ -36,10 +41,10 @@ public final class ProposalHeader {
     }
 
     public static long proposerId(byte[] payload) {
-        return ByteBuffer.wrap(payload).getLong();
+        return (long) LONGS.get(payload, 0);
     }
 
     public static long sequence(byte[] payload) {
-        return ByteBuffer.wrap(payload).getLong(Long.BYTES);
+        return (long) LONGS.get(payload, Long.BYTES);
     }
 }

@@ -41,8 +41,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "restore",
         description = {
-            "Creates the data dir of a member of a new cluster from a snapshot that 'etcdctl snapshot save' took, or from the",
-            "database file of a stopped member (DATA_DIR/member/kv/data.mdb), of Binnacle or of etcd.",
+            "Creates the data dir of a member of a new cluster from a snapshot of Binnacle or of etcd.",
+            "It reads a file of 'etcdctl snapshot save', or that of a stopped member (DATA_DIR/member/kv/data.mdb).",
             "Restore the same file for each member, then start the members with the same flags.",
             ""
         },

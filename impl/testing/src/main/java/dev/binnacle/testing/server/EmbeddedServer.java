@@ -1,8 +1,8 @@
 package dev.binnacle.testing.server;
 
 import dev.binnacle.cli.ExitCodes;
+import dev.binnacle.node.MemberProcess;
 import dev.binnacle.node.Node;
-import dev.binnacle.node.ServerCommand;
 import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.config.StartException;
 import java.util.OptionalLong;
@@ -49,7 +49,7 @@ final class EmbeddedServer extends RunningServer {
             return ExitCodes.FAILURE;
         }
         startThread("serve", () -> {
-            Node.Termination termination = ServerCommand.serve(node, () -> {});
+            Node.Termination termination = MemberProcess.serve(node, () -> {});
             (termination.exitCode() == ExitCodes.SUCCESS ? LOG.atInfo() : LOG.atError())
                     .log("stopping: {}", termination.reason());
             end.complete(termination.exitCode());

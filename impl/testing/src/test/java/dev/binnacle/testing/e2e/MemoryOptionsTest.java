@@ -12,10 +12,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The JVM options that both launchers take from {@code memory.sh}. */
+/** The JVM options that both launchers take from {@code jvm-options.sh}. */
 class MemoryOptionsTest {
     private static final Path SCRIPT =
-            Path.of("../distribution/src/main/package/lib/memory.sh").toAbsolutePath();
+            Path.of("../distribution/src/main/package/lib/jvm-options.sh").toAbsolutePath();
 
     @TempDir
     Path directory = Path.of("set by JUnit");
@@ -23,8 +23,8 @@ class MemoryOptionsTest {
     /** Returns the options for a member with these arguments. */
     static List<String> options(Path workingDirectory, Map<String, String> variables, String... arguments)
             throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                "/bin/sh", "-euc", ". \"$0\"; choose_memory_options \"$@\"; echo \"$memory_options\"", "" + SCRIPT));
+        List<String> command = new ArrayList<>(
+                List.of("/bin/sh", "-euc", ". \"$0\"; choose_jvm_options \"$@\"; echo \"$jvm_options\"", "" + SCRIPT));
         command.addAll(List.of(arguments));
         ProcessBuilder shell = new ProcessBuilder(command).directory(workingDirectory.toFile());
         shell.environment().keySet().removeIf(name -> name.startsWith("ETCD_") || name.equals("BINNACLE_JAVA_OPTS"));

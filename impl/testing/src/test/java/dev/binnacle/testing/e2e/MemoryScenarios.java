@@ -1,6 +1,7 @@
 package dev.binnacle.testing.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.faults.host.FreePort;
 import dev.binnacle.testing.cluster.EtcdClient;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,13 +23,14 @@ class MemoryScenarios {
     @TempDir
     Path directory = Path.of("set by JUnit");
 
-    /** Otherwise it runs on without the threads that failed. */
+    /** If it did not end, it would run on without the threads that failed. */
     @Test
-    void a_member_that_runs_out_of_memory_ends_with_one_line() throws IOException {
+    void a_member_refuses_a_range_larger_than_its_heap_and_ends_with_one_line_when_keys_fill_it() throws IOException {
         int port = FreePort.next();
         String client = "http://127.0.0.1:" + port;
         String peer = "http://127.0.0.1:" + FreePort.next();
-        List<String> options = new ArrayList<>(MemoryOptionsTest.options(directory, Map.of(), "server"));
+        List<String> options = new ArrayList<>(
+                MemoryOptionsTest.options(directory, Map.of("BINNACLE_JAVA_OPTS", "-Xmx64m"), "server"));
         options.add("-Xmx64m");
         RunningServer member = new JvmLauncher(options)
                 .launch(List.of(
@@ -43,9 +46,12 @@ class MemoryScenarios {
             for (int i = 0; i < VALUE_COUNT; i++) {
                 etcd.put("k" + i, "x".repeat(1_000_000));
             }
-            assertThat(etcd.getPrefix("k").getCount()).as("more than the heap").isZero();
-        } catch (StatusRuntimeException e) {
-            // the member has ended
+            assertThatThrownBy(() -> etcd.getPrefix("k")).hasMessageContaining("too large for the member's heap");
+            assertThat(etcd.getPrefix("k79").getCount()).isOne();
+
+            assertThatThrownBy(() ->
+                            IntStream.range(0, VALUE_COUNT).forEach(i -> etcd.put(i + "k".repeat(1_000_000), "")))
+                    .isInstanceOf(StatusRuntimeException.class);
         }
 
         assertThat(member.awaitExit()).isEqualTo(EXIT_OUT_OF_MEMORY);
