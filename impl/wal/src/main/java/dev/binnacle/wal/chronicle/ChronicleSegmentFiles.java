@@ -52,6 +52,7 @@ final class ChronicleSegmentFiles implements SegmentFiles {
     private @Nullable PreallocatedFile file;
     private long firstUnsealedSegment = Long.MAX_VALUE;
     private long writtenBytes;
+    private long forcedBytes;
 
     static {
         // The launcher sets these, too. Without them Chronicle sends usage data, prints a banner and starts a thread.
@@ -105,6 +106,7 @@ final class ChronicleSegmentFiles implements SegmentFiles {
         closeFile();
         file = new PreallocatedFile(storage, precreatedPath(number), zeros);
         writtenBytes = 0;
+        forcedBytes = 0;
         if (queue == null) {
             firstUnsealedSegment = number;
             openQueue();
@@ -182,9 +184,11 @@ final class ChronicleSegmentFiles implements SegmentFiles {
         // Records written to the mapping are already in the page cache.
     }
 
+    /** Chronicle also changes its header and its index. Recovery reads neither, and each would be one more write to wait for. */
     @Override
     public void force() throws IOException {
-        activeFile().force();
+        activeFile().forceRange(forcedBytes, writtenBytes);
+        forcedBytes = writtenBytes;
     }
 
     @Override

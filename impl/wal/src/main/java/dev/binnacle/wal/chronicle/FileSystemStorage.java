@@ -3,7 +3,9 @@ package dev.binnacle.wal.chronicle;
 import dev.binnacle.wal.format.WalStorage;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +19,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
 
 /** Accesses the file system of the machine. */
 final class FileSystemStorage implements WalStorage {
@@ -102,7 +106,14 @@ final class FileSystemStorage implements WalStorage {
         return WalDirectoryLock.acquire(directory);
     }
 
-    private record ChannelFile(FileChannel channel) implements StorageFile {
+    private static final class ChannelFile implements StorageFile {
+        private final FileChannel channel;
+        private @Nullable MappedByteBuffer mapping; // only for msync; it is never read or written
+
+        ChannelFile(FileChannel channel) {
+            this.channel = channel;
+        }
+
         @Override
         public void write(ByteBuffer source, long position) throws IOException {
             long offset = position;
@@ -125,8 +136,28 @@ final class FileSystemStorage implements WalStorage {
             channel.force(false);
         }
 
+        /** Calls msync, which on Linux is fdatasync for a range, whatever mapping has changed its pages. */
+        @Override
+        public void forceRange(long from, long to) throws IOException {
+            if (mapping == null || mapping.capacity() < to) {
+                unmap();
+                mapping = channel.map(FileChannel.MapMode.READ_WRITE, 0, channel.size());
+            }
+            try {
+                mapping.force(Math.toIntExact(from), Math.toIntExact(to - from));
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            }
+        }
+
+        private void unmap() {
+            BufferUtil.free(mapping);
+            mapping = null;
+        }
+
         @Override
         public void close() throws IOException {
+            unmap();
             channel.close();
         }
     }

@@ -23,6 +23,7 @@ public final class PreallocatedFile implements Closeable {
     private final WalStorage.StorageFile file;
     private final ByteBuffer zeros;
     private long allocatedBytes;
+    private long forcedSizeBytes;
     private boolean isDirectoryEntryDurable;
 
     /**
@@ -58,8 +59,18 @@ public final class PreallocatedFile implements Closeable {
         file.write(source, position);
     }
 
+    /** Forces at least the given bytes. New zeros are forced with them, so that later calls add no blocks to the file. */
+    public void forceRange(long from, long to) throws IOException {
+        if (forcedSizeBytes < allocatedBytes) {
+            force();
+        } else {
+            file.forceRange(from, to);
+        }
+    }
+
     public void force() throws IOException {
         file.force();
+        forcedSizeBytes = allocatedBytes;
         if (!isDirectoryEntryDurable) {
             storage.forceDirectoryEntry(path);
             isDirectoryEntryDurable = true;

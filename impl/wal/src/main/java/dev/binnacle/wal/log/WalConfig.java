@@ -13,7 +13,9 @@ import java.nio.file.Path;
  *     are written to plain files
  */
 public record WalConfig(Path directory, WalIdentity identity, long segmentBytes, int blockBytes) {
-    public static final long SEGMENT_BYTES_DEFAULT = 64L << 20;
+    /** Chronicle keeps the active segment mapped, and a start reads all segments. */
+    public static final long SEGMENT_BYTES_DEFAULT = 16L << 20;
+
     public static final int BLOCK_BYTES_DEFAULT = 8 << 20;
     public static final int BLOCK_BYTES_MIN = 64 << 10;
 

@@ -10,6 +10,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -75,10 +76,21 @@ final class PowerLossStorage extends DelegatingStorage {
             @Override
             public void force() throws IOException {
                 countOperation();
+                durableContents.put(number, content());
+            }
+
+            @Override
+            public void forceRange(long from, long to) throws IOException {
+                countOperation();
+                byte[] durable = Objects.requireNonNull(durableContents.get(number));
+                System.arraycopy(content(), (int) from, durable, (int) from, (int) (to - from));
+            }
+
+            private byte[] content() throws IOException {
                 if (!Files.exists(name)) {
                     name = Path.of(name.toString().replace(".precreated", ".cq4")); // Chronicle has renamed it
                 }
-                durableContents.put(number, Files.readAllBytes(name));
+                return Files.readAllBytes(name);
             }
 
             @Override
