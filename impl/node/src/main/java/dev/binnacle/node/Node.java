@@ -352,7 +352,7 @@ public final class Node implements AutoCloseable {
     private LogCompactor createLogCompactor(RecoveredLog recovered) {
         var policy = new LogCompactor.CompactionPolicy(
                 config.storage().logCompaction().snapshotCount(),
-                memoryLimits.logSizeBytesMax(),
+                memoryLimits.compactionIntervalBytes(),
                 config.storage().logCompaction().catchUpCount(),
                 snapshotWorker::retainedAfterIndex);
         return new LogCompactor(store, wal, inbox, recovered, policy);

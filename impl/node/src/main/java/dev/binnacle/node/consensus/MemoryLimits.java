@@ -8,7 +8,7 @@ import dev.binnacle.raft.RaftConfig;
  *
  * @param pendingSizeBytesMax commands of this member's clients that are not applied yet
  * @param unappliedSizeBytesMax entries of the log that are not applied yet, from the clients of all members
- * @param logSizeBytesMax entries of the log in memory, and entries between two compactions of the log
+ * @param logSizeBytesMax entries of the log in memory
  * @param inflightSizeBytesMax entries on their way to one follower
  * @param writeBufferSizeBytesMax applied writes that the database has not committed yet
  * @param responseSizeBytesMax keys and values in one response
@@ -27,6 +27,11 @@ public record MemoryLimits(
     public static MemoryLimits ofHeap(long heapBytes) {
         long unitBytes = Math.max(UNIT_BYTES_MIN, Math.min(heapBytes / 16, UNIT_BYTES_MAX));
         return new MemoryLimits(2 * unitBytes, 4 * unitBytes, 2 * unitBytes, unitBytes, unitBytes, heapBytes / 4);
+    }
+
+    /** Entries between two compactions of the log. A start loads those after the last one. */
+    public long compactionIntervalBytes() {
+        return logSizeBytesMax / 4;
     }
 
     public RaftConfig.Limits raftLimits() {

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LogCompactor implements StoreObserver {
     private static final Logger LOG = LoggerFactory.getLogger(LogCompactor.class);
-    private static final int KEPT_INTERVAL_COUNT = 4;
+    private static final int KEPT_INTERVAL_COUNT = 16;
 
     private final StoreAgent store;
     private final WalAgent wal;
@@ -42,7 +42,7 @@ public final class LogCompactor implements StoreObserver {
      * @param intervalCount entries between two compactions ({@code --snapshot-count})
      * @param intervalSizeBytes bytes of the log between two compactions
      * @param catchUpCount newest entries that are kept for slow followers ({@code --snapshot-catchup-entries}), at most
-     *     those of the last four intervals
+     *     those of the last 16 intervals
      * @param retainedAfterIndex the entries after this index are also kept
      */
     public record CompactionPolicy(

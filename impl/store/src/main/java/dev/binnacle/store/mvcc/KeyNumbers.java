@@ -39,7 +39,7 @@ final class KeyNumbers {
                 return numberIn(slot);
             }
         }
-        Integer number = overflow.get(key);
+        Integer number = overflow.isEmpty() ? null : overflow.get(key);
         return number == null ? add(key, hash) : number;
     }
 

@@ -21,8 +21,9 @@ class IndexLoaderProperties {
         Random random = new Random(seed);
         List<byte[]> keys = new ArrayList<>();
         for (int count = random.nextInt(4000); count > 0; count--) {
-            byte[] key = new byte[1 + random.nextInt(10)];
-            for (int i = 0; i < key.length; i++) {
+            int prefixBytes = 8 * random.nextInt(3);
+            byte[] key = new byte[prefixBytes + 1 + random.nextInt(10)];
+            for (int i = prefixBytes; i < key.length; i++) {
                 key[i] = ALPHABET[random.nextInt(ALPHABET.length)];
             }
             keys.add(key);
