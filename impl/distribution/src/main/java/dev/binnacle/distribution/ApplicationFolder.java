@@ -2,8 +2,6 @@ package dev.binnacle.distribution;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -45,24 +43,12 @@ record ApplicationFolder(Path root, Path packageFiles, PackageInfo info) {
             for (Path jar : jars.filter(ApplicationFolder::isForLinux).toList()) {
                 Path packaged = root.resolve("lib").resolve(jar.getFileName());
                 copy(jar, packaged, false);
-                removeSignature(packaged);
+                LibraryJars.removeSignatureAndProviders(packaged);
             }
         }
         application.writeClassPathJar();
         application.setFileTimes();
         return application;
-    }
-
-    /** The JVM would verify the signature of Bouncy Castle's jars at each start, which takes a quarter of a second. */
-    private static void removeSignature(Path jar) throws IOException {
-        try (FileSystem content = FileSystems.newFileSystem(jar);
-                Stream<Path> files = Files.walk(content.getPath("/"), 2)) {
-            for (Path file : files.toList()) {
-                if (file.toString().matches("/META-INF/.*\\.(SF|RSA|DSA|EC)")) {
-                    Files.delete(file);
-                }
-            }
-        }
     }
 
     private static boolean isForLinux(Path jar) {
@@ -103,9 +89,15 @@ record ApplicationFolder(Path root, Path packageFiles, PackageInfo info) {
         }
     }
 
-    /** Adds a Java runtime, with an AOT cache if the JDK can make one. */
+    /** Adds native libraries and a Java runtime, with an AOT cache if the JDK can make one. */
     void addRuntime() throws IOException, InterruptedException {
         JavaRuntime.link(root.resolve("runtime"));
+        try (Stream<Path> files = Files.list(root.resolve("lib"))) {
+            for (Path jar :
+                    files.filter(file -> file.toString().endsWith(".jar")).toList()) {
+                LibraryJars.extractNativeLibraries(jar, root.resolve("lib/native"));
+            }
+        }
         if (JavaRuntime.supportsAotCache()) {
             TrainingRun.createCache(this);
         }
@@ -124,7 +116,7 @@ record ApplicationFolder(Path root, Path packageFiles, PackageInfo info) {
         return name.equals("aarch64") ? "arm64" : name.equals("x86_64") ? "amd64" : name;
     }
 
-    private static void copy(Path from, Path to, boolean isExecutable) throws IOException {
+    static void copy(Path from, Path to, boolean isExecutable) throws IOException {
         Files.createDirectories(to.getParent());
         Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
         Files.setPosixFilePermissions(to, PosixFilePermissions.fromString(isExecutable ? "rwxr-xr-x" : "rw-r--r--"));
