@@ -76,6 +76,7 @@ public final class CoreDriver {
         long newAppliedIndex = Math.min(store.appliedIndex(), state.commitIndex());
         if (newAppliedIndex > appliedIndex) {
             appliedIndex = newAppliedIndex;
+            unapplied.removeThrough(appliedIndex);
             step(new Input.Applied(appliedIndex));
             inputCount++;
         }
@@ -84,7 +85,7 @@ public final class CoreDriver {
 
     /** Whether so many committed entries wait to be applied that this member must not take more from its leader. */
     boolean isStateMachineBehind() {
-        return unapplied.isFull(appliedIndex);
+        return unapplied.isFull();
     }
 
     /** Highest index that was reported to the core as applied. */

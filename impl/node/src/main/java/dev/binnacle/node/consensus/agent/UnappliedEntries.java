@@ -23,14 +23,18 @@ final class UnappliedEntries {
         sizeBytes += batchBytes;
     }
 
-    /** Whether the state machine, which has applied the log up to {@code appliedIndex}, is too far behind. */
-    boolean isFull(long appliedIndex) {
+    /** The state machine has applied the log up to {@code appliedIndex}. */
+    void removeThrough(long appliedIndex) {
         EntryBatch first = batches.peek();
         while (first != null && first.lastIndex() <= appliedIndex) {
             batches.remove();
             sizeBytes -= first.sizeBytes();
             first = batches.peek();
         }
+    }
+
+    /** Whether the state machine is too far behind. */
+    boolean isFull() {
         return sizeBytes > sizeBytesMax;
     }
 }

@@ -17,11 +17,13 @@ class UnappliedEntriesTest {
     @Test
     void a_state_machine_that_lags_by_too_many_bytes_is_full_until_it_has_applied_some() {
         unapplied.add(List.of(entry(1), entry(2)));
-        assertThat(unapplied.isFull(0)).isFalse();
+        assertThat(unapplied.isFull()).isFalse();
 
         unapplied.add(List.of(entry(3)));
-        assertThat(unapplied.isFull(0)).isTrue();
-        assertThat(unapplied.isFull(1)).as("part of a batch").isTrue();
-        assertThat(unapplied.isFull(2)).isFalse();
+        assertThat(unapplied.isFull()).isTrue();
+        unapplied.removeThrough(1);
+        assertThat(unapplied.isFull()).as("part of a batch").isTrue();
+        unapplied.removeThrough(2);
+        assertThat(unapplied.isFull()).isFalse();
     }
 }
