@@ -263,6 +263,7 @@ public final class Node implements AutoCloseable {
                 store,
                 pendingProposals,
                 new ReconfigurationRules(config.cluster().learnersMax()),
+                peers::refuseProposals,
                 requestTimeoutNs());
         CommitIndexCoalescer transport = new CommitIndexCoalescer(peers::send, System::nanoTime, task -> {
             var unused = peers.eventLoop().schedule(task, CommitIndexCoalescer.DELAY_NS, TimeUnit.NANOSECONDS);

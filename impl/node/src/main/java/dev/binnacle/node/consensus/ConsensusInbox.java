@@ -24,6 +24,8 @@ public final class ConsensusInbox {
 
         void onProposalInTerm(long term, byte[] payload);
 
+        void onRefusal(long sequence);
+
         void onRead(ReadRequest request);
 
         void onMembershipChange(ConfigurationChange change);
@@ -46,6 +48,11 @@ public final class ConsensusInbox {
      */
     public boolean offerProposalInTerm(long term, byte[] payload) {
         return queue.offer(handler -> handler.onProposalInTerm(term, payload));
+    }
+
+    /** The leader has no memory for a proposal of this member. */
+    public boolean offerRefusal(long sequence) {
+        return queue.offer(handler -> handler.onRefusal(sequence));
     }
 
     public boolean offerRead(ReadRequest request) {

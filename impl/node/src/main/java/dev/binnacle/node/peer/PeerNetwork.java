@@ -11,6 +11,7 @@ import dev.binnacle.transport.TransportConfig;
 import dev.binnacle.transport.netty.PeerTransport;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -72,6 +73,13 @@ public final class PeerNetwork implements AutoCloseable {
                 callback.fail(failureOf(exception));
             }
         });
+    }
+
+    /** Tells a member that proposals of it will not enter the log. If this gets lost, they time out. */
+    public void refuseProposals(long proposerId, List<Long> sequences) {
+        ByteBuffer body = ByteBuffer.allocate(Long.BYTES * sequences.size());
+        sequences.forEach(body::putLong);
+        request(proposerId, PeerRpcCodec.PROPOSALS_REFUSED, body.array(), reply -> reply, (reply, failure) -> {});
     }
 
     private static RequestFailure failureOf(Throwable exception) {

@@ -86,6 +86,12 @@ public final class PeerRequestHandler implements PeerHandler {
                 responder.succeed(PeerRpcCodec.encode(
                         new ClusterMembers(member.clusterId(), member.view().members())));
             case PeerRpcCodec.HASH_KV -> hashKv(PeerRpcCodec.decodeLong(body), responder);
+            case PeerRpcCodec.PROPOSALS_REFUSED -> {
+                for (ByteBuffer sequences = ByteBuffer.wrap(body); sequences.hasRemaining(); ) {
+                    consensus.offerRefusal(sequences.getLong());
+                }
+                responder.succeed(new byte[0]);
+            }
             default -> responder.refuse("unknown request " + method);
         }
     }

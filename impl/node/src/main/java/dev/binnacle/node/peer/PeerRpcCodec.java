@@ -28,6 +28,9 @@ public final class PeerRpcCodec {
     /** Revision (8) → hash (4), compact revision (8), hash revision (8), current revision (8). */
     public static final int HASH_KV = 5;
 
+    /** Sequence numbers (8 each) of the receiver's proposals for which the leader has no memory → nothing. */
+    public static final int PROPOSALS_REFUSED = 6;
+
     private PeerRpcCodec() {}
 
     /** The reply to {@link #MEMBERS}. */

@@ -59,6 +59,9 @@ class FirstElectionTest {
         public void onProposalInTerm(long term, byte[] payload) {}
 
         @Override
+        public void onRefusal(long sequence) {}
+
+        @Override
         public void onRead(ReadRequest request) {}
 
         @Override

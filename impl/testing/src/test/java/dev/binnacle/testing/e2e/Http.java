@@ -15,9 +15,16 @@ final class Http {
 
     /** Status and body of the response to a GET request, or the reason why there is none. */
     static String get(String url) {
+        return send(HttpRequest.newBuilder(URI.create(url)));
+    }
+
+    static String post(String url, String body) {
+        return send(HttpRequest.newBuilder(URI.create(url)).POST(HttpRequest.BodyPublishers.ofString(body)));
+    }
+
+    private static String send(HttpRequest.Builder request) {
         try {
-            HttpResponse<String> response =
-                    CLIENT.send(HttpRequest.newBuilder(URI.create(url)).build(), HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> response = CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofString());
             return response.statusCode() + " " + response.body();
         } catch (IOException e) {
             return e.toString();

@@ -2,16 +2,29 @@ package dev.binnacle.testing.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.google.protobuf.ByteString;
+import dev.binnacle.etcd.api.DefragmentRequest;
+import dev.binnacle.etcd.api.KVGrpc;
+import dev.binnacle.etcd.api.LeaseGrantRequest;
+import dev.binnacle.etcd.api.LeaseRevokeRequest;
+import dev.binnacle.etcd.api.MoveLeaderRequest;
+import dev.binnacle.etcd.api.PutRequest;
+import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.faults.host.FreePort;
 import dev.binnacle.testing.cluster.EtcdClient;
 import dev.binnacle.testing.server.RunningServer;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +35,85 @@ class MemoryScenarios {
 
     @TempDir
     Path directory = Path.of("set by JUnit");
+
+    private static int streamedKeyCount(EtcdClient etcd) {
+        RangeRequest all = RangeRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8("a"))
+                .setRangeEnd(ByteString.copyFromUtf8("z"))
+                .build();
+        int count = 0;
+        for (var chunks = etcd.kv().withMaxInboundMessageSize(Integer.MAX_VALUE).rangeStream(all); chunks.hasNext(); ) {
+            count += chunks.next().getRangeResponse().getKvsCount();
+        }
+        return count;
+    }
+
+    @Test
+    void a_leader_keeps_no_object_for_each_request_that_it_has_served() throws IOException {
+        int roundCount = 400;
+        try (TestCluster cluster = new TestCluster(directory, 1, new JvmLauncher())
+                .start("--snapshot-count=50", "--snapshot-catchup-entries=10")) {
+            EtcdClient etcd = cluster.client(0);
+            for (int round = 1; round <= roundCount; round++) {
+                etcd.put("k", "v");
+                etcd.getPrefix("k");
+                etcd.lease()
+                        .leaseGrant(LeaseGrantRequest.newBuilder()
+                                .setID(round)
+                                .setTTL(60)
+                                .build());
+                Http.post(
+                        "http://127.0.0.1:" + cluster.clientPort(0) + "/v3/lease/keepalive", "{\"ID\":" + round + "}");
+                etcd.lease()
+                        .leaseRevoke(
+                                LeaseRevokeRequest.newBuilder().setID(round).build());
+            }
+            etcd.maintenance().defragment(DefragmentRequest.getDefaultInstance()); // empties the write buffer
+
+            assertThat(liveObjectsByClass(cluster.server(0).pid().orElseThrow()))
+                    .isNotEmpty()
+                    .allSatisfy((name, count) -> assertThat(count).as(name).isLessThan(roundCount));
+        }
+    }
+
+    /** Only Binnacle's own classes. */
+    private static Map<String, Integer> liveObjectsByClass(long pid) throws IOException {
+        Process jcmd = new ProcessBuilder(System.getProperty("java.home") + "/bin/jcmd", "" + pid, "GC.class_histogram")
+                .start();
+        return Pattern.compile("(\\d+) +\\d+ +(dev\\.binnacle\\S+)")
+                .matcher(new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .results()
+                .collect(Collectors.toMap(line -> line.group(2), line -> Integer.valueOf(line.group(1))));
+    }
+
+    /** The follower takes more writes than its leader has memory for. */
+    @Test
+    void writes_through_a_follower_succeed_or_are_refused_at_once() throws IOException {
+        try (TestCluster cluster = new TestCluster(directory, 2)) {
+            cluster.launch(0, new JvmLauncher("-Xmx128m"));
+            cluster.launch(1, new JvmLauncher("-Xmx1g"));
+            cluster.awaitReady(cluster.members());
+            cluster.client(cluster.awaitLeader())
+                    .maintenance()
+                    .moveLeader(MoveLeaderRequest.newBuilder()
+                            .setTargetID(cluster.memberId(0))
+                            .build());
+            PutRequest put = PutRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("k"))
+                    .setValue(ByteString.copyFrom(new byte[1_000_000]))
+                    .build();
+            var follower = KVGrpc.newFutureStub(cluster.client(1).channel());
+
+            var calls =
+                    IntStream.range(0, 100).mapToObj(call -> follower.put(put)).toList();
+
+            var results = calls.stream()
+                    .map(call -> catchThrowable(call::get))
+                    .filter(Objects::nonNull)
+                    .toList();
+            assertThat(results).allSatisfy(failure -> assertThat(failure).hasMessageContaining("too many requests"));
+        }
+    }
 
     /** If it did not end, it would run on without the threads that failed. */
     @Test
@@ -48,6 +140,11 @@ class MemoryScenarios {
             }
             assertThatThrownBy(() -> etcd.getPrefix("k")).hasMessageContaining("too large for the member's heap");
             assertThat(etcd.getPrefix("k79").getCount()).isOne();
+            assertThat(Http.post(client + "/v3/kv/range", "{\"key\":\"aw==\",\"range_end\":\"bA==\",\"limit\":5}"))
+                    .contains("response is too large");
+            // The chunks grow with the small values, until one with large values exceeds the limit.
+            IntStream.range(0, 30).forEach(i -> etcd.put("a" + i, ""));
+            assertThat(streamedKeyCount(etcd)).isEqualTo(30 + VALUE_COUNT);
 
             assertThatThrownBy(() ->
                             IntStream.range(0, VALUE_COUNT).forEach(i -> etcd.put(i + "k".repeat(1_000_000), "")))

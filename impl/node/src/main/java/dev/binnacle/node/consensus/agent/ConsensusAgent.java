@@ -67,6 +67,11 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
     }
 
     @Override
+    public void onRefusal(long sequence) {
+        requests.proposals().refuseOwn(sequence);
+    }
+
+    @Override
     public void onRead(ReadRequest request) {
         requests.reads().add(request);
     }

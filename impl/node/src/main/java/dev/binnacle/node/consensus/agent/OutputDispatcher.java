@@ -78,7 +78,7 @@ public final class OutputDispatcher implements Output.Handler {
     @Override
     public void onProposalsDropped(Output.ProposalsDropped dropped) {
         if (dropped.reason() == RejectionReason.OVERLOADED) {
-            requests.proposals().fail(dropped.payloads(), RequestFailure.TOO_MANY_REQUESTS);
+            requests.proposals().refuse(dropped.payloads());
         } else {
             requests.proposals().awaitLeader(dropped.payloads());
         }

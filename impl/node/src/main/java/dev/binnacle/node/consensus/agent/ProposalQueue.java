@@ -5,6 +5,8 @@ import dev.binnacle.node.consensus.ProposalHeader;
 import dev.binnacle.store.request.RequestFailure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Proposals that the core gets in the next batch, and those that wait for a leader. Consensus thread only. */
 final class ProposalQueue {
@@ -14,11 +16,13 @@ final class ProposalQueue {
     private final List<byte[]> next = new ArrayList<>();
     private final List<byte[]> awaitingLeader = new ArrayList<>(); // of this member
     private final List<byte[]> forwarded = new ArrayList<>(); // of other members, which took this one for the leader
+    private final RequestQueues.RefusalSender refusals;
     private final long requestTimeoutNs;
     private long forwardedBytes;
     private long leaderKnownNs;
 
-    ProposalQueue(PendingProposals pendingProposals, long requestTimeoutNs) {
+    ProposalQueue(PendingProposals pendingProposals, RequestQueues.RefusalSender refusals, long requestTimeoutNs) {
+        this.refusals = refusals;
         this.requestTimeoutNs = requestTimeoutNs;
         this.pendingProposals = pendingProposals;
     }
@@ -47,6 +51,7 @@ final class ProposalQueue {
      * proposed again. {@link PendingProposals} limits those of this member; those of others have the same limit in bytes.
      */
     void awaitLeader(List<byte[]> payloads) {
+        List<byte[]> excess = new ArrayList<>();
         for (byte[] payload : payloads) {
             if (pendingProposals.isOwn(payload)) {
                 awaitingLeader.add(payload);
@@ -56,12 +61,31 @@ final class ProposalQueue {
                     && forwardedBytes < pendingProposals.sizeBytesMax()) {
                 forwarded.add(payload);
                 forwardedBytes += payload.length;
+            } else {
+                excess.add(payload);
             }
         }
+        refuse(excess);
     }
 
-    void fail(List<byte[]> payloads, RequestFailure failure) {
-        payloads.forEach(payload -> pendingProposals.fail(payload, failure));
+    /** Answers proposals with "too many requests", on whatever member their clients wait. A proposal is never sent twice, so they have no effect. */
+    void refuse(List<byte[]> payloads) {
+        Map<Long, List<Long>> sequencesByProposer = new TreeMap<>();
+        for (byte[] payload : payloads) {
+            long proposerId = ProposalHeader.proposerId(payload);
+            if (pendingProposals.isOwn(payload)) {
+                refuseOwn(ProposalHeader.sequence(payload));
+            } else if (proposerId != ProposalHeader.NO_PROPOSER) {
+                sequencesByProposer
+                        .computeIfAbsent(proposerId, id -> new ArrayList<>())
+                        .add(ProposalHeader.sequence(payload));
+            }
+        }
+        sequencesByProposer.forEach(refusals::send);
+    }
+
+    void refuseOwn(long sequence) {
+        pendingProposals.fail(sequence, RequestFailure.TOO_MANY_REQUESTS);
     }
 
     /**

@@ -15,15 +15,21 @@ public final class RequestQueues {
     private final ReadQueue reads = new ReadQueue();
     private final MembershipChangeQueue changes;
 
+    /** Tells another member that the proposals that it has forwarded will not enter the log. */
+    public interface RefusalSender {
+        void send(long proposerId, List<Long> sequences);
+    }
+
     /** @param requestTimeoutNs how long a request may wait */
     public RequestQueues(
             ConsensusState state,
             StoreAgent store,
             PendingProposals pendingProposals,
             ReconfigurationRules rules,
+            RefusalSender refusals,
             long requestTimeoutNs) {
         this.state = state;
-        this.proposals = new ProposalQueue(pendingProposals, requestTimeoutNs);
+        this.proposals = new ProposalQueue(pendingProposals, refusals, requestTimeoutNs);
         this.changes = new MembershipChangeQueue(state, store, pendingProposals, rules, requestTimeoutNs);
     }
 

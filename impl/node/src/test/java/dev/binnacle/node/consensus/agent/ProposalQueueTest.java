@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.binnacle.node.consensus.PendingProposals;
 import dev.binnacle.node.consensus.ProposalHeader;
 import dev.binnacle.store.request.RequestFailure;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ProposalQueueTest {
@@ -13,7 +15,8 @@ class ProposalQueueTest {
     private static final long TIMEOUT_NS = 100;
 
     private final PendingProposals pending = new PendingProposals(MEMBER_ID, 1, 1_000);
-    private final ProposalQueue queue = new ProposalQueue(pending, TIMEOUT_NS);
+    private final Map<Long, List<Long>> refusals = new HashMap<>();
+    private final ProposalQueue queue = new ProposalQueue(pending, refusals::put, TIMEOUT_NS);
 
     private byte[] own() {
         return ProposalHeader.prepend(
@@ -50,7 +53,17 @@ class ProposalQueueTest {
     void waiting_proposals_of_other_members_are_limited_in_bytes() {
         queue.awaitLeader(List.of(forwarded(7), forwarded(8), forwarded(9)));
 
+        assertThat(refusals).isEqualTo(Map.of(MEMBER_ID + 1, List.of(9L)));
         assertThat(queue.waitingCount()).isEqualTo(2);
+    }
+
+    @Test
+    void proposals_without_memory_are_refused_on_the_member_of_their_client() {
+        queue.refuse(List.of(
+                own(), forwarded(7), forwarded(8), ProposalHeader.prepend(ProposalHeader.NO_PROPOSER, 0, new byte[1])));
+
+        assertThat(pending.count()).isZero();
+        assertThat(refusals).isEqualTo(Map.of(MEMBER_ID + 1, List.of(7L, 8L)));
     }
 
     @Test
