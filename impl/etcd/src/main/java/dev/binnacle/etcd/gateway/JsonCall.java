@@ -124,8 +124,22 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> implements HttpExchange.Exch
         if (!isClosed) {
             isClosed = true;
             responseWriter.close(status);
+            if (!isUnary()) {
+                handler.onComplete();
+            }
+        }
+    }
+
+    /** A unary response counts as memory of this member until now. */
+    @Override
+    public void onResponseWritten() {
+        if (isUnary()) {
             handler.onComplete();
         }
+    }
+
+    private boolean isUnary() {
+        return getMethodDescriptor().getType() == MethodDescriptor.MethodType.UNARY;
     }
 
     @Override
@@ -144,6 +158,7 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> implements HttpExchange.Exch
     public Attributes getAttributes() {
         return Attributes.newBuilder()
                 .set(SharedPortNegotiator.EVENT_LOOP, exchange.eventLoop())
+                .set(SharedPortNegotiator.UNREAD_BYTES, exchange.unreadBytes())
                 .set(SharedPortNegotiator.IS_JSON, true)
                 .set(SharedPortNegotiator.CALL_RESET, () -> exchange::reset)
                 .build();

@@ -18,7 +18,7 @@ final class DirectCall<Q, R> extends ServerCall<Q, R> {
     private final DirectResponseWriter writer;
     private final int streamId;
     private @Nullable Listener<Q> listener;
-    private boolean hasSentHeaders;
+    private @Nullable MessageLite response;
     private boolean isClosed;
     private boolean isCancelled;
 
@@ -59,25 +59,23 @@ final class DirectCall<Q, R> extends ServerCall<Q, R> {
 
     @Override
     public void sendHeaders(Metadata headers) {
-        hasSentHeaders = true;
-        if (!isCancelled) {
-            writer.writeHeaders(streamId);
-        }
+        // They are written with the response.
     }
 
     @Override
     public void sendMessage(R message) {
-        if (!isCancelled) {
-            writer.writeMessage(streamId, (MessageLite) message);
-        }
+        response = (MessageLite) message;
     }
 
     @Override
     public void close(Status status, Metadata trailers) {
         isClosed = true;
-        if (!isCancelled) {
-            writer.writeStatus(streamId, status, hasSentHeaders);
+        if (!isCancelled && response != null && status.isOk()) {
+            writer.succeed(streamId, response);
+        } else if (!isCancelled) {
+            writer.fail(streamId, status);
         }
+        response = null;
     }
 
     @Override

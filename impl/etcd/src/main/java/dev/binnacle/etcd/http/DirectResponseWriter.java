@@ -14,10 +14,14 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2ConnectionEncoder;
+import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.util.AsciiString;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Writes the responses of the {@link DirectCall}s of one connection, and flushes those of a batch together. Owned by the event loop. */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the stream, which its call observes
@@ -34,7 +38,10 @@ final class DirectResponseWriter {
     private final Http2ConnectionEncoder encoder;
     private final ChannelHandlerContext context;
     private final StreamTracer byteCounter;
+    private final List<SmallResponse> waiting = new ArrayList<>();
     private boolean isFlushScheduled;
+
+    private record SmallResponse(int streamId, MessageLite message) {}
 
     DirectResponseWriter(
             GrpcHttp2ConnectionHandler connection, ChannelHandlerContext context, StreamTracer byteCounter) {
@@ -63,11 +70,22 @@ final class DirectResponseWriter {
         return headers;
     }
 
-    void writeHeaders(int streamId) {
-        encoder.writeHeaders(context, streamId, HEADERS, 0, false, context.newPromise());
+    void succeed(int streamId, MessageLite message) {
+        byteCounter.outboundUncompressedSize(message.getSerializedSize());
+        if (message.getSerializedSize() <= PackedResponses.MESSAGE_BYTES_MAX) {
+            waiting.add(new SmallResponse(streamId, message));
+        } else {
+            encode(streamId, message);
+        }
+        scheduleFlush();
     }
 
-    void writeMessage(int streamId, MessageLite message) {
+    void fail(int streamId, Status status) {
+        encoder.writeHeaders(context, streamId, addStatus(newHeaders(), status), 0, true, context.newPromise());
+        scheduleFlush();
+    }
+
+    private void encode(int streamId, MessageLite message) {
         int sizeBytes = message.getSerializedSize();
         ByteBuf data =
                 context.alloc().ioBuffer(PREFIX_BYTES + sizeBytes).writeByte(0).writeInt(sizeBytes);
@@ -79,17 +97,13 @@ final class DirectResponseWriter {
             data.release();
             throw new UncheckedIOException(e); // not possible: the buffer has the size of the message
         }
-        byteCounter.outboundUncompressedSize(sizeBytes);
+        encoder.writeHeaders(context, streamId, HEADERS, 0, false, context.newPromise());
         encoder.writeData(
                 context, streamId, data.writerIndex(PREFIX_BYTES + sizeBytes), 0, false, context.newPromise());
+        encoder.writeHeaders(context, streamId, SUCCESS, 0, true, context.newPromise());
     }
 
-    /** Ends the stream. */
-    void writeStatus(int streamId, Status status, boolean hasSentHeaders) {
-        Http2Headers trailers = hasSentHeaders && status.isOk()
-                ? SUCCESS
-                : addStatus(hasSentHeaders ? new DefaultHttp2Headers() : newHeaders(), status);
-        encoder.writeHeaders(context, streamId, trailers, 0, true, context.newPromise());
+    private void scheduleFlush() {
         if (!isFlushScheduled) {
             isFlushScheduled = true;
             context.executor().execute(this::flush);
@@ -98,6 +112,37 @@ final class DirectResponseWriter {
 
     private void flush() {
         isFlushScheduled = false;
+        try {
+            writeWaiting();
+        } catch (Http2Exception e) {
+            connection.onError(context, true, e);
+        } finally {
+            waiting.clear();
+        }
         connection.flush(context);
+    }
+
+    /**
+     * The first response always passes Netty's encoder. It announces a new size of the HPACK table there, and gRPC allows the client its next ping.
+     * Data that already waits for the connection's window gets it first.
+     */
+    private void writeWaiting() throws Http2Exception {
+        PackedResponses packed = new PackedResponses(connection, context);
+        boolean isFirst = true;
+        for (int i = 0; i < waiting.size(); i++) {
+            SmallResponse response = waiting.get(i);
+            Http2Stream stream = connection.connection().stream(response.streamId);
+            if (stream == null || stream.isResetSent()) {
+                continue;
+            }
+            if (isFirst) {
+                isFirst = false;
+                encode(response.streamId, response.message);
+                encoder.flowController().writePendingBytes();
+            } else if (!packed.tryAdd(stream, response.message)) {
+                encode(response.streamId, response.message);
+            }
+        }
+        packed.write();
     }
 }

@@ -12,6 +12,7 @@ import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the HTTP/1.1 requests of one connection one after the other, in their order. */
@@ -25,6 +26,7 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
     private final LimitedHttpService httpService;
     private final HttpClientIdentity client;
     private final ArrayDeque<PendingHttpRequest> waiting = new ArrayDeque<>();
+    private final AtomicLong unreadBytes = new AtomicLong();
     private @Nullable HttpExchange current;
     private Runnable afterResponse = () -> {};
 
@@ -80,7 +82,7 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
                     afterResponse.run();
                     serveNext(context);
                 });
-        current = new HttpExchange(context.executor(), responseWriter);
+        current = new HttpExchange(context.executor(), unreadBytes, responseWriter);
         httpService.service().serve(pending.request(), current);
     }
 

@@ -1,7 +1,6 @@
 package dev.binnacle.etcd.http;
 
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -38,7 +37,7 @@ record Http1ResponseWriter(
     private static final String TOKEN_PROTOCOL = "Bearer";
 
     @Override
-    public void respond(HttpResponse response) {
+    public Future<?> respond(HttpResponse response) {
         boolean isHead = request.method().equals(HttpMethod.HEAD);
         var out = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1,
@@ -46,7 +45,7 @@ record Http1ResponseWriter(
                 isHead ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(response.body()));
         out.headers().setInt(HttpHeaderNames.CONTENT_LENGTH, response.body().length);
         setHeaders(out, response);
-        finish(out);
+        return finish(out);
     }
 
     private void setHeaders(io.netty.handler.codec.http.HttpResponse out, HttpResponse response) {
@@ -55,13 +54,15 @@ record Http1ResponseWriter(
         HttpUtil.setKeepAlive(out, keepsAlive);
     }
 
-    private void finish(HttpObject last) {
+    private Future<?> finish(HttpObject last) {
         var sent = context.writeAndFlush(last);
-        if (keepsAlive) {
-            afterResponse.run();
-        } else {
-            sent.addListener(ChannelFutureListener.CLOSE);
-        }
+        return sent.addListener(result -> {
+            if (keepsAlive && result.isSuccess()) {
+                afterResponse.run();
+            } else {
+                context.channel().close();
+            }
+        });
     }
 
     @Override

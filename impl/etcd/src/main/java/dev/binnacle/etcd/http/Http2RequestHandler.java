@@ -17,6 +17,7 @@ import io.netty.util.collection.IntObjectMap;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Serves the streams of gRPC's HTTP/2 connection that are not gRPC calls as plain HTTP. */
 final class Http2RequestHandler extends Http2FrameListenerDecorator {
@@ -29,6 +30,7 @@ final class Http2RequestHandler extends Http2FrameListenerDecorator {
     private final LimitedHttpService httpService;
     private final HttpClientIdentity client;
     private final boolean handlesAllStreams;
+    private final AtomicLong unreadBytes = new AtomicLong();
     private final IntObjectMap<PartialHttpRequest> requests = new IntObjectHashMap<>();
     private final IntObjectMap<HttpExchange> exchanges = new IntObjectHashMap<>();
 
@@ -175,8 +177,8 @@ final class Http2RequestHandler extends Http2FrameListenerDecorator {
     }
 
     private HttpExchange open(ChannelHandlerContext context, int streamId, boolean isHead) {
-        HttpExchange exchange =
-                new HttpExchange(context.executor(), new Http2ResponseWriter(connection, context, streamId, isHead));
+        HttpExchange exchange = new HttpExchange(
+                context.executor(), unreadBytes, new Http2ResponseWriter(connection, context, streamId, isHead));
         exchanges.put(streamId, exchange);
         return exchange;
     }

@@ -17,14 +17,16 @@ record Http2ResponseWriter(
         GrpcHttp2ConnectionHandler connection, ChannelHandlerContext context, int streamId, boolean isHead)
         implements ResponseWriter {
     @Override
-    public void respond(HttpResponse response) {
+    public Future<?> respond(HttpResponse response) {
         boolean hasBody = response.body().length > 0 && !isHead;
         Http2Headers headers = headers(response).setInt(HttpHeaderNames.CONTENT_LENGTH, response.body().length);
-        connection.encoder().writeHeaders(context, streamId, headers, 0, !hasBody, context.newPromise());
+        Future<?> sent =
+                connection.encoder().writeHeaders(context, streamId, headers, 0, !hasBody, context.newPromise());
         if (hasBody) {
-            write(response.body(), true);
+            sent = write(response.body(), true);
         }
         connection.flush(context);
+        return sent;
     }
 
     private static Http2Headers headers(HttpResponse response) {

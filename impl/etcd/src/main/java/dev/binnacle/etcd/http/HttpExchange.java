@@ -4,6 +4,7 @@ import io.netty.util.concurrent.EventExecutor;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +23,9 @@ public final class HttpExchange {
     public interface ExchangeListener {
         /** The client can receive more chunks. */
         void onReady();
+
+        /** What was passed to {@link #respond} has left this member, or was discarded. */
+        default void onResponseWritten() {}
 
         /** The client has disconnected. */
         void onDisconnect();
@@ -42,19 +46,26 @@ public final class HttpExchange {
     };
 
     private final EventExecutor eventLoop;
+    private final AtomicLong unreadBytes;
     private ResponseWriter responseWriter;
     private final Map<String, String> headers = new LinkedHashMap<>();
     private ExchangeListener listener = NO_LISTENER;
     private long pendingBytes;
     private boolean isComplete;
 
-    HttpExchange(EventExecutor eventLoop, ResponseWriter responseWriter) {
+    HttpExchange(EventExecutor eventLoop, AtomicLong unreadBytes, ResponseWriter responseWriter) {
+        this.unreadBytes = unreadBytes;
         this.eventLoop = eventLoop;
         this.responseWriter = responseWriter;
     }
 
     public EventExecutor eventLoop() {
         return eventLoop;
+    }
+
+    /** See {@link SharedPortNegotiator#UNREAD_BYTES}. */
+    public AtomicLong unreadBytes() {
+        return unreadBytes;
     }
 
     public void setListener(ExchangeListener newListener) {
@@ -84,7 +95,7 @@ public final class HttpExchange {
             eventLoop.execute(() -> {
                 if (!isComplete) {
                     isComplete = true;
-                    responseWriter.respond(response.with(headers));
+                    responseWriter.respond(response.with(headers)).addListener(sent -> listener.onResponseWritten());
                 }
             });
         } catch (RejectedExecutionException e) {

@@ -18,6 +18,7 @@ import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
@@ -139,6 +140,7 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
         EventExecutor eventLoop = context.channel().eventLoop();
         Attributes.Builder attributes = Attributes.newBuilder()
                 .set(SharedPortNegotiator.EVENT_LOOP, eventLoop)
+                .set(SharedPortNegotiator.UNREAD_BYTES, new AtomicLong())
                 .set(SharedPortNegotiator.CALL_RESET, callReset)
                 .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, context.channel().remoteAddress())
                 .set(Grpc.TRANSPORT_ATTR_LOCAL_ADDR, context.channel().localAddress());

@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes one response in the protocol of its connection. Used only on the event loop. */
 interface ResponseWriter {
-    void respond(HttpResponse response);
+    /** The future completes when the response is written to the socket. */
+    Future<?> respond(HttpResponse response);
 
     /** Begins a response that is sent in chunks. The body of {@code head} is ignored. */
     void beginResponse(HttpResponse head);

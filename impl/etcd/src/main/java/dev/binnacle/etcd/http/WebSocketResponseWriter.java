@@ -16,9 +16,10 @@ import io.netty.util.concurrent.Future;
 record WebSocketResponseWriter(ChannelHandlerContext context, WebSocketServerHandshaker handshaker)
         implements ResponseWriter {
     @Override
-    public void respond(HttpResponse response) {
-        sendChunk(response.body());
+    public Future<?> respond(HttpResponse response) {
+        Future<?> sent = sendChunk(response.body());
         endResponse();
+        return sent;
     }
 
     @Override

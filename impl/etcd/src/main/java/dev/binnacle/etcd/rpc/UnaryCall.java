@@ -1,6 +1,7 @@
 package dev.binnacle.etcd.rpc;
 
 import com.google.protobuf.MessageLite;
+import dev.binnacle.etcd.http.SharedPortNegotiator;
 import dev.binnacle.etcd.token.VerifiedIdentity;
 import dev.binnacle.store.Principal;
 import dev.binnacle.store.Result;
@@ -12,8 +13,10 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.netty.util.concurrent.EventExecutor;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +32,7 @@ public final class UnaryCall<R> {
     private final EventExecutor eventLoop;
     private final MethodMetrics metrics;
     private final ResponseMemory memory;
+    private final AtomicLong connectionBytes;
     private final long startNs = System.nanoTime();
     private @Nullable Object request; // for the log of slow calls
     private int reservedBytes; // owned by the event loop
@@ -37,6 +41,8 @@ public final class UnaryCall<R> {
 
     UnaryCall(ServerCall<?, R> serverCall, EventExecutor eventLoop, MethodMetrics metrics, ResponseMemory memory) {
         this.memory = memory;
+        this.connectionBytes =
+                Objects.requireNonNull(serverCall.getAttributes().get(SharedPortNegotiator.UNREAD_BYTES));
         this.serverCall = serverCall;
         this.eventLoop = eventLoop;
         this.metrics = metrics;
@@ -92,13 +98,13 @@ public final class UnaryCall<R> {
 
     public void send(R response) {
         int sizeBytes = ((MessageLite) response).getSerializedSize();
-        if (!memory.tryReserve(sizeBytes)) {
+        if (!memory.tryReserve(sizeBytes, connectionBytes)) {
             fail(EtcdErrors.RESPONSE_MEMORY_FULL);
             return;
         }
         onEventLoop(() -> {
             if (isClosed) {
-                memory.release(sizeBytes);
+                memory.release(sizeBytes, connectionBytes);
             } else {
                 reservedBytes = sizeBytes;
                 close(response, Status.OK);
@@ -192,7 +198,7 @@ public final class UnaryCall<R> {
 
     /** The response has left this member. */
     void onComplete() {
-        memory.release(reservedBytes);
+        memory.release(reservedBytes, connectionBytes);
         reservedBytes = 0;
     }
 

@@ -10,9 +10,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.binnacle.etcd.ServerConfig;
 import dev.binnacle.etcd.fixture.RawHttp2Client;
 import dev.binnacle.etcd.fixture.TestServer;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Exception;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +79,98 @@ class DirectCallHandlerTest {
             assertThat(client.next(DATA).payload())
                     .endsWith(server.kv().range(TestServer.rangeRequest("k")).toByteArray());
             assertThat(client.next(HEADERS).flags() & END_STREAM).isEqualTo(END_STREAM);
+        }
+    }
+
+    private static void sendRangesTogether(RawHttp2Client client, int count, String key, int firstFrameBytes)
+            throws IOException {
+        client.beginBatch();
+        for (int call = 0; call < count; call++) {
+            sendRange(client, 2 * call + 1, key, firstFrameBytes);
+        }
+        client.sendBatch();
+    }
+
+    @Test
+    void responses_that_are_written_together_are_whole_and_stay_within_the_window() throws IOException, Http2Exception {
+        int callCount = 20;
+        server.put("k", "v".repeat(5_000));
+        byte[] expected = server.kv().range(TestServer.rangeRequest("k")).toByteArray();
+        var decoder = new DefaultHttp2HeadersDecoder();
+        Map<Integer, ByteArrayOutputStream> bodies = new HashMap<>();
+        List<String> headers = new ArrayList<>();
+        try (RawHttp2Client client = new RawHttp2Client(server.address())) {
+            sendRangesTogether(client, callCount, "k", 0);
+            for (int window = Http2CodecUtil.DEFAULT_WINDOW_SIZE; headers.size() < 3 * callCount; ) {
+                var frame = client.next();
+                if (frame.type() == HEADERS) {
+                    decoder.decodeHeaders(frame.streamId(), Unpooled.wrappedBuffer(frame.payload()))
+                            .forEach(header -> headers.add(header + " " + (frame.flags() & END_STREAM)));
+                } else if (frame.type() == DATA) {
+                    bodies.computeIfAbsent(frame.streamId(), id -> new ByteArrayOutputStream())
+                            .writeBytes(frame.payload());
+                    window -= frame.payload().length;
+                }
+                assertThat(window).isNotNegative();
+                if (window == 0) {
+                    window = 9_000;
+                    client.send(
+                            RawHttp2Client.WINDOW_UPDATE,
+                            0,
+                            0,
+                            ByteBuffer.allocate(4).putInt(window).array());
+                }
+            }
+        }
+        assertThat(headers).containsOnly(":status=200 0", "content-type=application/grpc 0", "grpc-status=0 1");
+        assertThat(bodies.values())
+                .hasSize(callCount)
+                .allSatisfy(body -> assertThat(body.toByteArray())
+                        .hasSize(5 + expected.length)
+                        .endsWith(expected));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void many_small_responses_that_a_client_does_not_read_are_limited_on_its_connection_only(int firstFrameBytes)
+            throws IOException {
+        server.put("k", "v".repeat(20_000));
+        try (RawHttp2Client client = new RawHttp2Client(server.address())) {
+            sendRangesTogether(client, 20, "k", firstFrameBytes);
+            var last = client.next(HEADERS);
+            while (last.streamId() != 39) {
+                last = client.next(HEADERS);
+            }
+
+            assertThat(last.flags() & END_STREAM)
+                    .as("the last call ends without a response")
+                    .isEqualTo(END_STREAM);
+            assertThat(server.kv().range(TestServer.rangeRequest("k")).getKvsCount())
+                    .isOne();
+        }
+    }
+
+    @Test
+    void a_response_in_json_counts_until_its_client_has_read_it() throws IOException {
+        server.put("k", LARGE_VALUE);
+        try (RawHttp2Client client = new RawHttp2Client(server.address())) {
+            client.send(
+                    HEADERS,
+                    END_HEADERS,
+                    1,
+                    RawHttp2Client.headers(
+                            ":method", "POST", ":scheme", "http", ":path", "/v3/kv/range", ":authority", "a"));
+            client.send(DATA, END_STREAM, 1, "{\"key\":\"aw==\"}".getBytes(StandardCharsets.UTF_8));
+            client.next(DATA);
+
+            assertThat(TestServer.errorOf(() -> server.kv().range(TestServer.rangeRequest("k"))))
+                    .contains("until clients have read");
+
+            client.send(RST_STREAM, 0, 1, new byte[4]);
+            sendRange(client, 3, "none", 0);
+            client.next(HEADERS);
+            assertThat(server.kv().range(TestServer.rangeRequest("k")).getKvsCount())
+                    .isOne();
         }
     }
 
