@@ -35,20 +35,26 @@ final class ContainerImage {
     private static final int BUFFER_BYTES = 1 << 16;
 
     private final PackageInfo info;
+    private final boolean isRoot;
     /** The contents of the archive by name. */
     private final Map<String, byte[]> files = new TreeMap<>();
 
-    private ContainerImage(PackageInfo info) {
+    private ContainerImage(PackageInfo info, boolean isRoot) {
         this.info = info;
+        this.isRoot = isRoot;
     }
 
+    /** Writes an image that runs without root, and one for kubeadm, whose keys and data dir only root may read. */
     static void write(Path packages, ImageFileSystem fileSystem, PackageInfo info) throws IOException {
-        new ContainerImage(info).write(packages, fileSystem);
-    }
-
-    private void write(Path packages, ImageFileSystem fileSystem) throws IOException {
         Path layer = packages.resolve("layer.tar.gz");
         TarWriter.write(layer, info, fileSystem::addTo);
+        new ContainerImage(info, true).write(packages, layer);
+        new ContainerImage(info, false).write(packages, layer);
+        Files.delete(layer);
+    }
+
+    private void write(Path packages, Path layer) throws IOException {
+        String version = info.version() + (isRoot ? "" : "-nonroot");
         String layerDigest = digest(Files.newInputStream(layer));
         String contentDigest = digest(new GZIPInputStream(Files.newInputStream(layer), BUFFER_BYTES));
 
@@ -62,7 +68,7 @@ final class ContainerImage {
             writeDescriptor(json, LAYER_TYPE, new Blob(layerDigest, Files.size(layer)), Map.of());
             json.writeEndArray();
         }));
-        String tag = "binnacle:" + info.version();
+        String tag = "binnacle:" + version;
         files.put("oci-layout", "{\"imageLayoutVersion\":\"1.0.0\"}".getBytes(StandardCharsets.UTF_8));
         files.put("index.json", json(json -> {
             json.writeNumberField("schemaVersion", 2);
@@ -76,20 +82,18 @@ final class ContainerImage {
                             "io.containerd.image.name",
                             "docker.io/library/" + tag,
                             "org.opencontainers.image.ref.name",
-                            info.version()));
+                            version));
             json.writeEndArray();
         }));
         files.put("manifest.json", dockerManifest(tag, config, layerDigest));
 
-        Path file =
-                packages.resolve("binnacle-" + info.version() + "-image-" + ApplicationFolder.architecture() + ".tar");
+        Path file = packages.resolve("binnacle-" + version + "-image-" + ApplicationFolder.architecture() + ".tar");
         TarWriter.writeUncompressed(file, info, tar -> {
             for (Map.Entry<String, byte[]> each : files.entrySet()) {
                 tar.addBytes(each.getKey(), TarWriter.READABLE, each.getValue());
             }
             tar.addFile(blobPath(layerDigest), layer, TarWriter.READABLE);
         });
-        Files.delete(layer);
     }
 
     private record Blob(String digest, long sizeBytes) {}
@@ -144,6 +148,10 @@ final class ContainerImage {
         json.writeStringField("architecture", ApplicationFolder.architecture());
         json.writeStringField("os", "linux");
         json.writeObjectFieldStart("config");
+        if (!isRoot) {
+            json.writeStringField("User", ImageFileSystem.USER_ID + ":" + ImageFileSystem.USER_ID);
+            json.writeStringField("WorkingDir", "/var/lib/etcd");
+        }
         writeStrings(json, "Env", List.of("PATH=/usr/local/bin:/bin"));
         writeStrings(json, "Cmd", List.of("/usr/local/bin/etcd"));
         json.writeObjectFieldStart("ExposedPorts");

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 record ImageFileSystem(
         ApplicationFolder application, @Nullable Path etcdctl) {
+    /** Of the user nonroot and its group. */
+    static final int USER_ID = 65532;
+
     private static final Path SHELL = Path.of("/bin/sh");
     private static final Pattern LIBRARY = Pattern.compile("(/[^ ]+\\.so[^ ]*) \\(0x");
     /** Loaded by name at run time, by the resolver of host names and by native libraries in jars. */
@@ -43,10 +46,13 @@ record ImageFileSystem(
                 List.of("proc", "sys", "dev", "var", "var/lib", "etc", "usr", "usr/local", "usr/local/bin", "bin")) {
             tar.addFolder(folder, TarWriter.EXECUTABLE);
         }
-        tar.addFolder("tmp", 01777); // native libraries are unpacked there
-        tar.addFolder("var/lib/etcd", 0700);
-        tar.addText("etc/passwd", TarWriter.READABLE, "root:x:0:0:root:/:/bin/sh\n");
-        tar.addText("etc/group", TarWriter.READABLE, "root:x:0:\n");
+        tar.addFolder("tmp", 01777);
+        tar.addFolderOf(USER_ID, "var/lib/etcd");
+        tar.addText(
+                "etc/passwd",
+                TarWriter.READABLE,
+                "root:x:0:0:root:/:/bin/sh\nnonroot:x:" + USER_ID + ":" + USER_ID + "::/var/lib/etcd:/bin/sh\n");
+        tar.addText("etc/group", TarWriter.READABLE, "root:x:0:\nnonroot:x:" + USER_ID + ":\n");
         tar.addText("etc/nsswitch.conf", TarWriter.READABLE, "hosts: files dns\n");
         tar.addTree(application.root(), "usr/lib/binnacle");
         tar.addLink("usr/local/bin/binnacle", "../../lib/binnacle/bin/binnacle");

@@ -91,6 +91,12 @@ final class TarWriter implements AutoCloseable {
         tar.closeArchiveEntry();
     }
 
+    /** A folder that only this user and the group root may use. */
+    void addFolderOf(int userId, String name) throws IOException {
+        begin(new TarArchiveEntry(name + "/"), 0770, userId);
+        tar.closeArchiveEntry();
+    }
+
     void addLink(String name, String target) throws IOException {
         TarArchiveEntry entry = new TarArchiveEntry(name, TarConstants.LF_SYMLINK);
         entry.setLinkName(target);
@@ -111,10 +117,14 @@ final class TarWriter implements AutoCloseable {
     }
 
     private void begin(TarArchiveEntry entry, int mode) throws IOException {
+        begin(entry, mode, 0);
+    }
+
+    private void begin(TarArchiveEntry entry, int mode, int userId) throws IOException {
         entry.setMode(mode);
         entry.setLastModifiedTime(fileTime);
-        entry.setIds(0, 0);
-        entry.setNames("root", "root");
+        entry.setIds(userId, 0);
+        entry.setNames(userId == 0 ? "root" : "", "root");
         tar.putArchiveEntry(entry);
     }
 

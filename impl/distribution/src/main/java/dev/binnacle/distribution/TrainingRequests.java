@@ -7,6 +7,7 @@ import dev.binnacle.etcd.api.DeleteRangeRequest;
 import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.LeaseGrantRequest;
 import dev.binnacle.etcd.api.LeaseGrpc;
+import dev.binnacle.etcd.api.LeaseKeepAliveRequest;
 import dev.binnacle.etcd.api.MaintenanceGrpc;
 import dev.binnacle.etcd.api.MoveLeaderRequest;
 import dev.binnacle.etcd.api.PutRequest;
@@ -15,7 +16,11 @@ import dev.binnacle.etcd.api.RequestOp;
 import dev.binnacle.etcd.api.StatusRequest;
 import dev.binnacle.etcd.api.StatusResponse;
 import dev.binnacle.etcd.api.TxnRequest;
+import dev.binnacle.etcd.api.WatchCreateRequest;
+import dev.binnacle.etcd.api.WatchGrpc;
+import dev.binnacle.etcd.api.WatchRequest;
 import io.grpc.ManagedChannel;
+import io.grpc.StatusException;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
@@ -53,7 +58,7 @@ final class TrainingRequests implements AutoCloseable {
                 .build();
     }
 
-    void send() throws IOException, InterruptedException, ExecutionException {
+    void send() throws IOException, InterruptedException, ExecutionException, StatusException {
         makeLeader(members.get(1));
         sendLoad(withTls);
         makeLeader(members.get(0));
@@ -95,9 +100,16 @@ final class TrainingRequests implements AutoCloseable {
         return MaintenanceGrpc.newBlockingStub(member).status(StatusRequest.getDefaultInstance());
     }
 
-    private static void sendLoad(ManagedChannel channel) throws InterruptedException, ExecutionException {
+    private static void sendLoad(ManagedChannel channel)
+            throws InterruptedException, ExecutionException, StatusException {
         KVGrpc.KVFutureStub keyValue = KVGrpc.newFutureStub(channel);
         LeaseGrpc.LeaseFutureStub leases = LeaseGrpc.newFutureStub(channel);
+        var watch = WatchGrpc.newBlockingV2Stub(channel).watch();
+        var keepAlive = LeaseGrpc.newBlockingV2Stub(channel).leaseKeepAlive();
+        watch.write(WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(key(0)).setPrevKv(true))
+                .build());
+        watch.read();
         for (int round = 0; round < ROUND_COUNT; round++) {
             List<ListenableFuture<?>> responses = new ArrayList<>();
             for (int number = 0; number < PUTS_PER_ROUND; number++) {
@@ -114,12 +126,19 @@ final class TrainingRequests implements AutoCloseable {
                     .build()));
             responses.add(keyValue.deleteRange(
                     DeleteRangeRequest.newBuilder().setKey(key(-1)).build()));
-            responses.add(
-                    leases.leaseGrant(LeaseGrantRequest.newBuilder().setTTL(1).build()));
+            var lease =
+                    leases.leaseGrant(LeaseGrantRequest.newBuilder().setTTL(1).build());
             for (ListenableFuture<?> response : responses) {
                 response.get();
             }
+            watch.read(); // each round writes its key
+            keepAlive.write(LeaseKeepAliveRequest.newBuilder()
+                    .setID(lease.get().getID())
+                    .build());
+            keepAlive.read();
         }
+        watch.cancel("done", null);
+        keepAlive.cancel("done", null);
     }
 
     private static PutRequest put(int number) {

@@ -1,5 +1,6 @@
 package dev.binnacle.distribution;
 
+import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.net.BindException;
@@ -76,7 +77,7 @@ final class TrainingRun {
         try (TrainingRequests requests =
                 new TrainingRequests(cluster.stream().map(MemberPorts::client).toList(), trained.clientTls())) {
             requests.send();
-        } catch (ExecutionException | StatusRuntimeException e) {
+        } catch (ExecutionException | StatusException | StatusRuntimeException e) {
             throw new IOException("a request of the training run failed: " + Files.readString(log(trained)), e);
         }
         process.destroy(); // the JVM writes the cache when it ends

@@ -151,8 +151,10 @@ final class FileSystemStorage implements WalStorage {
         }
 
         private void unmap() {
-            BufferUtil.free(mapping);
-            mapping = null;
+            if (mapping != null) {
+                BufferUtil.free(mapping);
+                mapping = null;
+            }
         }
 
         @Override
