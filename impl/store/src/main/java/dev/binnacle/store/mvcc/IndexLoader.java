@@ -47,7 +47,17 @@ final class IndexLoader implements StorageBackend.KeyVisitor {
     KeyTree<KeyHistory> buildTree() {
         List<byte[]> keys = numbers.keys();
         int[] order = KeySort.order(keys);
-        return KeyTree.ofSorted(order.length, rank -> keys.get(order[rank]), rank -> histories.get(order[rank]));
+        return KeyTree.ofSorted(
+                reorder(keys.toArray(byte[][]::new), order), reorder(histories.toArray(KeyHistory[]::new), order));
+    }
+
+    /** In a loop of its own, the processor waits for many cache misses at once. */
+    private static <T> T[] reorder(T[] elements, int[] order) {
+        T[] ordered = elements.clone();
+        for (int rank = 0; rank < order.length; rank++) {
+            ordered[rank] = elements[order[rank]];
+        }
+        return ordered;
     }
 
     void attachKeys(ReplicatedLeases leases) {

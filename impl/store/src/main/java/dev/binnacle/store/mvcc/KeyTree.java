@@ -3,7 +3,6 @@ package dev.binnacle.store.mvcc;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,13 +48,13 @@ final class KeyTree<V extends KeyTree.Counted> {
         this.root = root;
     }
 
-    /** A tree of {@code count} entries, whose keys ascend with their rank. */
-    static <V extends Counted> KeyTree<V> ofSorted(int count, IntFunction<byte[]> keys, IntFunction<V> values) {
+    /** A tree of ascending keys and their values. */
+    static <V extends Counted> KeyTree<V> ofSorted(byte[][] keys, V[] values) {
         KeyTree<V> tree = new KeyTree<>();
-        List<Node> level = tree.buildLevel(true, count, keys, values);
+        List<Node> level = tree.buildLevel(true, keys, values);
         while (level.size() > 1) {
-            List<Node> children = level;
-            level = tree.buildLevel(false, children.size(), rank -> children.get(rank).keys[0], children::get);
+            level = tree.buildLevel(
+                    false, level.stream().map(node -> node.keys[0]).toArray(byte[][]::new), level.toArray());
         }
         if (!level.isEmpty()) {
             tree.root = level.get(0);
@@ -63,15 +62,13 @@ final class KeyTree<V extends KeyTree.Counted> {
         return tree;
     }
 
-    private List<Node> buildLevel(boolean isLeaf, int count, IntFunction<byte[]> keys, IntFunction<?> contents) {
+    private List<Node> buildLevel(boolean isLeaf, byte[][] keys, Object[] contents) {
         List<Node> level = new ArrayList<>();
-        for (int first = 0; first < count; first += WIDTH_MAX) {
+        for (int first = 0; first < keys.length; first += WIDTH_MAX) {
             Node node = new Node(edit, isLeaf, WIDTH_MAX);
-            node.count = Math.min(WIDTH_MAX, count - first);
-            for (int slot = 0; slot < node.count; slot++) {
-                node.keys[slot] = keys.apply(first + slot);
-                node.slots[slot] = contents.apply(first + slot);
-            }
+            node.count = Math.min(WIDTH_MAX, keys.length - first);
+            System.arraycopy(keys, first, node.keys, 0, node.count);
+            System.arraycopy(contents, first, node.slots, 0, node.count);
             node.counted = countedBelow(node);
             level.add(node);
         }
