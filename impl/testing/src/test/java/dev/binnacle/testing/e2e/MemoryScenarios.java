@@ -134,7 +134,8 @@ class MemoryScenarios {
                         "--initial-cluster=default=" + peer));
         member.awaitReady();
 
-        try (EtcdClient etcd = new EtcdClient(port)) {
+        try (member;
+                EtcdClient etcd = new EtcdClient(port)) {
             for (int i = 0; i < VALUE_COUNT; i++) {
                 etcd.put("k" + i, "x".repeat(1_000_000));
             }
@@ -149,9 +150,9 @@ class MemoryScenarios {
             assertThatThrownBy(() ->
                             IntStream.range(0, VALUE_COUNT).forEach(i -> etcd.put(i + "k".repeat(1_000_000), "")))
                     .isInstanceOf(StatusRuntimeException.class);
+            assertThat(member.awaitExit()).isEqualTo(EXIT_OUT_OF_MEMORY);
         }
 
-        assertThat(member.awaitExit()).isEqualTo(EXIT_OUT_OF_MEMORY);
         assertThat(member.log().lines().filter(line -> line.contains("OutOfMemoryError")))
                 .containsExactly("Terminating due to java.lang.OutOfMemoryError: Java heap space");
     }
