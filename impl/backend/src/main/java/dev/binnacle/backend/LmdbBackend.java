@@ -19,6 +19,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.lmdbjava.Meta;
@@ -36,6 +37,10 @@ import org.lmdbjava.Meta;
  * again.
  */
 public final class LmdbBackend implements StorageBackend, AutoCloseable {
+    /** Each needs a thread and one of the readers that {@link LmdbEnvironment} reserves. */
+    private static final int MEASUREMENTS_MAX = 12;
+
+    private final Semaphore measurements = new Semaphore(MEASUREMENTS_MAX);
     private final BackendConfig config;
     private final Database database;
     private final WriteBuffer writeBuffer;
@@ -307,6 +312,10 @@ public final class LmdbBackend implements StorageBackend, AutoCloseable {
      */
     public CompletableFuture<CopyStream> openEtcdDatabase() {
         OpenCopies copies = database.copies();
+        if (!measurements.tryAcquire()) {
+            return CompletableFuture.failedFuture(new IOException(
+                    "cannot copy the database: " + MEASUREMENTS_MAX + " copies are being prepared; try again later"));
+        }
         return commits.request(() -> database.openSnapshot(copies::isClosed))
                 .thenCompose(state -> runOnNewThread(() -> {
                     BoltWriter.Layout layout = measure(state);
@@ -314,7 +323,8 @@ public final class LmdbBackend implements StorageBackend, AutoCloseable {
                             state,
                             layout.sizeBytes(),
                             pinned -> target -> new EtcdDatabaseEncoder(pinned, layout, target));
-                }));
+                }))
+                .whenComplete((copy, failure) -> measurements.release());
     }
 
     private static BoltWriter.Layout measure(ReadSnapshot state) throws IOException {

@@ -10,6 +10,7 @@ import dev.binnacle.etcd.concurrency.ElectionService;
 import dev.binnacle.etcd.concurrency.KeyQueue;
 import dev.binnacle.etcd.concurrency.LockService;
 import dev.binnacle.etcd.gateway.JsonGateway;
+import dev.binnacle.etcd.http.ClientMemory;
 import dev.binnacle.etcd.http.HttpService;
 import dev.binnacle.etcd.kv.KvService;
 import dev.binnacle.etcd.kv.LeaseService;
@@ -27,7 +28,6 @@ import dev.binnacle.etcd.rpc.LeaderMonitor;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.MethodFactory;
 import dev.binnacle.etcd.rpc.MetricFactory;
-import dev.binnacle.etcd.rpc.ResponseMemory;
 import dev.binnacle.etcd.rpc.RpcMetrics;
 import dev.binnacle.etcd.rpc.StreamingCallRegistry;
 import dev.binnacle.etcd.service.CommandRunner;
@@ -143,7 +143,7 @@ public final class EtcdServer implements AutoCloseable {
                 metrics,
                 streamingCalls,
                 config.limits().messageBytesMax(),
-                new ResponseMemory(config.limits().responseBytesMax()));
+                new ClientMemory(config.limits().responseBytesMax(), System::nanoTime));
         List<ServerServiceDefinition> services = new ArrayList<>(
                 services(config.limits(), context, methods, readExecutor, watchMetrics, listeners.scheduler()));
         services.add(new AuthService(context, passwordHasher)
@@ -202,7 +202,8 @@ public final class EtcdServer implements AutoCloseable {
             ReadExecutor readExecutor,
             WatchMetrics watchMetrics,
             ScheduledExecutorService scheduler) {
-        RangeStreamHandler rangeStreamHandler = new RangeStreamHandler(context, readExecutor, limits.requestBytesMax());
+        RangeStreamHandler rangeStreamHandler =
+                new RangeStreamHandler(context, readExecutor, methods.responseMemory(), limits.requestBytesMax());
         KeyQueue keyQueue = new KeyQueue(context, readExecutor, scheduler);
         WatchMemory watchMemory = new WatchMemory(limits.watchBytesMax(), task -> {
             var unused = scheduler.schedule(task, WATCH_READ_MS_MIN, TimeUnit.MILLISECONDS);

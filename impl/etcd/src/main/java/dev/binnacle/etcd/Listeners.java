@@ -5,6 +5,8 @@ import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.LeaseGrpc;
 import dev.binnacle.etcd.http.DirectMethods;
 import dev.binnacle.etcd.http.HttpService;
+import dev.binnacle.etcd.http.LimitedHttpService;
+import dev.binnacle.etcd.http.RequestMemory;
 import dev.binnacle.etcd.http.SharedPortNegotiator;
 import dev.binnacle.etcd.http.SharedPortNegotiator.PortProtocols;
 import dev.binnacle.etcd.rpc.LazyGzip;
@@ -56,6 +58,7 @@ final class Listeners {
 
     private final ServerConfig config;
     private final ServerStreamTracer.Factory byteCounter;
+    private final RequestMemory requestMemory;
     private final EventLoopGroup acceptors;
     private final EventLoopGroup eventLoops;
     private final List<Server> clientServers = new ArrayList<>();
@@ -65,6 +68,7 @@ final class Listeners {
     Listeners(ServerConfig config, ServerStreamTracer.Factory byteCounter) {
         this.config = config;
         this.byteCounter = byteCounter;
+        this.requestMemory = RequestMemory.of(config.limits().incompleteRequestBytesMax());
         IoHandlerFactory io = Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         int threads = Math.min(Runtime.getRuntime().availableProcessors(), EVENT_LOOPS_MAX);
         acceptors = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("etcd-accept", true), io);
@@ -112,7 +116,11 @@ final class Listeners {
                                 method.getMethodDescriptor().getFullMethodName())),
                 byteCounter.newServerStreamTracer("", new Metadata()));
         return new SharedPortNegotiator(
-                protocols, address.tls(), http, bufferedMessageBytesMax(), direct, acceptsCalls);
+                protocols,
+                address.tls(),
+                new LimitedHttpService(http, bufferedMessageBytesMax(), requestMemory),
+                direct,
+                acceptsCalls);
     }
 
     private Server listen(

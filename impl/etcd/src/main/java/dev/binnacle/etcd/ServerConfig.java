@@ -95,6 +95,11 @@ public record ServerConfig(
             return 3 * watchBytesMax;
         }
 
+        /** Of all requests that have arrived in part. */
+        public long incompleteRequestBytesMax() {
+            return watchBytesMax;
+        }
+
         /** Largest message that is parsed. */
         public int messageBytesMax() {
             return Math.addExact(requestBytesMax, MESSAGE_OVERHEAD_BYTES);

@@ -5,21 +5,65 @@ import org.jspecify.annotations.Nullable;
 
 /** The result of a command or a read. */
 public sealed interface Result {
+    /** The objects of a key in a result and in its message. */
+    int KEY_OVERHEAD_BYTES = 200;
+
+    /** The memory that one key takes in a result. */
+    static long sizeBytes(MvccKeyValue kv) {
+        return (long) KEY_OVERHEAD_BYTES + kv.key().length + kv.value().length;
+    }
+
+    private static long sizeBytes(List<MvccKeyValue> kvs) {
+        long sizeBytes = 0;
+        for (MvccKeyValue kv : kvs) {
+            sizeBytes += sizeBytes(kv);
+        }
+        return sizeBytes;
+    }
+
+    /** The memory that the keys of this result take. */
+    default long sizeBytes() {
+        return 0;
+    }
 
     /** @param previous state of the key before the put, if requested and present */
-    record Put(@Nullable MvccKeyValue previous) implements Result {}
+    record Put(@Nullable MvccKeyValue previous) implements Result {
+        @Override
+        public long sizeBytes() {
+            return previous == null ? 0 : Result.sizeBytes(previous);
+        }
+    }
 
     /** @param previous states of the deleted keys, if requested */
-    record DeleteRange(long deletedCount, List<MvccKeyValue> previous) implements Result {}
+    record DeleteRange(long deletedCount, List<MvccKeyValue> previous) implements Result {
+        @Override
+        public long sizeBytes() {
+            return Result.sizeBytes(previous);
+        }
+    }
 
     /**
      * @param hasMore whether the limit left out keys
      * @param count number of keys in the range at that revision, regardless of limit and revision bounds
      */
-    record Range(List<MvccKeyValue> kvs, boolean hasMore, long count) implements Result {}
+    record Range(List<MvccKeyValue> kvs, boolean hasMore, long count) implements Result {
+        @Override
+        public long sizeBytes() {
+            return Result.sizeBytes(kvs);
+        }
+    }
 
     /** @param responses one per operation of the executed branch */
-    record Txn(boolean succeeded, List<ResponseOp> responses) implements Result {}
+    record Txn(boolean succeeded, List<ResponseOp> responses) implements Result {
+        @Override
+        public long sizeBytes() {
+            long sizeBytes = 0;
+            for (ResponseOp response : responses) {
+                sizeBytes += response.result().sizeBytes();
+            }
+            return sizeBytes;
+        }
+    }
 
     /**
      * The result of one operation (etcd {@code ResponseOp}) and the store revision after it, which is the revision in

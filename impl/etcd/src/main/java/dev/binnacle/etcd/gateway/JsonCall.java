@@ -3,6 +3,8 @@ package dev.binnacle.etcd.gateway;
 import com.google.protobuf.Message;
 import dev.binnacle.etcd.http.HttpExchange;
 import dev.binnacle.etcd.http.SharedPortNegotiator;
+import dev.binnacle.etcd.rpc.EtcdErrors;
+import dev.binnacle.store.StoreError;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -106,7 +108,11 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> implements HttpExchange.Exch
 
     @Override
     public void sendMessage(R message) {
-        responseWriter.send((Message) message);
+        if (JsonResponseWriter.isTooLarge((Message) message)) {
+            fail(EtcdErrors.of(StoreError.RESPONSE_TOO_LARGE));
+        } else {
+            responseWriter.send((Message) message);
+        }
     }
 
     @Override
@@ -124,22 +130,12 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> implements HttpExchange.Exch
         if (!isClosed) {
             isClosed = true;
             responseWriter.close(status);
-            if (!isUnary()) {
-                handler.onComplete();
-            }
         }
     }
 
-    /** A unary response counts as memory of this member until now. */
     @Override
     public void onResponseWritten() {
-        if (isUnary()) {
-            handler.onComplete();
-        }
-    }
-
-    private boolean isUnary() {
-        return getMethodDescriptor().getType() == MethodDescriptor.MethodType.UNARY;
+        handler.onComplete();
     }
 
     @Override
@@ -160,7 +156,7 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> implements HttpExchange.Exch
                 .set(SharedPortNegotiator.EVENT_LOOP, exchange.eventLoop())
                 .set(SharedPortNegotiator.UNREAD_BYTES, exchange.unreadBytes())
                 .set(SharedPortNegotiator.IS_JSON, true)
-                .set(SharedPortNegotiator.CALL_RESET, () -> exchange::reset)
+                .set(SharedPortNegotiator.CALL_RESET, error -> exchange::reset)
                 .build();
     }
 

@@ -90,6 +90,9 @@ final class JsonRequestReader<M> {
             return null;
         }
         isOver = takesOneMessage;
+        if (isOver) {
+            reader = reader(new byte[0]); // frees the text while the call waits
+        }
         @SuppressWarnings("unchecked") // built from the prototype of M
         M typed = (M) message.build();
         return method.streamRequest(typed);

@@ -6,8 +6,6 @@ import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.util.JsonFormat;
 import dev.binnacle.etcd.http.HttpExchange;
 import dev.binnacle.etcd.http.HttpResponse;
-import dev.binnacle.etcd.rpc.EtcdErrors;
-import dev.binnacle.store.StoreError;
 import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -42,6 +40,10 @@ final class JsonResponseWriter {
         this.executor = executor;
     }
 
+    static boolean isTooLarge(Message message) {
+        return message.getSerializedSize() > MESSAGE_BYTES_MAX;
+    }
+
     void send(Message message) {
         if (isStream) {
             beginResponse();
@@ -72,10 +74,6 @@ final class JsonResponseWriter {
     }
 
     private void respond(Message message) {
-        if (message.getSerializedSize() > MESSAGE_BYTES_MAX) {
-            fail(EtcdErrors.of(StoreError.RESPONSE_TOO_LARGE));
-            return;
-        }
         Runnable task = () -> exchange.respond(HttpResponse.of(200, CONTENT_TYPE, utf8(print(message))));
         if (message.getSerializedSize() <= INLINE_BYTES_MAX) {
             task.run();

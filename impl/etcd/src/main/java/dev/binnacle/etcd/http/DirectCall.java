@@ -8,11 +8,12 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
+import io.netty.handler.codec.http2.Http2Error;
 import java.io.ByteArrayInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** A call of {@link DirectCallHandler}. The handler of its method sees no difference to one of gRPC. Owned by the event loop. */
-final class DirectCall<Q, R> extends ServerCall<Q, R> {
+final class DirectCall<Q, R> extends ServerCall<Q, R> implements CallReset {
     private final ServerMethodDefinition<Q, R> method;
     private final Attributes attributes;
     private final DirectResponseWriter writer;
@@ -50,6 +51,11 @@ final class DirectCall<Q, R> extends ServerCall<Q, R> {
         } else if (listener != null) {
             listener.onComplete();
         }
+    }
+
+    @Override
+    public Runnable ofStartingCall(Http2Error error) {
+        return () -> writer.reset(streamId, error);
     }
 
     @Override

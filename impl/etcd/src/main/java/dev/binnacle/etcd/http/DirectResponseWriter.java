@@ -14,6 +14,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2ConnectionEncoder;
+import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
@@ -57,6 +58,11 @@ final class DirectResponseWriter {
                 .set(HttpHeaderNames.CONTENT_TYPE, CONTENT_TYPE);
     }
 
+    /** The only headers of a call without a response. */
+    static Http2Headers failure(Status status) {
+        return addStatus(newHeaders(), status);
+    }
+
     private static Http2Headers addStatus(Http2Headers headers, Status status) {
         Metadata trailers = new Metadata();
         trailers.put(InternalStatus.CODE_KEY, status);
@@ -81,8 +87,12 @@ final class DirectResponseWriter {
     }
 
     void fail(int streamId, Status status) {
-        encoder.writeHeaders(context, streamId, addStatus(newHeaders(), status), 0, true, context.newPromise());
+        encoder.writeHeaders(context, streamId, failure(status), 0, true, context.newPromise());
         scheduleFlush();
+    }
+
+    void reset(int streamId, Http2Error error) {
+        Http2CallReset.reset(connection, context, streamId, error);
     }
 
     private void encode(int streamId, MessageLite message) {

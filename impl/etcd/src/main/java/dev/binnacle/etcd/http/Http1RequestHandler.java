@@ -12,6 +12,7 @@ import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,7 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
     private static final int PIPELINED_MAX = 100;
 
     /** A queued request in the form of the services, and its head in Netty's form. */
-    private record PendingHttpRequest(HttpRequest request, FullHttpRequest head) {}
+    private record PendingHttpRequest(HttpRequest request, FullHttpRequest head, boolean isRefused) {}
 
     private final LimitedHttpService httpService;
     private final HttpClientIdentity client;
@@ -40,7 +41,8 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
         try {
             FullHttpRequest request = (FullHttpRequest) message;
             FullHttpRequest head = request.replace(Unpooled.EMPTY_BUFFER);
-            if (!request.decoderResult().isSuccess() || isFull()) {
+            boolean isRefused = Objects.equals(request.decoderResult().cause(), Http1BodyLimiter.NO_MEMORY.cause());
+            if ((!request.decoderResult().isSuccess() && !isRefused) || isFull()) {
                 new Http1ResponseWriter(context, head, false, () -> {}).respond(rejectionOf(request.decoderResult()));
                 return;
             }
@@ -49,8 +51,8 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
                     request.uri(),
                     name -> head.headers().get(name, ""),
                     client,
-                    ByteBufUtil.getBytes(request.content()));
-            waiting.add(new PendingHttpRequest(pending, head));
+                    isRefused ? new byte[0] : ByteBufUtil.getBytes(request.content()));
+            waiting.add(new PendingHttpRequest(pending, head, isRefused));
         } finally {
             ReferenceCountUtil.release(message);
         }
@@ -83,7 +85,11 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
                     serveNext(context);
                 });
         current = new HttpExchange(context.executor(), unreadBytes, responseWriter);
-        httpService.service().serve(pending.request(), current);
+        if (pending.isRefused()) {
+            current.respond(LimitedHttpService.NO_MEMORY);
+        } else {
+            httpService.service().serve(pending.request(), current);
+        }
     }
 
     @Override

@@ -52,21 +52,21 @@ final class Http2CallReset extends Http2FrameListenerDecorator implements CallRe
     }
 
     @Override
-    public Runnable ofStartingCall() {
+    public Runnable ofStartingCall(Http2Error error) {
         ChannelHandlerContext ctx = context;
         int streamId = newestStreamId;
         return () -> {
             if (ctx != null) {
-                reset(connection, ctx, streamId);
+                reset(connection, ctx, streamId, error);
             }
         };
     }
 
-    /** The client gets the code UNAVAILABLE. */
     @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the connection, which the handlers observe
-    static void reset(GrpcHttp2ConnectionHandler connection, ChannelHandlerContext ctx, int streamId) {
+    static void reset(
+            GrpcHttp2ConnectionHandler connection, ChannelHandlerContext ctx, int streamId, Http2Error error) {
         if (connection.connection().stream(streamId) != null) {
-            connection.resetStream(ctx, streamId, Http2Error.REFUSED_STREAM.code(), ctx.newPromise());
+            connection.resetStream(ctx, streamId, error.code(), ctx.newPromise());
             connection.flush(ctx);
         }
     }

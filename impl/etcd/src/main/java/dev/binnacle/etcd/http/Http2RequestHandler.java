@@ -18,18 +18,21 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /** Serves the streams of gRPC's HTTP/2 connection that are not gRPC calls as plain HTTP. */
 final class Http2RequestHandler extends Http2FrameListenerDecorator {
     private static final AsciiString GRPC = AsciiString.of("application/grpc");
 
     /** A request that is not yet received completely. */
-    private record PartialHttpRequest(Http2Headers headers, ByteArrayOutputStream body) {}
+    private record PartialHttpRequest(
+            Http2Headers headers, ByteArrayOutputStream body, ClientMemory.Reservation memory) {}
 
     private final GrpcHttp2ConnectionHandler connection;
     private final LimitedHttpService httpService;
     private final HttpClientIdentity client;
     private final boolean handlesAllStreams;
+    private final AtomicLong incompleteBytes = new AtomicLong();
     private final AtomicLong unreadBytes = new AtomicLong();
     private final IntObjectMap<PartialHttpRequest> requests = new IntObjectHashMap<>();
     private final IntObjectMap<HttpExchange> exchanges = new IntObjectHashMap<>();
@@ -54,7 +57,7 @@ final class Http2RequestHandler extends Http2FrameListenerDecorator {
     }
 
     private void closeStream(int streamId) {
-        requests.remove(streamId);
+        removeRequest(streamId);
         HttpExchange exchange = exchanges.remove(streamId);
         if (exchange != null) {
             exchange.onDisconnect();
@@ -92,7 +95,14 @@ final class Http2RequestHandler extends Http2FrameListenerDecorator {
             if (!handlesAllStreams && isGrpc(headers)) {
                 return false;
             }
-            requests.put(streamId, new PartialHttpRequest(headers, new ByteArrayOutputStream(0)));
+            var memory = httpService
+                    .requestMemory()
+                    .incomplete()
+                    .newReservation(
+                            incompleteBytes,
+                            context.executor(),
+                            () -> refuse(context, streamId, LimitedHttpService.NO_MEMORY));
+            requests.put(streamId, new PartialHttpRequest(headers, new ByteArrayOutputStream(0), memory));
         }
         if (endOfStream) {
             serve(context, streamId);
@@ -125,8 +135,11 @@ final class Http2RequestHandler extends Http2FrameListenerDecorator {
         PartialHttpRequest partialRequest = requests.get(streamId);
         if (partialRequest != null
                 && partialRequest.body().size() + data.readableBytes() > httpService.bodyBytesMax()) {
-            requests.remove(streamId);
-            open(context, streamId, false).respond(LimitedHttpService.BODY_TOO_LARGE);
+            refuse(context, streamId, LimitedHttpService.BODY_TOO_LARGE);
+        } else if (partialRequest != null
+                && !endOfStream
+                && !partialRequest.memory().tryAdd(data.readableBytes())) {
+            refuse(context, streamId, LimitedHttpService.NO_MEMORY);
         } else if (partialRequest != null) {
             read(data, partialRequest.body());
         }
@@ -134,6 +147,19 @@ final class Http2RequestHandler extends Http2FrameListenerDecorator {
             serve(context, streamId);
         }
         return sizeBytes;
+    }
+
+    private void refuse(ChannelHandlerContext context, int streamId, HttpResponse response) {
+        removeRequest(streamId);
+        open(context, streamId, false).respond(response);
+    }
+
+    private @Nullable PartialHttpRequest removeRequest(int streamId) {
+        PartialHttpRequest removed = requests.remove(streamId);
+        if (removed != null) {
+            removed.memory().release();
+        }
+        return removed;
     }
 
     private static void read(ByteBuf data, ByteArrayOutputStream body) {
@@ -154,9 +180,9 @@ final class Http2RequestHandler extends Http2FrameListenerDecorator {
     }
 
     private void serve(ChannelHandlerContext context, int streamId) {
-        PartialHttpRequest partialRequest = requests.remove(streamId);
+        PartialHttpRequest partialRequest = removeRequest(streamId);
         if (partialRequest == null) {
-            return; // already rejected: its body was too large
+            return; // already refused
         }
         HttpRequest request = HttpRequest.of(
                 get(partialRequest.headers(), Http2Headers.PseudoHeaderName.METHOD.value())

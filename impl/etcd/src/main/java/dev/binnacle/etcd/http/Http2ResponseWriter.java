@@ -5,6 +5,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.util.concurrent.Future;
 
@@ -57,7 +58,7 @@ record Http2ResponseWriter(
 
     @Override
     public void reset() {
-        Http2CallReset.reset(connection, context, streamId);
+        Http2CallReset.reset(connection, context, streamId, Http2Error.ENHANCE_YOUR_CALM);
     }
 
     @Override

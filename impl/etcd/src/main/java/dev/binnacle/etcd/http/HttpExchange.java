@@ -24,7 +24,7 @@ public final class HttpExchange {
         /** The client can receive more chunks. */
         void onReady();
 
-        /** What was passed to {@link #respond} has left this member, or was discarded. */
+        /** The whole response has left this member, or was discarded. */
         default void onResponseWritten() {}
 
         /** The client has disconnected. */
@@ -122,6 +122,7 @@ public final class HttpExchange {
             if (!wasReady && isReady()) {
                 listener.onReady();
             }
+            reportIfWritten();
         });
     }
 
@@ -134,6 +135,13 @@ public final class HttpExchange {
         if (!isComplete) {
             isComplete = true;
             responseWriter.endResponse();
+            reportIfWritten();
+        }
+    }
+
+    private void reportIfWritten() {
+        if (isComplete && pendingBytes == 0) {
+            listener.onResponseWritten();
         }
     }
 

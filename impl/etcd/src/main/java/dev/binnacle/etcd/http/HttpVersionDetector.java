@@ -122,7 +122,10 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
         Http2CallReset callReset =
                 new Http2CallReset(grpcHandler, grpcHandler.decoder().frameListener());
         Attributes attributes = attributes(context, callReset);
-        DirectCallHandler calls = new DirectCallHandler(grpcHandler, callReset, directMethods, attributes);
+        GrpcRequestLimiter calls = new GrpcRequestLimiter(
+                grpcHandler,
+                new DirectCallHandler(grpcHandler, callReset, directMethods, attributes),
+                httpService.requestMemory());
         grpcHandler.decoder().frameListener(calls);
         if (protocols != SharedPortNegotiator.PortProtocols.GRPC) {
             boolean handlesAllStreams = protocols == SharedPortNegotiator.PortProtocols.HTTP;
@@ -157,6 +160,10 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
         ChannelPipeline pipeline = context.pipeline();
         pipeline.addAfter(context.name(), null, new Http1RequestHandler(httpService, HttpClientIdentity.of(pipeline)));
         pipeline.addAfter(context.name(), null, new HttpObjectAggregator(httpService.bodyBytesMax()));
+        pipeline.addAfter(
+                context.name(),
+                null,
+                new Http1BodyLimiter(httpService.requestMemory().incomplete()));
         pipeline.addAfter(
                 context.name(),
                 null,

@@ -22,7 +22,7 @@ public final class SharedPortNegotiator implements InternalProtocolNegotiator.Pr
     /** Attribute of every gRPC call. */
     public static final Attributes.Key<CallReset> CALL_RESET = Attributes.Key.create("dev.binnacle.etcd.call-reset");
 
-    /** Attribute of every gRPC call: the size of the unary responses that wait on its connection. */
+    /** Attribute of every gRPC call: the size of the responses that wait on its connection. */
     public static final Attributes.Key<AtomicLong> UNREAD_BYTES =
             Attributes.Key.create("dev.binnacle.etcd.unread-bytes");
 
@@ -46,21 +46,18 @@ public final class SharedPortNegotiator implements InternalProtocolNegotiator.Pr
     private final BooleanSupplier acceptsCalls;
 
     /**
-     * @param httpService not used if the port serves only gRPC
-     * @param httpBodyBytesMax plain HTTP requests with larger bodies are rejected
      * @param acceptsCalls whether gRPC connections are accepted; until then they wait for the settings of the server, so
      *     that clients choose another one
      */
     public SharedPortNegotiator(
             PortProtocols protocols,
             @Nullable PortTls tls,
-            HttpService httpService,
-            int httpBodyBytesMax,
+            LimitedHttpService httpService,
             DirectMethods directMethods,
             BooleanSupplier acceptsCalls) {
         this.protocols = protocols;
         this.tls = tls;
-        this.httpService = new LimitedHttpService(httpService, httpBodyBytesMax);
+        this.httpService = httpService;
         this.directMethods = directMethods;
         this.acceptsCalls = acceptsCalls;
     }

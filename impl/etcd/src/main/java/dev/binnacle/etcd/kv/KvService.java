@@ -82,14 +82,15 @@ public final class KvService {
         readExecutor.run(
                 query,
                 call,
-                () -> call.handleStoreResponse(
-                        metrics.range(
-                                startNs,
-                                () -> readNewest(
-                                        member,
-                                        view,
-                                        newest -> checkPermission(newest, call, query)
-                                                .orElseGet(() -> newest.range(query)))),
+                limit -> metrics.range(
+                        startNs,
+                        () -> readNewest(
+                                member,
+                                view,
+                                newest -> checkPermission(newest, call, query)
+                                        .orElseGet(() -> limit.apply(newest).range(query)))),
+                response -> call.handleStoreResponse(
+                        response,
                         Result.Range.class,
                         (revision, result) -> call.send(responseMapper.range(revision, result))));
     }
@@ -136,19 +137,17 @@ public final class KvService {
         readExecutor.run(
                 txn,
                 call,
-                () -> call.handleStoreResponse(
-                        metrics.readOnlyTxn(
-                                startNs,
-                                () -> readNewest(
-                                        member,
-                                        view,
-                                        newest -> checkPermission(newest, call, txn)
-                                                .orElseGet(() -> newest.readOnlyTxn(txn)))),
-                        Result.Txn.class,
-                        (revision, result) -> {
-                            member.countRanges(result.responses().size());
-                            call.send(responseMapper.txn(revision, result));
-                        }));
+                limit -> metrics.readOnlyTxn(
+                        startNs,
+                        () -> readNewest(
+                                member,
+                                view,
+                                newest -> checkPermission(newest, call, txn)
+                                        .orElseGet(() -> limit.apply(newest).readOnlyTxn(txn)))),
+                response -> call.handleStoreResponse(response, Result.Txn.class, (revision, result) -> {
+                    member.countRanges(result.responses().size());
+                    call.send(responseMapper.txn(revision, result));
+                }));
     }
 
     /**

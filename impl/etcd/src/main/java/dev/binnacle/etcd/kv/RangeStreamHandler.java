@@ -3,9 +3,11 @@ package dev.binnacle.etcd.kv;
 import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.etcd.api.RangeResponse;
 import dev.binnacle.etcd.api.RangeStreamResponse;
+import dev.binnacle.etcd.http.ClientMemory;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.InvalidRequestException;
 import dev.binnacle.etcd.rpc.StreamingCall;
+import dev.binnacle.etcd.rpc.UnreadResponses;
 import dev.binnacle.etcd.service.ReadExecutor;
 import dev.binnacle.etcd.service.ResponseMapper;
 import dev.binnacle.etcd.service.ServiceContext;
@@ -37,13 +39,16 @@ public final class RangeStreamHandler {
 
     private final ServiceContext context;
     private final ReadExecutor readExecutor;
+    private final ClientMemory memory;
     private final int chunkBytesTarget;
 
     /**
      * @param chunkBytesTarget chunks get more keys while they are smaller than half of it, and fewer when they are
      *     larger than twice its size
      */
-    public RangeStreamHandler(ServiceContext context, ReadExecutor readExecutor, int chunkBytesTarget) {
+    public RangeStreamHandler(
+            ServiceContext context, ReadExecutor readExecutor, ClientMemory memory, int chunkBytesTarget) {
+        this.memory = memory;
         this.context = context;
         this.readExecutor = readExecutor;
         this.chunkBytesTarget = chunkBytesTarget;
@@ -69,11 +74,13 @@ public final class RangeStreamHandler {
     /** One call. Owned by the event loop of its connection. */
     private final class RangeStreamCall implements StreamingCall.RequestListener<RangeRequest> {
         private final StreamingCall<RangeStreamResponse> stream;
+        private final UnreadResponses unread;
         private @Nullable RangeRequest request;
         private @Nullable RangeCursor paused;
 
         RangeStreamCall(StreamingCall<RangeStreamResponse> stream) {
             this.stream = stream;
+            this.unread = stream.countResponsesIn(memory);
         }
 
         @Override
@@ -123,24 +130,50 @@ public final class RangeStreamHandler {
         }
 
         private void read(RangeCursor cursor) {
+            if (cursor.sorted == null) {
+                unread.release(); // the client has read the previous chunk
+            } else {
+                unread.renew();
+            }
+            read(cursor, false);
+        }
+
+        /** Any thread. */
+        private void read(RangeCursor cursor, boolean isLarge) {
             try {
-                readExecutor.execute(() -> {
-                    StoreResponse storeResponse = cursor.read();
-                    stream.onEventLoop(() -> onChunk(cursor, storeResponse));
-                });
+                (isLarge ? readExecutor.largeReads() : readExecutor).execute(() -> readChunk(cursor, isLarge));
             } catch (RejectedExecutionException e) {
-                stream.close(EtcdErrors.TOO_MANY_REQUESTS);
+                stream.closeAsync(EtcdErrors.TOO_MANY_REQUESTS);
             }
         }
 
+        private void readChunk(RangeCursor cursor, boolean isLarge) {
+            boolean isCounted = cursor.sorted != null;
+            StoreResponse response = cursor.read(isLarge ? cursor.view : cursor.view.forConcurrentReads());
+            Result retained = cursor.sorted == null ? response.result() : cursor.sorted;
+            if (ReadExecutor.isTooLarge(response) && !isLarge) {
+                boolean isSmallestChunk = cursor.keysPerChunk == 1;
+                cursor.keysPerChunk = 1; // large values follow small ones
+                read(cursor, isSmallestChunk);
+            } else if (isCounted || unread.tryAdd(retained.sizeBytes())) {
+                stream.onEventLoop(() -> onChunk(cursor, response));
+            } else {
+                stream.closeAsync(EtcdErrors.RESPONSE_MEMORY_FULL);
+            }
+        }
+
+        @Override
+        public void onEnd() {
+            unread.release();
+        }
+
         private void onChunk(RangeCursor cursor, StoreResponse storeResponse) {
+            if (stream.isClosed()) {
+                unread.release();
+                return;
+            }
             if (storeResponse.result() instanceof Result.Refused refused) {
-                if (refused.error() == StoreError.RESPONSE_TOO_LARGE && cursor.keysPerChunk > 1) {
-                    cursor.keysPerChunk = 1; // large values follow small ones
-                    read(cursor);
-                } else {
-                    stream.close(EtcdErrors.of(refused.error()));
-                }
+                stream.close(EtcdErrors.of(refused.error()));
                 return;
             }
             Result.Range chunk = (Result.Range) storeResponse.result();
@@ -197,14 +230,14 @@ public final class RangeStreamHandler {
         }
 
         /** Reads the next chunk. Only a range that is sorted by key can be read in parts. */
-        StoreResponse read() {
+        StoreResponse read(View limited) {
             if (fullQuery.sort().equals(Sort.BY_KEY)) {
                 boolean isUnlimited = fullQuery.limit() <= 0;
                 long limit = isUnlimited ? keysPerChunk : Math.min(keysPerChunk, fullQuery.limit() - sentCount);
-                return view.range(query(nextKey, limit));
+                return limited.range(query(nextKey, limit));
             }
             if (sorted == null) {
-                StoreResponse whole = view.range(query(nextKey, fullQuery.limit()));
+                StoreResponse whole = limited.range(query(nextKey, fullQuery.limit()));
                 if (!(whole.result() instanceof Result.Range range)) {
                     return whole;
                 }

@@ -62,7 +62,7 @@ public final class MaintenanceService {
                 .addMethod(methods.unary(MaintenanceGrpc.getDowngradeMethod(), downgradeHandler::handle))
                 .addMethod(methods.streamAllowedOnLearner(
                         MaintenanceGrpc.getSnapshotMethod(),
-                        new SnapshotStreamHandler(member, readExecutor, metrics)::open))
+                        new SnapshotStreamHandler(member, readExecutor, metrics, methods.responseMemory())::open))
                 .build();
     }
 

@@ -4,10 +4,12 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.binnacle.etcd.api.SnapshotRequest;
 import dev.binnacle.etcd.api.SnapshotResponse;
+import dev.binnacle.etcd.http.ClientMemory;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.MemberApi.DatabaseCopy;
 import dev.binnacle.etcd.rpc.StreamingCall;
+import dev.binnacle.etcd.rpc.UnreadResponses;
 import dev.binnacle.etcd.service.ReadExecutor;
 import dev.binnacle.store.request.RequestFailure;
 import io.grpc.Status;
@@ -32,11 +34,17 @@ final class SnapshotStreamHandler {
     /** Chunks that are read at once, so that a copy does not need two changes of thread for each. */
     private static final int CHUNKS_PER_READ = 16;
 
+    /** The buffers of one copy with values of the largest usual size. */
+    private static final int COPY_BYTES = 12 << 20;
+
+    private final ClientMemory memory;
     private final MemberApi member;
     private final ReadExecutor readExecutor;
     private final MaintenanceMetrics metrics;
 
-    SnapshotStreamHandler(MemberApi member, ReadExecutor readExecutor, MaintenanceMetrics metrics) {
+    SnapshotStreamHandler(
+            MemberApi member, ReadExecutor readExecutor, MaintenanceMetrics metrics, ClientMemory memory) {
+        this.memory = memory;
         this.member = member;
         this.readExecutor = readExecutor;
         this.metrics = metrics;
@@ -52,16 +60,19 @@ final class SnapshotStreamHandler {
      */
     private final class SnapshotStreamCall implements StreamingCall.RequestListener<SnapshotRequest> {
         private final StreamingCall<SnapshotResponse> stream;
+        private final UnreadResponses buffers;
         private @Nullable SnapshotCursor paused;
 
         SnapshotStreamCall(StreamingCall<SnapshotResponse> stream) {
             this.stream = stream;
+            this.buffers = stream.countResponsesIn(memory);
             stream.onClose(this::closePaused);
         }
 
         private void closePaused() {
             if (paused != null) {
                 paused.close();
+                paused = null;
             }
         }
 
@@ -72,13 +83,20 @@ final class SnapshotStreamHandler {
 
         @Override
         public void onHalfClose() {
-            stream.authenticate(identity -> member.copyDatabase((copy, failure) -> start(copy, failure)));
+            stream.authenticate(identity -> {
+                if (buffers.tryAdd(COPY_BYTES)) {
+                    member.copyDatabase(this::start);
+                } else {
+                    stream.close(EtcdErrors.TOO_MANY_REQUESTS);
+                }
+            });
         }
 
         private void start(@Nullable DatabaseCopy copy, @Nullable RequestFailure failure) {
             if (copy != null) {
-                stream.onEventLoop(() -> continueOrPause(new SnapshotCursor(copy)));
+                stream.onEventLoop(() -> continueOrPause(new SnapshotCursor(copy, buffers)));
             } else if (failure != null) {
+                buffers.release();
                 stream.closeAsync(EtcdErrors.of(failure));
             }
         }
@@ -94,6 +112,7 @@ final class SnapshotStreamHandler {
         }
 
         private void read(SnapshotCursor cursor) {
+            buffers.renew();
             try {
                 readExecutor.execute(() -> {
                     try {
@@ -141,12 +160,14 @@ final class SnapshotStreamHandler {
      */
     private static final class SnapshotCursor {
         private final DatabaseCopy copy;
+        private final UnreadResponses buffers;
         private final MessageDigest hash = sha256();
         private final long startNs = System.nanoTime();
         private long remainingBytes;
         private boolean isDone;
 
-        SnapshotCursor(DatabaseCopy copy) {
+        SnapshotCursor(DatabaseCopy copy, UnreadResponses buffers) {
+            this.buffers = buffers;
             this.copy = copy;
             this.remainingBytes = copy.sizeBytes();
         }
@@ -181,6 +202,7 @@ final class SnapshotStreamHandler {
         }
 
         void close() {
+            buffers.release();
             try {
                 copy.bytes().close();
             } catch (IOException e) {

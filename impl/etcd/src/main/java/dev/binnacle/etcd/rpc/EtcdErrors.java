@@ -83,7 +83,7 @@ public final class EtcdErrors {
     private static final Status TOO_MANY_LEARNERS =
             status(Status.FAILED_PRECONDITION, "etcdserver: too many learner members in cluster");
 
-    static final Status RESPONSE_MEMORY_FULL = status(
+    public static final Status RESPONSE_MEMORY_FULL = status(
             Status.RESOURCE_EXHAUSTED,
             "etcdserver: the request was executed, but the member has no memory for its response"
                     + " until clients have read earlier ones");

@@ -1,5 +1,6 @@
 package dev.binnacle.etcd.rpc;
 
+import dev.binnacle.etcd.http.ClientMemory;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
 import java.util.function.Predicate;
@@ -9,7 +10,7 @@ public final class MethodFactory {
     private final CallPreconditions preconditions;
     private final RpcMetrics metrics;
     private final StreamingCallRegistry streamingCalls;
-    private final ResponseMemory responseMemory;
+    private final ClientMemory responseMemory;
     private final int messageBytesMax;
 
     public MethodFactory(
@@ -17,12 +18,17 @@ public final class MethodFactory {
             RpcMetrics metrics,
             StreamingCallRegistry streamingCalls,
             int messageBytesMax,
-            ResponseMemory responseMemory) {
+            ClientMemory responseMemory) {
         this.responseMemory = responseMemory;
         this.preconditions = preconditions;
         this.metrics = metrics;
         this.streamingCalls = streamingCalls;
         this.messageBytesMax = messageBytesMax;
+    }
+
+    /** Unary methods use it by themselves. */
+    public ClientMemory responseMemory() {
+        return responseMemory;
     }
 
     /** A method that learners reject. */

@@ -1,10 +1,12 @@
 package dev.binnacle.etcd.rpc;
 
+import dev.binnacle.etcd.http.ClientMemory;
 import dev.binnacle.etcd.http.SharedPortNegotiator;
 import dev.binnacle.etcd.token.VerifiedIdentity;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
+import io.netty.handler.codec.http2.Http2Error;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
@@ -42,7 +44,12 @@ public final class StreamingCall<R> {
         this.authenticator = authenticator;
         this.headers = headers;
         this.reset = Objects.requireNonNull(serverCall.getAttributes().get(SharedPortNegotiator.CALL_RESET))
-                .ofStartingCall();
+                .ofStartingCall(Http2Error.REFUSED_STREAM); // UNAVAILABLE for the client
+    }
+
+    /** Counts responses of this stream in {@code memory}. Only while the stream is opened. */
+    public UnreadResponses countResponsesIn(ClientMemory memory) {
+        return new UnreadResponses(memory, serverCall, eventLoop, () -> close(EtcdErrors.RESPONSE_MEMORY_FULL));
     }
 
     boolean requiresLeader() {
@@ -182,6 +189,9 @@ public final class StreamingCall<R> {
 
         /** The client can receive more responses. */
         default void onReady() {}
+
+        /** All responses have left this member, or were discarded. */
+        default void onEnd() {}
     }
 
     /** Accepts a new stream. */

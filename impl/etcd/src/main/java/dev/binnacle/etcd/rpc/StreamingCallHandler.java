@@ -88,6 +88,12 @@ final class StreamingCallHandler<Q, R> implements ServerCallHandler<ReceivedMess
         @Override
         public void onCancel() {
             stream.onCancel();
+            requests.onEnd();
+        }
+
+        @Override
+        public void onComplete() {
+            requests.onEnd();
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.binnacle.etcd.rpc;
 
 import com.google.protobuf.MessageLite;
-import dev.binnacle.etcd.http.SharedPortNegotiator;
+import dev.binnacle.etcd.http.ClientMemory;
 import dev.binnacle.etcd.token.VerifiedIdentity;
 import dev.binnacle.store.Principal;
 import dev.binnacle.store.Result;
@@ -13,10 +13,8 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.netty.util.concurrent.EventExecutor;
-import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,18 +29,15 @@ public final class UnaryCall<R> {
     private final ServerCall<?, R> serverCall;
     private final EventExecutor eventLoop;
     private final MethodMetrics metrics;
-    private final ResponseMemory memory;
-    private final AtomicLong connectionBytes;
+    private final UnreadResponses memory;
     private final long startNs = System.nanoTime();
     private @Nullable Object request; // for the log of slow calls
-    private int reservedBytes; // owned by the event loop
-    private boolean isClosed; // owned by the event loop
+    private boolean isResponseCounted; // set before the result is passed to the event loop
+    private volatile boolean isClosed; // written by the event loop
     private VerifiedIdentity identity = VerifiedIdentity.ANONYMOUS; // set before the handler is called
 
-    UnaryCall(ServerCall<?, R> serverCall, EventExecutor eventLoop, MethodMetrics metrics, ResponseMemory memory) {
-        this.memory = memory;
-        this.connectionBytes =
-                Objects.requireNonNull(serverCall.getAttributes().get(SharedPortNegotiator.UNREAD_BYTES));
+    UnaryCall(ServerCall<?, R> serverCall, EventExecutor eventLoop, MethodMetrics metrics, ClientMemory memory) {
+        this.memory = new UnreadResponses(memory, serverCall, eventLoop, () -> {});
         this.serverCall = serverCall;
         this.eventLoop = eventLoop;
         this.metrics = metrics;
@@ -97,19 +92,16 @@ public final class UnaryCall<R> {
     }
 
     public void send(R response) {
-        int sizeBytes = ((MessageLite) response).getSerializedSize();
-        if (!memory.tryReserve(sizeBytes, connectionBytes)) {
+        if (isResponseCounted || memory.tryAdd(((MessageLite) response).getSerializedSize())) {
+            onEventLoop(() -> close(response, Status.OK));
+        } else {
             fail(EtcdErrors.RESPONSE_MEMORY_FULL);
-            return;
         }
-        onEventLoop(() -> {
-            if (isClosed) {
-                memory.release(sizeBytes, connectionBytes);
-            } else {
-                reservedBytes = sizeBytes;
-                close(response, Status.OK);
-            }
-        });
+    }
+
+    /** Whether a response would come too late. */
+    public boolean isClosed() {
+        return isClosed;
     }
 
     public void fail(Status status) {
@@ -138,7 +130,16 @@ public final class UnaryCall<R> {
 
     /** As {@link #onResult} for responses of the store: an error in the response fails the call. */
     public <T extends Result> ResponseCallback<StoreResponse> onStoreResult(Class<T> type, StoreResultHandler<T> next) {
-        return onResult(storeResponse -> handleStoreResponse(storeResponse, type, next));
+        ResponseCallback<StoreResponse> onEventLoop = onResult(response -> handleStoreResponse(response, type, next));
+        return (response, failure) -> {
+            // Counted here, because the store can create responses faster than the event loop writes them.
+            if (response == null || memory.tryAdd(response.result().sizeBytes())) {
+                isResponseCounted = true;
+                onEventLoop.accept(response, failure);
+            } else {
+                fail(EtcdErrors.RESPONSE_MEMORY_FULL);
+            }
+        };
     }
 
     public <T extends Result> void handleStoreResponse(
@@ -173,6 +174,7 @@ public final class UnaryCall<R> {
 
     private void close(@Nullable R response, Status status) {
         if (isClosed) {
+            memory.release();
             return;
         }
         isClosed = true;
@@ -181,6 +183,7 @@ public final class UnaryCall<R> {
         if (metrics.isSlow(durationNs)) {
             SlowCallLog.write(serverCall, request, response, durationNs);
         }
+        request = null;
         try {
             if (response != null) {
                 serverCall.sendHeaders(new Metadata());
@@ -198,8 +201,7 @@ public final class UnaryCall<R> {
 
     /** The response has left this member. */
     void onComplete() {
-        memory.release(reservedBytes, connectionBytes);
-        reservedBytes = 0;
+        memory.release();
     }
 
     /** The client has cancelled the call or disconnected. */

@@ -1,5 +1,6 @@
 package dev.binnacle.etcd.rpc;
 
+import dev.binnacle.etcd.http.ClientMemory;
 import dev.binnacle.etcd.http.SharedPortNegotiator;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -20,14 +21,14 @@ public final class UnaryCallHandler<Q, R> implements ServerCallHandler<ReceivedM
 
     private final CallPreconditions preconditions;
     private final MethodMetrics metrics;
-    private final ResponseMemory responseMemory;
+    private final ClientMemory responseMemory;
     private final Predicate<Q> isAllowedOnLearner;
     private final UnaryRequestHandler<Q, R> handler;
 
     UnaryCallHandler(
             CallPreconditions preconditions,
             MethodMetrics metrics,
-            ResponseMemory responseMemory,
+            ClientMemory responseMemory,
             Predicate<Q> isAllowedOnLearner,
             UnaryRequestHandler<Q, R> handler) {
         this.preconditions = preconditions;
@@ -101,6 +102,7 @@ public final class UnaryCallHandler<Q, R> implements ServerCallHandler<ReceivedM
                 call.fail(EtcdErrors.MISSING_MESSAGE);
             } else {
                 handle(received, headers, call);
+                received = null; // a refused request must not stay in memory until its stream closes
             }
         }
 

@@ -2,14 +2,19 @@ package dev.binnacle.etcd.service;
 
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.UnaryCall;
+import dev.binnacle.store.Result;
+import dev.binnacle.store.StoreError;
+import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.command.TxnOp;
+import dev.binnacle.store.mvcc.View;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Runs small reads directly on the event loop, and reads that may touch many keys on a thread pool, so that they do not
@@ -20,46 +25,75 @@ public final class ReadExecutor implements AutoCloseable, Executor {
     private static final int WAITING_MAX = 10_000;
     private static final long SMALL_LIMIT_MAX = 100;
 
-    private final ThreadPoolExecutor pool;
+    private final ThreadPoolExecutor pool = newPool("etcd-read-", THREADS);
+    private final ThreadPoolExecutor largeReads = newPool("etcd-large-read-", 1);
 
-    public ReadExecutor() {
+    /** A read that can be repeated. */
+    @FunctionalInterface
+    public interface ViewReader {
+        /** @param limit must be applied to the view that is read */
+        StoreResponse read(UnaryOperator<View> limit);
+    }
+
+    private static ThreadPoolExecutor newPool(String name, int threadCount) {
         AtomicInteger number = new AtomicInteger();
-        pool = new ThreadPoolExecutor(
-                THREADS, THREADS, 10, TimeUnit.SECONDS, new ArrayBlockingQueue<>(WAITING_MAX), task -> {
-                    Thread thread = new Thread(task, "etcd-read-" + number.incrementAndGet());
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                threadCount, threadCount, 10, TimeUnit.SECONDS, new ArrayBlockingQueue<>(WAITING_MAX), task -> {
+                    Thread thread = new Thread(task, name + number.incrementAndGet());
                     thread.setDaemon(true);
                     return thread;
                 });
         pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 
-    public void run(RangeQuery query, UnaryCall<?> call, Runnable read) {
-        if (isSmall(query)) {
-            read.run();
+    public void run(RangeQuery query, UnaryCall<?> call, ViewReader reader, Consumer<StoreResponse> next) {
+        run(isSmall(query), call, reader, next);
+    }
+
+    public void run(TxnOp.Txn txn, UnaryCall<?> call, ViewReader reader, Consumer<StoreResponse> next) {
+        run(areSmall(txn.success()) && areSmall(txn.failure()), call, reader, next);
+    }
+
+    private void run(boolean isSmall, UnaryCall<?> call, ViewReader reader, Consumer<StoreResponse> next) {
+        if (isSmall) {
+            read(call, reader, next);
         } else {
-            runInPool(call, read);
+            runInPool(call, () -> read(call, reader, next));
         }
     }
 
-    public void run(TxnOp.Txn txn, UnaryCall<?> call, Runnable read) {
-        if (areSmall(txn.success()) && areSmall(txn.failure())) {
-            read.run();
+    private void read(UnaryCall<?> call, ViewReader reader, Consumer<StoreResponse> next) {
+        StoreResponse response = reader.read(View::forConcurrentReads);
+        if (isTooLarge(response)) {
+            runIn(largeReads, call, () -> {
+                if (!call.isClosed()) {
+                    next.accept(reader.read(UnaryOperator.identity()));
+                }
+            });
         } else {
-            runInPool(call, read);
+            next.accept(response);
         }
+    }
+
+    public static boolean isTooLarge(StoreResponse response) {
+        return response.result() instanceof Result.Refused refused && refused.error() == StoreError.RESPONSE_TOO_LARGE;
+    }
+
+    /** For reads that exceed the limit of {@link View#forConcurrentReads}. They run one at a time, because several may not fit into the heap. */
+    public Executor largeReads() {
+        return largeReads;
     }
 
     public void runInPool(UnaryCall<?> call, Runnable read) {
-        try {
-            pool.execute(() -> {
-                try {
-                    read.run();
-                } catch (RuntimeException | Error e) {
-                    call.fail(e);
-                }
-            });
-        } catch (RejectedExecutionException e) {
-            call.fail(pool.isShutdown() ? EtcdErrors.STOPPED : EtcdErrors.TOO_MANY_REQUESTS);
+        runIn(pool, call, read);
+    }
+
+    private static void runIn(ThreadPoolExecutor threads, UnaryCall<?> call, Runnable read) {
+        if (threads.isShutdown()) {
+            call.fail(EtcdErrors.STOPPED);
+        } else {
+            call.runOn(threads, read);
         }
     }
 
@@ -88,5 +122,6 @@ public final class ReadExecutor implements AutoCloseable, Executor {
     @Override
     public void close() {
         pool.shutdown();
+        largeReads.shutdown();
     }
 }

@@ -18,6 +18,10 @@ import java.util.function.Consumer;
  * that.
  */
 public final class WatchResponseMapper {
+    private static final String OVERSIZED =
+            "etcdserver: the previous values of this revision are too large for the member's heap;"
+                    + " watch from the next revision, or without prev_kv";
+
     private final ResponseMapper responseMapper;
     private final int fragmentBytesMax;
 
@@ -41,6 +45,9 @@ public final class WatchResponseMapper {
             message.setCreated(true).setCanceled(true).setCancelReason(EtcdErrors.cancelReason(refused.reason()));
         } else if (response instanceof Canceled canceled) {
             message.setCanceled(true).setCompactRevision(canceled.compactRevision());
+            if (canceled.isOversized()) {
+                message.setCancelReason(OVERSIZED);
+            }
         }
         receiver.accept(message.build());
     }

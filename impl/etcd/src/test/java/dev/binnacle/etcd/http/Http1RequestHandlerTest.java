@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class Http1RequestHandlerTest {
     private final List<HttpExchange> exchanges = new ArrayList<>();
     private final EmbeddedChannel connection = new EmbeddedChannel(new Http1RequestHandler(
-            new LimitedHttpService((request, exchange) -> exchanges.add(exchange), 1000),
+            new LimitedHttpService((request, exchange) -> exchanges.add(exchange), 1000, RequestMemory.of(0)),
             new HttpClientIdentity(false, Optional.empty())));
 
     @BeforeEach

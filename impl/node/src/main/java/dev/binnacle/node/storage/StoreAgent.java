@@ -31,6 +31,7 @@ import java.util.List;
 public final class StoreAgent implements Agent {
     private static final int QUEUE_CAPACITY = 1 << 15;
     private static final int DRAIN_COUNT_MAX = 256;
+    private static final int UNPUBLISHED_RESPONSE_BYTES_MAX = 1 << 20;
     private static final int CATCH_UP_RECORDS_MAX = 2_000;
 
     private final StoreConfig config;
@@ -49,6 +50,7 @@ public final class StoreAgent implements Agent {
     private final WatchHub hub;
     private final WaitingReads waitingReads = new WaitingReads();
     private final List<AppliedEntry> unpublished = new ArrayList<>();
+    private long unpublishedResponseBytes;
     private boolean hasLaggingWatches;
 
     public StoreAgent(
@@ -156,6 +158,9 @@ public final class StoreAgent implements Agent {
             } else {
                 applyCommand(entry, proposal);
             }
+            if (unpublishedResponseBytes > UNPUBLISHED_RESPONSE_BYTES_MAX) {
+                publish(); // small commands can have large responses
+            }
         }
         slowApplyMonitor.recordBatch(System.nanoTime() - startNs, entries.size());
     }
@@ -167,6 +172,7 @@ public final class StoreAgent implements Agent {
         slowApplyMonitor.recordCommand(command, result.response(), startNs);
         if (pendingProposals.isOwn(proposal)) {
             unpublished.add(new AppliedEntry(ProposalHeader.sequence(proposal), result));
+            unpublishedResponseBytes += result.response().result().sizeBytes();
         } else if (!result.events().isEmpty()) {
             // No client waits here, so the keys and values of the response need not stay in memory.
             StoreResponse empty = new StoreResponse(result.response().revision(), new Result.Done());
@@ -188,6 +194,7 @@ public final class StoreAgent implements Agent {
             }
         }
         unpublished.clear();
+        unpublishedResponseBytes = 0;
         hasLaggingWatches = true;
         for (StoreObserver observer : observers) {
             observer.published(view, keySpace.appliedTerm());

@@ -71,7 +71,7 @@ record KeyReader(KeyTree<KeyHistory> tree, StorageBackend backend, long revision
         boolean canStopAtLimit =
                 query.sort().equals(Sort.BY_KEY) && query.bounds().equals(RevisionBounds.NONE);
         // One key above the limit shows whether there are more.
-        long countMax = canStopAtLimit && limit < Long.MAX_VALUE ? limit + 1 : Long.MAX_VALUE;
+        long countMax = canStopAtLimit ? Math.min(limit, budget.excessiveKeyCount()) + 1 : Long.MAX_VALUE;
         List<LiveKey> found = findLiveKeys(query.keys(), at, countMax);
         long count = found.size() < countMax ? found.size() : count(query.keys(), at);
         if (!canStopAtLimit) {

@@ -9,9 +9,6 @@ import dev.binnacle.store.StoreError;
  * command still take effect. So members with different limits have the same state.
  */
 final class ResponseBudget {
-    /** The objects of a key in the response and in its message. */
-    static final int OVERHEAD_BYTES = 200;
-
     private long remainingBytes;
 
     ResponseBudget(long sizeBytes) {
@@ -20,8 +17,13 @@ final class ResponseBudget {
 
     /** Returns whether the response may contain the key. */
     boolean add(MvccKeyValue kv) {
-        remainingBytes -= (long) OVERHEAD_BYTES + kv.key().length + kv.value().length;
+        remainingBytes -= Result.sizeBytes(kv);
         return !isExceeded();
+    }
+
+    /** A number of keys that exceeds the budget, whatever their size. */
+    long excessiveKeyCount() {
+        return Math.max(0, remainingBytes) / Result.KEY_OVERHEAD_BYTES + 1;
     }
 
     boolean isExceeded() {

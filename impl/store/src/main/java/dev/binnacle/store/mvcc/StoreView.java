@@ -49,6 +49,11 @@ record StoreView(
     }
 
     @Override
+    public View forConcurrentReads() {
+        return new StoreView(keys, replicatedLeases, cluster, compactionHashes, appliedIndex, responseSizeBytesMax / 8);
+    }
+
+    @Override
     public StoreResponse range(RangeQuery query) {
         StoreError error = keys.errorOf(query);
         if (error != null) {

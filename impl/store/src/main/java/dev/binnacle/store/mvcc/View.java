@@ -26,6 +26,12 @@ public interface View {
 
     long appliedIndex();
 
+    /** The memory that the keys of one response may take. */
+    long responseSizeBytesMax();
+
+    /** The same view with an eighth of the limit for a response, for reads that run on several threads at once. */
+    View forConcurrentReads();
+
     /** Reads a range; the result is a {@link Result.Range} or {@link Result.Refused}. */
     StoreResponse range(RangeQuery query);
 

@@ -130,6 +130,12 @@ final class StreamState implements WatchHub.Stream {
         respond(new WatchResponse.Canceled(watcher.watchId, 0, compactRevision));
     }
 
+    /** Cancels a watcher for whose events of {@code revision} there is no memory. Clients recover as from a compaction. */
+    void cancelOversized(Watcher watcher, long revision) {
+        remove(watcher);
+        respond(new WatchResponse.Canceled(watcher.watchId, revision, revision + 1));
+    }
+
     /** Sends progress to watchers that requested it and have received no events since the last call. */
     void sendProgress() {
         for (Watcher watcher : watchers.values()) {

@@ -11,8 +11,10 @@ import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.store.storage.StorageBackend;
 import dev.binnacle.store.watch.WatchResponse.WatchedEvent;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,11 @@ public final class WatchHub {
     private final Set<Watcher> unsynced = new LinkedHashSet<>();
 
     private final List<Watcher> watchersWithBatch = new ArrayList<>();
+
+    /** Watchers to cancel, with the revision whose previous values are too large. One delete can have all values of the store. */
+    private final Map<Watcher, Long> oversized = new LinkedHashMap<>();
+
+    private long previousBytes; // read for the current batches
     private long published;
 
     /** @param view the newest state */
@@ -73,6 +80,7 @@ public final class WatchHub {
             });
         }
         published = revision;
+        cancelOversized();
         for (Watcher watcher : watchersWithBatch) {
             if (!watcher.stream.tryDeliver(watcher, revision)) {
                 markUnsynced(watcher, revision);
@@ -98,7 +106,9 @@ public final class WatchHub {
         if (from > through) {
             return false;
         }
-        if (!view.scanChanges(from, through, slice)) {
+        boolean isComplete = view.scanChanges(from, through, slice);
+        cancelOversized();
+        if (!isComplete) {
             // A compaction is newer than this view. The next view shows which watchers to cancel.
             watchersWithBatch.forEach(Watcher::takeBatch);
             watchersWithBatch.clear();
@@ -235,7 +245,22 @@ public final class WatchHub {
         }
     }
 
+    private void cancelOversized() {
+        previousBytes = 0;
+        if (!oversized.isEmpty()) {
+            watchersWithBatch.removeAll(oversized.keySet());
+            oversized.forEach((watcher, revision) -> watcher.stream.cancelOversized(watcher, revision));
+            oversized.clear();
+        }
+    }
+
     private void addToBatch(Watcher watcher, LazyWatchedEvent watchedEvent, long revision) {
+        if (previousBytes > watchedEvent.view.responseSizeBytesMax()
+                && watcher.options.wantsPrevious()
+                && watcher.batchBytes() > BYTES_PER_SLICE_MAX) {
+            oversized.putIfAbsent(watcher, revision);
+            return;
+        }
         if (watcher.stream.isBlocked()) {
             markUnsynced(watcher, revision);
             return;
@@ -247,7 +272,7 @@ public final class WatchHub {
     }
 
     /** An event and the previous state of its key, which is read at most once, and only if a watcher needs it. */
-    private static final class LazyWatchedEvent {
+    private final class LazyWatchedEvent {
         private final Event event;
         private final View view;
         private @Nullable WatchedEvent withoutPrevious;
@@ -262,6 +287,7 @@ public final class WatchHub {
             if (watcher.options.wantsPrevious() && !event.isCreate()) {
                 if (withPrevious == null) {
                     withPrevious = new WatchedEvent(event, previous());
+                    previousBytes += withPrevious.sizeBytes();
                 }
                 return withPrevious;
             }
@@ -321,8 +347,9 @@ public final class WatchHub {
             LazyWatchedEvent watchedEvent = new LazyWatchedEvent(event, view);
             index.forEach(record.key(), watcher -> {
                 if (isIncluded(watcher) && watcher.accepts(event)) {
+                    long bytesBefore = watcher.batchBytes();
                     addToBatch(watcher, watchedEvent, main);
-                    batchedBytes += watchedEvent.forWatcher(watcher).sizeBytes();
+                    batchedBytes += watcher.batchBytes() - bytesBefore;
                 }
             });
             return true;

@@ -42,9 +42,14 @@ public sealed interface WatchResponse {
 
     /**
      * @param compactRevision if not 0, the watch was cancelled because its next revision is compacted; {@code revision}
-     *     is then 0
+     *     is then 0, unless {@link #isOversized}
      */
-    record Canceled(long watchId, long revision, long compactRevision) implements WatchResponse {}
+    record Canceled(long watchId, long revision, long compactRevision) implements WatchResponse {
+        /** The events of {@code revision} are too large for this member; the watch can start again after it. */
+        public boolean isOversized() {
+            return revision != 0 && compactRevision != 0;
+        }
+    }
 
     /** @param previous state of the key before the event, if requested and not compacted */
     record WatchedEvent(Event event, @Nullable MvccKeyValue previous) {

@@ -26,6 +26,8 @@ final class Watcher {
     /** Events for the next response. */
     private List<WatchedEvent> batch = new ArrayList<>();
 
+    private long batchBytes;
+
     Watcher(StreamState stream, long watchId, WatchRequest.Create create, KeyRange keys) {
         this.stream = stream;
         this.watchId = watchId;
@@ -44,11 +46,17 @@ final class Watcher {
 
     void addToBatch(WatchedEvent event) {
         batch.add(event);
+        batchBytes += event.sizeBytes();
+    }
+
+    long batchBytes() {
+        return batchBytes;
     }
 
     List<WatchedEvent> takeBatch() {
         List<WatchedEvent> taken = batch;
         batch = new ArrayList<>();
+        batchBytes = 0;
         return taken;
     }
 }

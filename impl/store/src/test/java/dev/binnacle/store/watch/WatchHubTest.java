@@ -7,6 +7,7 @@ import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.TestCommands;
 import dev.binnacle.store.ValueFormatter;
 import dev.binnacle.store.command.Command;
+import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
@@ -14,13 +15,15 @@ import dev.binnacle.store.storage.MemoryBackend;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules of etcd 3.7 for watches; {@link WatchProperties} verifies the guarantees of delivery. */
 class WatchHubTest {
     private static final WatchRequest.Options NO_OPTIONS = new WatchRequest.Options(false, false, false, false);
     private static final WatchRequest.Options PROGRESS = new WatchRequest.Options(false, true, false, false);
 
-    private final KeySpace store = KeySpace.open(new MemoryBackend(), StoreConfig.DEFAULT);
+    private final KeySpace store = KeySpace.open(new MemoryBackend(), new StoreConfig(1, 4 << 20));
     private View view = store.view();
     private final WatchHub hub = new WatchHub(view);
     private final List<WatchResponse> responses = new ArrayList<>();
@@ -215,6 +218,30 @@ class WatchHubTest {
         single.onSinkReady();
         hub.catchUp(view, 10);
         assertThat(((WatchResponse.Events) received.get(2)).events()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void only_a_watch_whose_previous_values_exceed_the_limit_of_a_response_is_cancelled(boolean readsHistory) {
+        List.of("a", "b", "c", "d", "e", "f").forEach(key -> put(key, "v".repeat(1 << 20)));
+        var previous = new WatchRequest.Options(true, false, false, false);
+        if (readsHistory) {
+            apply(new TxnOp.DeleteRange(KeyRange.all(), false));
+        }
+        request(new WatchRequest.Create(1, KeyRange.all(), 8, previous));
+        request(new WatchRequest.Create(2, KeyRange.all(), 8, NO_OPTIONS));
+        watch(3, "f", 8, previous);
+        responses.clear();
+
+        apply(new TxnOp.DeleteRange(KeyRange.all(), false));
+        hub.catchUp(view, 100);
+
+        assertThat(responses).extracting(WatchResponse::watchId).containsExactly(1L, 2L, 3L);
+        assertThat(responses.get(0)).isEqualTo(new WatchResponse.Canceled(1, 8, 9));
+        assertThat(responses.subList(1, 3))
+                .extracting(
+                        response -> ((WatchResponse.Events) response).events().size())
+                .containsExactly(6, 1);
     }
 
     @Test

@@ -9,13 +9,19 @@ import dev.binnacle.etcd.api.DefragmentRequest;
 import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.LeaseGrantRequest;
 import dev.binnacle.etcd.api.LeaseRevokeRequest;
+import dev.binnacle.etcd.api.MaintenanceGrpc;
 import dev.binnacle.etcd.api.MoveLeaderRequest;
 import dev.binnacle.etcd.api.PutRequest;
 import dev.binnacle.etcd.api.RangeRequest;
+import dev.binnacle.etcd.api.RequestOp;
+import dev.binnacle.etcd.api.SnapshotRequest;
+import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.faults.host.FreePort;
 import dev.binnacle.testing.cluster.EtcdClient;
+import dev.binnacle.testing.server.Poll;
 import dev.binnacle.testing.server.RunningServer;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.BlockingClientCall;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -23,26 +29,33 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class MemoryScenarios {
     private static final int EXIT_OUT_OF_MEMORY = 3; // of the JVM
     private static final int VALUE_COUNT = 80;
+    private static final RangeRequest ALL = RangeRequest.newBuilder()
+            .setKey(ByteString.copyFromUtf8("a"))
+            .setRangeEnd(ByteString.copyFromUtf8("z"))
+            .build();
+    private static final PutRequest LARGE_PUT = PutRequest.newBuilder()
+            .setKey(ByteString.copyFromUtf8("k0"))
+            .setValue(ByteString.copyFrom(new byte[1_000_000]))
+            .build();
 
     @TempDir
     Path directory = Path.of("set by JUnit");
 
     private static int streamedKeyCount(EtcdClient etcd) {
-        RangeRequest all = RangeRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8("a"))
-                .setRangeEnd(ByteString.copyFromUtf8("z"))
-                .build();
         int count = 0;
-        for (var chunks = etcd.kv().withMaxInboundMessageSize(Integer.MAX_VALUE).rangeStream(all); chunks.hasNext(); ) {
+        for (var chunks = etcd.kv().withMaxInboundMessageSize(Integer.MAX_VALUE).rangeStream(ALL); chunks.hasNext(); ) {
             count += chunks.next().getRangeResponse().getKvsCount();
         }
         return count;
@@ -98,20 +111,49 @@ class MemoryScenarios {
                     .moveLeader(MoveLeaderRequest.newBuilder()
                             .setTargetID(cluster.memberId(0))
                             .build());
-            PutRequest put = PutRequest.newBuilder()
-                    .setKey(ByteString.copyFromUtf8("k"))
-                    .setValue(ByteString.copyFrom(new byte[1_000_000]))
-                    .build();
             var follower = KVGrpc.newFutureStub(cluster.client(1).channel());
 
-            var calls =
-                    IntStream.range(0, 100).mapToObj(call -> follower.put(put)).toList();
+            assertServedOrRefused(100, () -> follower.put(LARGE_PUT), "too many requests");
+        }
+    }
 
-            var results = calls.stream()
-                    .map(call -> catchThrowable(call::get))
-                    .filter(Objects::nonNull)
-                    .toList();
-            assertThat(results).allSatisfy(failure -> assertThat(failure).hasMessageContaining("too many requests"));
+    @Test
+    void a_member_outlives_calls_that_together_need_several_times_its_heap() throws IOException {
+        var launcher = new JvmLauncher("-Xmx128m", "-XX:+ExitOnOutOfMemoryError");
+        try (TestCluster cluster = new TestCluster(directory, 1, launcher).start()) {
+            EtcdClient etcd = cluster.client(0);
+            IntStream.range(0, 10).forEach(i -> etcd.put("k" + i, "x".repeat(1_000_000)));
+            var keys = KVGrpc.newFutureStub(etcd.channel()).withMaxInboundMessageSize(Integer.MAX_VALUE);
+            TxnRequest writeAndRead = TxnRequest.newBuilder()
+                    .addSuccess(RequestOp.newBuilder()
+                            .setRequestPut(PutRequest.newBuilder().setKey(ALL.getKey())))
+                    .addSuccess(RequestOp.newBuilder().setRequestRange(ALL))
+                    .build();
+
+            assertServedOrRefused(40, () -> keys.txn(writeAndRead), "no memory for its response");
+            assertServedOrRefused(150, () -> keys.put(LARGE_PUT), "too many requests");
+            List<BlockingClientCall<?, ?>> unread = new ArrayList<>();
+            for (int i = 0; i < 40; i++) {
+                unread.add(MaintenanceGrpc.newBlockingV2Stub(etcd.channel())
+                        .snapshot(SnapshotRequest.getDefaultInstance()));
+                unread.add(KVGrpc.newBlockingV2Stub(etcd.channel()).rangeStream(ALL));
+            }
+            assertThat(unread.stream().map(call -> catchThrowable(call::read)).filter(Objects::nonNull))
+                    .isNotEmpty()
+                    .allSatisfy(failure -> assertThat(failure).hasMessageFindingMatch("too many requests|no memory"));
+            etcd.put("small", "writes go on");
+
+            unread.forEach(call -> call.cancel("done", null));
+            assertThat(Poll.await("free memory", () -> streamedKeyCount(etcd))).isEqualTo(12);
+        }
+    }
+
+    private static void assertServedOrRefused(int callCount, Supplier<Future<?>> start, String refusal) {
+        for (Future<?> call : Stream.generate(start).limit(callCount).toList()) {
+            Throwable failure = catchThrowable(call::get);
+            if (failure != null) {
+                assertThat(failure).hasMessageContaining(refusal);
+            }
         }
     }
 

@@ -1,0 +1,142 @@
+package dev.binnacle.etcd.http;
+
+import io.grpc.Status;
+import io.grpc.netty.GrpcHttp2ConnectionHandler;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2FrameListener;
+import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Stream;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Counts gRPC calls, and the parts of their messages until each is complete, and refuses a call for which there is no memory. Owned by the event loop. */
+final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
+    private final GrpcHttp2ConnectionHandler handler;
+    private final RequestMemory memory;
+    private final Http2Connection.PropertyKey state;
+    private final AtomicLong connectionBytes = new AtomicLong();
+    private int permitCount;
+
+    GrpcRequestLimiter(GrpcHttp2ConnectionHandler handler, Http2FrameListener calls, RequestMemory memory) {
+        super(calls);
+        this.handler = handler;
+        this.memory = memory;
+        this.state = handler.connection().newKey();
+        handler.connection().addListener(new Http2ConnectionAdapter() {
+            @Override
+            public void onStreamClosed(Http2Stream stream) {
+                PartialMessage message = stream.removeProperty(state);
+                if (message != null) {
+                    message.reservation.release();
+                }
+                if (permitCount > neededPermitCount()) {
+                    permitCount--;
+                    memory.callPermits().release();
+                }
+            }
+        });
+    }
+
+    private int neededPermitCount() {
+        return Math.max(0, handler.connection().numActiveStreams() - RequestMemory.CALLS_WITHOUT_PERMIT);
+    }
+
+    /** Netty's decoder calls this overload for all headers. */
+    @Override
+    public void onHeadersRead(
+            ChannelHandlerContext context,
+            int streamId,
+            Http2Headers headers,
+            int dependency,
+            short weight,
+            boolean exclusive,
+            int padding,
+            boolean endOfStream)
+            throws Http2Exception {
+        if (permitCount < neededPermitCount()) {
+            if (!memory.callPermits().tryAcquire()) {
+                refuse(context, handler.connection().stream(streamId));
+                return;
+            }
+            permitCount++;
+        }
+        super.onHeadersRead(context, streamId, headers, dependency, weight, exclusive, padding, endOfStream);
+    }
+
+    @Override
+    public int onDataRead(ChannelHandlerContext context, int streamId, ByteBuf data, int padding, boolean endOfStream)
+            throws Http2Exception {
+        Http2Stream stream = handler.connection().stream(streamId);
+        PartialMessage message = stream.getProperty(state);
+        if (message == null && !endOfStream) {
+            message = new PartialMessage(memory.incomplete()
+                    .newReservation(connectionBytes, context.executor(), () -> refuse(context, stream)));
+            stream.setProperty(state, message);
+        }
+        if (message != null && !message.tryAdd(data)) {
+            message.reservation.release();
+            refuse(context, stream);
+            return data.readableBytes() + padding;
+        }
+        return super.onDataRead(context, streamId, data, padding, endOfStream);
+    }
+
+    /** For gRPC, the client has cancelled the call. The reset after the status asks the client to send no more (RFC 9113 §8.1). */
+    @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the connection
+    private void refuse(ChannelHandlerContext context, Http2Stream stream) {
+        try {
+            super.onRstStreamRead(context, stream.id(), Http2Error.CANCEL.code());
+        } catch (Http2Exception e) {
+            handler.onError(context, false, e);
+        }
+        Http2Error error = stream.isHeadersSent() ? Http2Error.ENHANCE_YOUR_CALM : Http2Error.NO_ERROR;
+        if (!stream.isHeadersSent()) {
+            Http2Headers refusal =
+                    DirectResponseWriter.failure(Status.UNKNOWN.withDescription(LimitedHttpService.TOO_MANY_REQUESTS));
+            handler.encoder().writeHeaders(context, stream.id(), refusal, 0, true, context.newPromise());
+        }
+        handler.resetStream(context, stream.id(), error.code(), context.newPromise());
+        handler.flush(context);
+    }
+
+    /** Finds the ends of the messages of one stream by their prefixes. */
+    private static final class PartialMessage {
+        private final ClientMemory.Reservation reservation;
+        private int prefixBytes;
+        private long missingBytes;
+
+        PartialMessage(ClientMemory.Reservation reservation) {
+            this.reservation = reservation;
+        }
+
+        boolean tryAdd(ByteBuf data) {
+            int start = data.readerIndex();
+            for (int position = start; position < data.writerIndex(); ) {
+                position += skip(data, position);
+                if (prefixBytes == DirectResponseWriter.PREFIX_BYTES && missingBytes == 0) {
+                    prefixBytes = 0;
+                    start = position;
+                    reservation.release();
+                }
+            }
+            return reservation.tryAdd((long) data.writerIndex() - start);
+        }
+
+        /** Passes one byte of the prefix, or as much as possible of the content; returns the number of bytes. */
+        private int skip(ByteBuf data, int position) {
+            if (prefixBytes < DirectResponseWriter.PREFIX_BYTES) {
+                missingBytes = prefixBytes == 0 ? 0 : (missingBytes << Byte.SIZE) | data.getUnsignedByte(position);
+                prefixBytes++;
+                return 1;
+            }
+            int count = (int) Math.min(missingBytes, data.writerIndex() - position);
+            missingBytes -= count;
+            return count;
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package dev.binnacle.etcd.rpc;
+
+import dev.binnacle.etcd.http.CallReset;
+import dev.binnacle.etcd.http.ClientMemory;
+import dev.binnacle.etcd.http.SharedPortNegotiator;
+import io.grpc.Attributes;
+import io.grpc.ServerCall;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.util.concurrent.EventExecutor;
+import java.util.Objects;
+
+/** The memory of the responses of one call, from their creation until they have left this member. Thread-safe. */
+public final class UnreadResponses {
+    /** A smaller response takes about as much memory as its refusal. */
+    private static final int COUNTED_BYTES_MIN = 1 << 10;
+
+    /** The conversion to JSON takes about five times the size of a message. */
+    private static final int JSON_FACTOR = 5;
+
+    private final ClientMemory.Reservation reservation;
+    private final int factor;
+
+    /**
+     * Only while the call starts.
+     *
+     * @param beforeReset runs if the call ends because its client does not read
+     */
+    UnreadResponses(ClientMemory memory, ServerCall<?, ?> call, EventExecutor eventLoop, Runnable beforeReset) {
+        Attributes attributes = call.getAttributes();
+        CallReset resets = call instanceof CallReset own
+                ? own
+                : Objects.requireNonNull(attributes.get(SharedPortNegotiator.CALL_RESET));
+        // RESOURCE_EXHAUSTED for the client. After REFUSED_STREAM it would repeat a write.
+        Runnable reset = resets.ofStartingCall(Http2Error.ENHANCE_YOUR_CALM);
+        this.factor = attributes.get(SharedPortNegotiator.IS_JSON) == null ? 1 : JSON_FACTOR;
+        this.reservation = memory.newReservation(
+                Objects.requireNonNull(attributes.get(SharedPortNegotiator.UNREAD_BYTES)), eventLoop, () -> {
+                    beforeReset.run();
+                    eventLoop.execute(reset); // after gRPC has written the status
+                });
+    }
+
+    public boolean tryAdd(long sizeBytes) {
+        return sizeBytes < COUNTED_BYTES_MIN || reservation.tryAdd(factor * sizeBytes);
+    }
+
+    /** The client has read, but the call still needs its memory. */
+    public void renew() {
+        reservation.renew();
+    }
+
+    public void release() {
+        reservation.release();
+    }
+}

@@ -1,0 +1,109 @@
+package dev.binnacle.etcd.http;
+
+import static dev.binnacle.etcd.fixture.RawHttp2Client.DATA;
+import static dev.binnacle.etcd.fixture.RawHttp2Client.END_HEADERS;
+import static dev.binnacle.etcd.fixture.RawHttp2Client.END_STREAM;
+import static dev.binnacle.etcd.fixture.RawHttp2Client.HEADERS;
+import static dev.binnacle.etcd.fixture.RawHttp2Client.RST_STREAM;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.etcd.ServerConfig;
+import dev.binnacle.etcd.fixture.RawHttp1Client;
+import dev.binnacle.etcd.fixture.RawHttp2Client;
+import dev.binnacle.etcd.fixture.TestServer;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RequestMemoryTest {
+    private static final int PERMIT_COUNT = 10;
+    private static final String LARGE_VALUE = "A".repeat(400_000);
+    private static final String PUT = "/etcdserverpb.KV/Put";
+
+    private final TestServer server = new TestServer(
+            TestServer.withLimits(new ServerConfig.ServerLimits(1 << 20, 128, 1000, 2, PERMIT_COUNT << 10)));
+
+    @AfterEach
+    void close() {
+        server.close();
+    }
+
+    private static void open(RawHttp2Client client, int streamId, String path) throws IOException {
+        String type = path.equals(PUT) ? "application/grpc" : "application/json";
+        client.send(
+                HEADERS,
+                END_HEADERS,
+                streamId,
+                RawHttp2Client.headers(
+                        ":method",
+                        "POST",
+                        ":scheme",
+                        "http",
+                        ":path",
+                        path,
+                        ":authority",
+                        "a",
+                        "te",
+                        "trailers",
+                        "content-type",
+                        type));
+    }
+
+    /** Returns when the server has read all earlier frames. */
+    private static void completeEmptyCall(RawHttp2Client client, int streamId) throws IOException {
+        open(client, streamId, PUT);
+        client.send(DATA, END_STREAM, streamId, new byte[5]);
+        assertThat(client.next(HEADERS).streamId()).isEqualTo(streamId);
+    }
+
+    private static void putJson(RawHttp1Client client, String expectedResponse) throws IOException {
+        String body = "{\"key\":\"aw==\",\"value\":\"" + LARGE_VALUE + "\"}";
+        client.send("POST /v3/kv/put HTTP/1.1\r\nHost: a\r\nContent-Length: " + body.length() + "\r\n\r\n" + body);
+        client.readUntil(expectedResponse);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {PUT, "/v3/kv/put"})
+    void large_requests_are_refused_while_an_incomplete_one_fills_the_memory(String path) throws IOException {
+        try (RawHttp2Client slow = new RawHttp2Client(server.address());
+                RawHttp1Client json = new RawHttp1Client(server.address())) {
+            open(slow, 1, path);
+            slow.send(
+                    DATA,
+                    0,
+                    1,
+                    ByteBuffer.allocate(16_000).put((byte) 0).putInt(100_000).array());
+            completeEmptyCall(slow, 3);
+
+            assertThat(TestServer.errorOf(() -> server.put("k", LARGE_VALUE)))
+                    .contains("etcdserver: too many requests");
+            putJson(json, "too many requests");
+            assertThat(server.put("k", "small")).isEqualTo(2);
+
+            slow.send(RST_STREAM, 0, 1, new byte[4]);
+            completeEmptyCall(slow, 5);
+            putJson(json, "\"revision\":\"3\"");
+            assertThat(server.put("k", LARGE_VALUE)).isEqualTo(4);
+        }
+    }
+
+    @Test
+    void calls_beyond_the_limit_are_refused_until_others_end() throws IOException {
+        int lastId = 2 * (RequestMemory.CALLS_WITHOUT_PERMIT + PERMIT_COUNT) + 1;
+        try (RawHttp2Client client = new RawHttp2Client(server.address())) {
+            for (int streamId = 1; streamId <= lastId; streamId += 2) {
+                open(client, streamId, PUT);
+            }
+            assertThat(client.next(RST_STREAM).streamId()).isEqualTo(lastId);
+            server.put("other connections", "go on");
+
+            client.send(RST_STREAM, 0, 1, new byte[4]);
+            open(client, lastId + 2, PUT);
+            open(client, lastId + 4, PUT);
+            assertThat(client.next(RST_STREAM).streamId()).isEqualTo(lastId + 4);
+        }
+    }
+}
