@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.binnacle.wal.format.WalException;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.WalConfig;
+import dev.binnacle.wal.log.WriteAheadLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
@@ -49,6 +50,27 @@ class PowerLossProperties {
             }
 
             log.log().close();
+        }
+    }
+
+    /** With small entries the file seldom grows, so most forces cover only the range of the new records. */
+    @Property(tries = 20)
+    void small_entries_that_were_forced_one_by_one_survive(@ForAll long seed) throws IOException {
+        try (TempDirectory temp = new TempDirectory()) {
+            Random random = new Random(seed);
+            int count = 1 + random.nextInt(60);
+            PowerLossStorage storage = new PowerLossStorage(temp.path("before"));
+            try (WriteAheadLog log = ChronicleLog.open(LogFixture.singleSegmentConfig(storage.directory()), storage)) {
+                for (int index = 1; index <= count; index++) {
+                    log.append(null, LogFixture.entries(index, index));
+                    log.force();
+                }
+                storage.writePossibleCrashState(temp.path("after"), random);
+            }
+
+            assertThat(LogFixture.indices(
+                            LogImplementation.CHRONICLE, LogFixture.singleSegmentConfig(temp.path("after"))))
+                    .hasSize(count);
         }
     }
 
