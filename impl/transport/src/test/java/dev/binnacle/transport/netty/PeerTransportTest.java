@@ -82,11 +82,16 @@ class PeerTransportTest {
     @Test
     void snapshot_chunks_keep_their_order_and_do_not_delay_heartbeats() throws InterruptedException {
         alice.setPeers(bob);
+        alice.transport.send(heartbeat(alice, bob, 1));
+        TestPeer.next(bob.messages);
 
-        for (int i = 0; i < 20; i++) {
-            alice.transport.send(chunk(alice, bob, i, 1 << 20));
-        }
-        alice.transport.send(heartbeat(alice, bob, 99));
+        // On the event loop, so that no chunk leaves before the heartbeat is queued.
+        alice.transport.eventLoop().execute(() -> {
+            for (int i = 0; i < 20; i++) {
+                alice.transport.send(chunk(alice, bob, i, 1 << 20));
+            }
+            alice.transport.send(heartbeat(alice, bob, 99));
+        });
 
         List<Message> received = new ArrayList<>();
         for (int i = 0; i <= 20; i++) {
