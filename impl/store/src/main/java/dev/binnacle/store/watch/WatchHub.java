@@ -80,13 +80,13 @@ public final class WatchHub {
             });
         }
         published = revision;
-        cancelOversized();
         for (Watcher watcher : watchersWithBatch) {
-            if (!watcher.stream.tryDeliver(watcher, revision)) {
+            if (!oversized.containsKey(watcher) && !watcher.stream.tryDeliver(watcher, revision)) {
                 markUnsynced(watcher, revision);
             }
         }
         watchersWithBatch.clear();
+        cancelOversized();
     }
 
     /**
@@ -106,21 +106,22 @@ public final class WatchHub {
         if (from > through) {
             return false;
         }
-        boolean isComplete = view.scanChanges(from, through, slice);
-        cancelOversized();
-        if (!isComplete) {
+        if (!view.scanChanges(from, through, slice)) {
             // A compaction is newer than this view. The next view shows which watchers to cancel.
             watchersWithBatch.forEach(Watcher::takeBatch);
             watchersWithBatch.clear();
+            cancelOversized();
             return false;
         }
         watchersWithBatch.clear();
+        oversized.keySet().forEach(unsynced::remove);
         long end = slice.isLimitReached ? slice.main : through;
         for (Watcher watcher : List.copyOf(unsynced)) {
             if (watcher.nextRevision >= from && watcher.nextRevision <= end) {
                 advance(watcher, end, through);
             }
         }
+        cancelOversized();
         if (unsynced.remove(first)) {
             unsynced.add(first);
         }
@@ -245,13 +246,11 @@ public final class WatchHub {
         }
     }
 
+    /** After all other batches are taken: a response can block a stream, whose watchers would then keep theirs. */
     private void cancelOversized() {
+        oversized.forEach((watcher, revision) -> watcher.stream.cancelOversized(watcher, revision));
+        oversized.clear();
         previousBytes = 0;
-        if (!oversized.isEmpty()) {
-            watchersWithBatch.removeAll(oversized.keySet());
-            oversized.forEach((watcher, revision) -> watcher.stream.cancelOversized(watcher, revision));
-            oversized.clear();
-        }
     }
 
     private void addToBatch(Watcher watcher, LazyWatchedEvent watchedEvent, long revision) {

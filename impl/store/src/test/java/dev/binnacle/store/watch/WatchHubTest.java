@@ -233,7 +233,11 @@ class WatchHubTest {
         watch(3, "f", 8, previous);
         responses.clear();
 
+        isSinkReady = false;
         apply(new TxnOp.DeleteRange(KeyRange.all(), false));
+        hub.catchUp(view, 100);
+        isSinkReady = true;
+        stream.onSinkReady();
         hub.catchUp(view, 100);
 
         assertThat(responses).extracting(WatchResponse::watchId).containsExactly(1L, 2L, 3L);
