@@ -86,7 +86,9 @@ public record MemberStorage(
                 initialState = bootstrapAgain(wal, config, transportConfig);
             }
             MemberStorage storage = openDatabase(member, wal, identity, initialState, config);
-            return initialState == null && config.storage().forcesNewCluster() ? storage.asOnlyMember() : storage;
+            // A restored member has a database before it has a log.
+            boolean hasData = initialState == null || storage.backend.appliedIndex() > 0;
+            return hasData && config.storage().forcesNewCluster() ? storage.asOnlyMember() : storage;
         } catch (WalException | BackendException e) {
             throw StartException.of("", e);
         } catch (IOException e) {

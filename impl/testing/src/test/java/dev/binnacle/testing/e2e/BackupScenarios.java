@@ -67,4 +67,20 @@ class BackupScenarios {
                     .containsExactly(survivorId);
         }
     }
+
+    @Test
+    void a_restored_member_that_has_never_run_can_be_forced_to_continue_alone(@TempDir Path restoredDirectory)
+            throws IOException {
+        Path backup = directory.resolve("backup.db");
+        try (TestCluster original = new TestCluster(directory, 1).start()) {
+            original.client(0).put("k", "v");
+            original.client(0).saveSnapshot(backup);
+        }
+        try (TestCluster restored = new TestCluster(restoredDirectory, 3)) {
+            restored.restore(0, backup);
+            restored.launch(0, "--force-new-cluster").awaitReady();
+
+            assertThat(restored.client(0).put("k", "w")).isEqualTo(3);
+        }
+    }
 }
