@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
@@ -28,6 +29,8 @@ import net.jqwik.api.ShrinkingMode;
 class ModelProperties {
     private static final Object NIL = Nil.NIL;
 
+    private static final List<List<String>> SIMILAR_TEXTS = List.of(
+            List.of("a", "b", "c"), List.of("a", "ab", "abc", "b", "c"), List.of("a", "aa", "ab", "ba", "bb", "aba"));
     private static final Map<String, List<String>> FUNCTIONS = Map.ofEntries(
             Map.entry("register", List.of("read", "write")),
             Map.entry("cas-register", List.of("read", "write", "cas")),
@@ -56,29 +59,56 @@ class ModelProperties {
         assertAgree(seed, history, specification, reductions);
     }
 
-    /** Equal texts are appended and put often, so that results leave open which operation they show. */
-    @Property(tries = 20_000, shrinking = ShrinkingMode.OFF)
-    void appends_of_equal_texts_get_the_verdict_of_the_exhaustive_checker(@ForAll long seed) {
+    /** Texts are often equal or prefixes of each other, so that results leave open which operations they show. */
+    @Property(tries = 40_000, shrinking = ShrinkingMode.OFF)
+    void appends_of_similar_texts_get_the_verdict_of_the_exhaustive_checker(@ForAll long seed) {
         Random random = new Random(seed);
+        List<String> texts = SIMILAR_TEXTS.get(random.nextInt(SIMILAR_TEXTS.size()));
         HistoryBuilder builder = new HistoryBuilder();
-        List<String> states = new ArrayList<>(List.of(""));
-        int count = 4 + random.nextInt(5);
+        List<String> states = new ArrayList<>(List.of(random.nextInt(4) == 0 ? texts.get(0) : ""));
+        int count = 4 + random.nextInt(6);
         for (int client = 0; client < count; client++) {
             String state = states.get(states.size() - 1);
-            String text = "" + "abc".charAt(random.nextInt(3));
+            String text = texts.get(random.nextInt(texts.size()));
+            Outcome outcome = random.nextInt(8) == 0 ? Outcome.UNKNOWN : Outcome.OK;
             Shape shape = switch (random.nextInt(6)) {
-                case 0 -> new Shape("put", NIL, text, NIL, Outcome.OK);
-                case 1, 2 -> new Shape("append", NIL, text, NIL, Outcome.OK);
+                case 0 -> new Shape("put", NIL, random.nextBoolean() ? text : "", NIL, outcome);
+                case 1, 2 -> new Shape("append", NIL, text, NIL, outcome);
                 case 3 -> new Shape("get", NIL, NIL, states.get(random.nextInt(states.size())), Outcome.OK);
                 default -> new Shape("get", NIL, NIL, state, Outcome.OK);
             };
-            states.add(
-                    shape.function().equals("put") ? text : shape.function().equals("append") ? state + text : state);
+            if (!shape.function().equals("get") && (outcome == Outcome.OK || random.nextBoolean())) {
+                states.add((shape.function().equals("put") ? "" : state) + shape.argument());
+            }
             long time = 100L + 10L * client;
             builder.add(client, time - random.nextInt(25), time + random.nextInt(25), shape);
         }
-        assertAgree(
-                seed, builder.build(HistorySource.of("random", "key-value")), new KeyValueModel(), Reductions.all());
+        History history = builder.build(HistorySource.of("random", "key-value"));
+        assertAgree(seed, history, new KeyValueModel(states.get(0)), Reductions.all());
+    }
+
+    @Example
+    void a_result_may_begin_with_a_shorter_result_of_other_appends() {
+        assertThat(verdictOfSequence("append 14", "get 14", "put ", "append 1", "get 1"))
+                .isEqualTo(Verdict.LINEARIZABLE);
+    }
+
+    @Example
+    void a_null_character_that_nobody_wrote_is_a_violation() {
+        assertThat(verdictOfSequence("append a", "get \0a")).isEqualTo(Verdict.VIOLATION);
+    }
+
+    private static Verdict verdictOfSequence(String... operations) {
+        HistoryBuilder builder = new HistoryBuilder();
+        for (int index = 0; index < operations.length; index++) {
+            String[] words = operations[index].split(" ", 2);
+            boolean isGet = words[0].equals("get");
+            Shape shape = new Shape(words[0], NIL, isGet ? NIL : words[1], isGet ? words[1] : NIL, Outcome.OK);
+            builder.add(0, 2L * index, 2L * index + 1, shape);
+        }
+        History history = builder.build(HistorySource.of("sequence", "key-value"));
+        return Checker.check(history, new KeyValueModel(), CheckOptions.defaults())
+                .verdict();
     }
 
     private static <S> void assertAgree(long seed, History history, Specification<S> specification, Reductions on) {

@@ -4,6 +4,7 @@ import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 final class KeyTexts {
     static final int NEVER = Integer.MAX_VALUE;
 
+    /** The prefix of the state after an append that no result shows. No result of an ordered key has it. */
+    static final String UNREAD = "\0";
+
     private final Map<String, Append> appends = new HashMap<>();
     private final List<Integer> lengths = new ArrayList<>(); // of the appended texts, each once
     private final Map<String, Root> roots = new HashMap<>(); // the initial text and all puts
@@ -23,6 +27,7 @@ final class KeyTexts {
     private final List<Result> results = new ArrayList<>();
     private final Root initial;
     private int firstPutReturn = NEVER;
+    private int longestAppend;
     private long characters;
 
     KeyTexts(String initialText) {
@@ -95,6 +100,7 @@ final class KeyTexts {
         private int callAt = NEVER;
         private final List<Step> steps = new ArrayList<>();
         private final List<Result> results = new ArrayList<>(); // by length
+        private final BitSet starts = new BitSet(); // of the appended texts in the longest result
         private String longest;
 
         Root(String text) {
@@ -140,6 +146,7 @@ final class KeyTexts {
                 append = new Append(text);
                 appends.put(text, append);
                 addLength(lengths, text);
+                longestAppend = Math.max(longestAppend, text.length());
             }
             return append;
         }
@@ -197,7 +204,7 @@ final class KeyTexts {
         for (long each : byLength) {
             Result result = results.get((int) each);
             Root root = root(result);
-            if (root == null || !divide(root, result) || characters > charactersMax) {
+            if (root == null || result.text.startsWith(UNREAD) || !divide(root, result) || characters > charactersMax) {
                 return false;
             }
         }
@@ -250,10 +257,26 @@ final class KeyTexts {
         return found > 1;
     }
 
+    /** Whether an appended text that did not fit into the root's longest result fits into this continuation of it. */
+    private boolean makesLongestAmbiguous(Root root, String text) {
+        int end = root.longest.length();
+        for (int start = root.starts.nextSetBit(Math.max(0, end - longestAppend + 1));
+                start >= 0 && start < end;
+                start = root.starts.nextSetBit(start + 1)) {
+            if (isAmbiguous(text, start)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private boolean divide(Root root, Result result) {
         String text = result.text;
         boolean continues = text.startsWith(root.longest);
         int position = continues ? root.longest.length() : root.text.length();
+        if (continues && makesLongestAmbiguous(root, text)) {
+            return false;
+        }
         while (position < text.length()) {
             Append append = appendAt(text, position);
             if (append == null) {
@@ -273,6 +296,9 @@ final class KeyTexts {
                 append.steps.add(step);
                 root.steps.add(step);
                 characters += position + end;
+            }
+            if (continues) {
+                root.starts.set(position);
             }
             position = end;
         }

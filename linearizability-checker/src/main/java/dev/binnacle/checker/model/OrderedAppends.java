@@ -24,8 +24,6 @@ final class OrderedAppends implements Specification<String> {
     /** Of all states together. With more, the states would take more memory than the search. */
     private static final long CHARACTERS_MAX = 1L << 26;
 
-    private static final String UNREAD = "\0";
-
     private final KeyValueModel model;
     private final Map<Object, KeyTexts> ordered = new HashMap<>(); // by key
     private final List<Step> assigned = new ArrayList<>(); // the changes by operations that have their text in common
@@ -126,11 +124,14 @@ final class OrderedAppends implements Specification<String> {
             return model.action(shape);
         }
         Step step = append.onlyStep();
-        return Optional.of(step == null ? Guarded.set(UNREAD + append.text) : Guarded.move(step.before, step.after));
+        return Optional.of(
+                step == null ? Guarded.set(KeyTexts.UNREAD + append.text) : Guarded.move(step.before, step.after));
     }
 
     @Override
     public String describe(String state) {
-        return state.startsWith(UNREAD) ? "a text that ends with " + state.substring(1) : model.describe(state);
+        return state.startsWith(KeyTexts.UNREAD)
+                ? "a text that ends with " + state.substring(1)
+                : model.describe(state);
     }
 }
