@@ -59,6 +59,43 @@ class ModelProperties {
         assertAgree(seed, history, specification, reductions);
     }
 
+    /** The exhaustive checker uses the same specification, so it cannot find a wrong rule for operations without a response. */
+    @Property(tries = 20_000, shrinking = ShrinkingMode.OFF)
+    void lost_responses_never_turn_a_linearizable_history_into_a_violation(@ForAll long seed) {
+        Random random = new Random(seed);
+        List<Specification<?>> all = Specifications.all(NIL);
+        Specification<?> specification = all.get(random.nextInt(all.size()));
+        HistoryBuilder builder = new HistoryBuilder();
+        List<Shape> shapes = legalSequence(random, specification);
+        shapes.replaceAll(shape -> random.nextInt(3) == 0
+                ? new Shape(shape.function(), shape.key(), shape.argument(), NIL, Outcome.UNKNOWN)
+                : shape);
+        for (int client = 0; client < shapes.size(); client++) {
+            builder.add(client, 2L * client, 2L * client + 1 + random.nextInt(4), shapes.get(client));
+        }
+        History history = builder.build(HistorySource.of("random", "random"));
+
+        assertThat(Checker.check(history, specification, CheckOptions.defaults())
+                        .verdict())
+                .as("seed %d, %s: %s", seed, specification.name(), shapes)
+                .isEqualTo(Verdict.LINEARIZABLE);
+    }
+
+    private static <S> List<Shape> legalSequence(Random random, Specification<S> specification) {
+        List<Shape> shapes = new ArrayList<>();
+        S state = specification.initial();
+        for (int attempt = 0; attempt < 40 && shapes.size() < 10; attempt++) {
+            Shape shape = shape(random, specification.name());
+            Action<S> action = specification.action(shape).orElse(null);
+            S next = action == null ? state : action.apply(state);
+            if (next != null) {
+                shapes.add(shape);
+                state = next;
+            }
+        }
+        return shapes;
+    }
+
     /** Texts are often equal or prefixes of each other, so that results leave open which operations they show. */
     @Property(tries = 40_000, shrinking = ShrinkingMode.OFF)
     void appends_of_similar_texts_get_the_verdict_of_the_exhaustive_checker(@ForAll long seed) {

@@ -4,6 +4,8 @@ import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +41,20 @@ public record UnorderedQueue(boolean observesEmpty) implements Specification<Map
         }
     }
 
+    /**
+     * A dequeue without a response. Only a dequeue that finds the queue empty depends on it, and it can take effect just before that one.
+     * All elements must be removed then, so the order does not matter.
+     */
+    private record DequeueUnknown() implements Action<Map<Object, Integer>> {
+        @Override
+        public @Nullable Map<Object, Integer> apply(Map<Object, Integer> state) {
+            return state.isEmpty()
+                    ? state
+                    : new Change(Collections.min(state.keySet(), Comparator.comparing(Object::toString)), -1)
+                            .apply(state);
+        }
+    }
+
     @Override
     public String name() {
         return "unordered-queue";
@@ -54,14 +70,16 @@ public record UnorderedQueue(boolean observesEmpty) implements Specification<Map
         return switch (shape.function()) {
             case "enqueue" ->
                 shape.outcome() == Outcome.REFUSED ? Optional.empty() : Optional.of(new Change(element(shape), 1));
-            // Without a response it may have removed any element. An order of all other operations is then one without
-            // it too.
-            case "dequeue" ->
-                shape.outcome() == Outcome.UNKNOWN
-                        ? Optional.empty()
-                        : Optional.of(isEmpty(shape) ? Guarded.observe(Map.of()) : new Change(element(shape), -1));
+            case "dequeue" -> dequeue(shape);
             default -> throw unknownFunction(shape);
         };
+    }
+
+    private Optional<Action<Map<Object, Integer>>> dequeue(Shape shape) {
+        if (shape.outcome() == Outcome.UNKNOWN) {
+            return observesEmpty ? Optional.of(new DequeueUnknown()) : Optional.empty();
+        }
+        return Optional.of(isEmpty(shape) ? Guarded.observe(Map.of()) : new Change(element(shape), -1));
     }
 
     private static boolean isEmpty(Shape shape) {
