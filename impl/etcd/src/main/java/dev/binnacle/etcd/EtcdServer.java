@@ -212,7 +212,9 @@ public final class EtcdServer implements AutoCloseable {
                 new WatchResponseMapper(context.responseMapper(), limits.messageBytesMax());
         return List.of(
                 new KvService(context, readExecutor).definition(methods, rangeStreamHandler),
-                new WatchService(context.member(), watchResponses, watchMetrics, watchMemory).definition(methods),
+                new WatchService(
+                                context.member(), watchResponses, watchMetrics, watchMemory, limits.openWatchBytesMax())
+                        .definition(methods),
                 new LeaseService(context, new RequestValidator(limits.txnOpsMax()), limits.leaseTtlSecondsMin())
                         .definition(methods),
                 new ClusterService(context).definition(methods),

@@ -11,6 +11,7 @@ import dev.binnacle.etcd.http.SharedPortNegotiator;
 import dev.binnacle.etcd.http.SharedPortNegotiator.PortProtocols;
 import dev.binnacle.etcd.rpc.LazyGzip;
 import dev.binnacle.etcd.rpc.ReceivedMessage;
+import dev.binnacle.tls.ConnectionLimiter;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
@@ -20,6 +21,8 @@ import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.ReflectiveChannelFactory;
+import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.nio.NioIoHandler;
@@ -87,19 +90,30 @@ final class Listeners {
             BooleanSupplier acceptsCalls)
             throws IOException {
         ServerConfig.ListenUrls addresses = config.addresses();
+        ConnectionLimiter clientLimiter = ConnectionLimiter.forClients();
+        ConnectionLimiter metricsLimiter = ConnectionLimiter.forMetrics();
         PortProtocols clientProtocols =
                 addresses.clientHttpUrls().isEmpty() ? PortProtocols.GRPC_AND_HTTP : PortProtocols.GRPC;
         for (ListenAddress address : ListenAddress.of(addresses.clientUrls(), config.tls())) {
             clientServers.add(listen(
-                    address, services, negotiator(address, services, clientProtocols, clientHttp, acceptsCalls)));
+                    address,
+                    services,
+                    negotiator(address, services, clientProtocols, clientHttp, acceptsCalls),
+                    clientLimiter));
         }
         for (ListenAddress address : ListenAddress.of(addresses.clientHttpUrls(), config.tls())) {
             clientHttpServers.add(listen(
-                    address, List.of(), negotiator(address, List.of(), PortProtocols.HTTP, clientHttp, () -> true)));
+                    address,
+                    List.of(),
+                    negotiator(address, List.of(), PortProtocols.HTTP, clientHttp, () -> true),
+                    clientLimiter));
         }
         for (ListenAddress address : ListenAddress.of(addresses.metricsUrls(), config.tls())) {
             metricsServers.add(listen(
-                    address, List.of(), negotiator(address, List.of(), PortProtocols.HTTP, metricsHttp, () -> true)));
+                    address,
+                    List.of(),
+                    negotiator(address, List.of(), PortProtocols.HTTP, metricsHttp, () -> true),
+                    metricsLimiter));
         }
     }
 
@@ -124,7 +138,10 @@ final class Listeners {
     }
 
     private Server listen(
-            ListenAddress address, List<ServerServiceDefinition> services, SharedPortNegotiator negotiator)
+            ListenAddress address,
+            List<ServerServiceDefinition> services,
+            SharedPortNegotiator negotiator,
+            ConnectionLimiter limiter)
             throws IOException {
         KeepAliveConfig keepAlive = config.keepAlive();
         NettyServerBuilder builder = NettyServerBuilder.forAddress(
@@ -132,7 +149,11 @@ final class Listeners {
                 .directExecutor()
                 .bossEventLoopGroup(acceptors)
                 .workerEventLoopGroup(eventLoops)
-                .channelType(address.channelType())
+                .channelFactory(() -> {
+                    ServerChannel socket = new ReflectiveChannelFactory<>(address.channelType()).newChannel();
+                    socket.pipeline().addFirst(limiter);
+                    return socket;
+                })
                 .maxInboundMessageSize(bufferedMessageBytesMax())
                 .maxInboundMetadataSize(METADATA_BYTES_MAX)
                 .decompressorRegistry(LazyGzip.registry())

@@ -95,6 +95,11 @@ public record ServerConfig(
             return 3 * watchBytesMax;
         }
 
+        /** Of all watch streams and watches, without their responses. */
+        public long openWatchBytesMax() {
+            return 2 * watchBytesMax;
+        }
+
         /** Of all requests that have arrived in part. */
         public long incompleteRequestBytesMax() {
             return watchBytesMax;

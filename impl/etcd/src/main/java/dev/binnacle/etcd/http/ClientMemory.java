@@ -12,8 +12,11 @@ import java.util.function.LongSupplier;
  * have held a part of it for long, so that suspended clients do not keep it from the others. Thread-safe.
  */
 public final class ClientMemory {
-    /** Each connection has this much beyond the limit, so that small calls always work. */
+    /** Each connection has this much beyond the limit, so that small calls still work. */
     static final int CONNECTION_BYTES = 128 << 10;
+
+    /** How far all connections together may exceed the limit. */
+    static final int EXCESS_BYTES_MAX = 32 << 20;
 
     static final long HOLD_NS_MAX = 30_000_000_000L;
     private static final long SCAN_INTERVAL_NS = 100_000_000L;
@@ -65,10 +68,11 @@ public final class ClientMemory {
             if (sizeBytes == 0) {
                 return true;
             }
-            boolean isExempt = connectionBytes.get() + sizeBytes <= CONNECTION_BYTES;
+            boolean isSmall = connectionBytes.get() + sizeBytes <= CONNECTION_BYTES;
             long used;
             do {
                 used = usedBytes.get();
+                boolean isExempt = isSmall && used + sizeBytes - EXCESS_BYTES_MAX <= sizeBytesMax;
                 if (!isExempt && !fits(used, sizeBytes)) {
                     endOverdueCalls();
                     return false;

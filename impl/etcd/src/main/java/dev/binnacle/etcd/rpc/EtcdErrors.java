@@ -68,6 +68,10 @@ public final class EtcdErrors {
             "etcdserver: the client does not read its watch responses, and others need the memory; watch again from"
                     + " the next revision");
 
+    public static final Status TOO_MANY_WATCHES = status(
+            Status.RESOURCE_EXHAUSTED,
+            "etcdserver: too many watches; cancel unused ones, or give the member a larger heap");
+
     public static final Status LOCK_SESSION_EXPIRED = status(Status.UNKNOWN, "mutex: session is expired");
     public static final Status ELECTION_NOT_LEADER = status(Status.UNKNOWN, "election: not leader");
     public static final Status ELECTION_NO_LEADER = status(Status.UNKNOWN, "election: no leader");

@@ -136,6 +136,18 @@ public final class StreamingCall<R> {
         }
     }
 
+    /** Ends a new stream, and returns the listener for its {@link StreamHandler}. */
+    public <Q> RequestListener<Q> refuse(Status status) {
+        close(status);
+        return new RequestListener<>() {
+            @Override
+            public void onMessage(Q message) {}
+
+            @Override
+            public void onHalfClose() {}
+        };
+    }
+
     /** As {@link #close}, but the client does not receive what it has not read yet, and its memory is freed. */
     public void reset(Status status) {
         close(status);

@@ -4,10 +4,7 @@ import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.StreamingCall;
 import dev.binnacle.store.watch.WatchSink;
-import java.util.ArrayDeque;
-import java.util.HashSet;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -34,9 +31,7 @@ final class WatchResponseQueue implements WatchSink {
     private Runnable onSpace = () -> {}; // set on the event loop before the first drain
 
     // Owned by the event loop.
-    private final Queue<Boolean> pendingFragmentFlags = new ArrayDeque<>();
-    private final Set<Long> watches = new HashSet<>();
-    private final Set<Long> fragmentedWatches = new HashSet<>();
+    private final OpenWatches watches;
     private long sentBytes; // that the client has not received yet
 
     /** @param sizeBytes the reserved memory */
@@ -46,7 +41,9 @@ final class WatchResponseQueue implements WatchSink {
             StreamingCall<WatchResponse> stream,
             WatchResponseMapper responseMapper,
             WatchMetrics metrics,
-            WatchMemory watchMemory) {
+            WatchMemory watchMemory,
+            OpenWatches watches) {
+        this.watches = watches;
         this.stream = stream;
         this.responseMapper = responseMapper;
         this.metrics = metrics;
@@ -58,13 +55,6 @@ final class WatchResponseQueue implements WatchSink {
     /** Runs {@code task} when there is room again after a refusal. */
     void onSpace(Runnable task) {
         onSpace = task;
-    }
-
-    /**
-     * Remembers whether the next watch wants fragments. Responses to create requests keep the order of the requests.
-     */
-    void expectCreated(boolean wantsFragments) {
-        pendingFragmentFlags.add(wantsFragments);
     }
 
     @Override
@@ -146,27 +136,9 @@ final class WatchResponseQueue implements WatchSink {
 
     private void send(dev.binnacle.store.watch.WatchResponse response) {
         long startNs = System.nanoTime();
-        long watchId = response.watchId();
-        if (response instanceof dev.binnacle.store.watch.WatchResponse.Created) {
-            watches.add(watchId);
-            metrics.watchOpened();
-            if (pollFragmentFlag()) {
-                fragmentedWatches.add(watchId);
-            }
-        } else if (response instanceof dev.binnacle.store.watch.WatchResponse.Refused) {
-            pollFragmentFlag();
-        } else if (response instanceof dev.binnacle.store.watch.WatchResponse.Canceled && watches.remove(watchId)) {
-            metrics.watchClosed();
-        }
-        responseMapper.send(response, fragmentedWatches.contains(watchId), stream::send);
-        if (!watches.contains(watchId)) {
-            fragmentedWatches.remove(watchId);
-        }
+        watches.onResponse(response);
+        responseMapper.send(response, watches.wantsFragments(response.watchId()), stream::send);
         metrics.sent(response, startNs);
-    }
-
-    private boolean pollFragmentFlag() {
-        return Boolean.TRUE.equals(pendingFragmentFlags.poll());
     }
 
     /** Discards the remaining responses. */
@@ -174,8 +146,6 @@ final class WatchResponseQueue implements WatchSink {
         isClosed = true;
         discard();
         memory.close();
-        watches.forEach(id -> metrics.watchClosed());
-        watches.clear();
     }
 
     private void discard() {

@@ -22,6 +22,7 @@ import dev.binnacle.store.watch.WatchRequest.Progress;
 import dev.binnacle.store.watch.WatchRequest.RejectedCreate;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** etcd's Watch service. Each gRPC stream has a watch stream of the store and a queue for its responses. */
@@ -30,13 +31,20 @@ public final class WatchService {
     private final WatchResponseMapper responseMapper;
     private final WatchMetrics metrics;
     private final WatchMemory memory;
+    private final AtomicLong freeBytes;
 
+    /** @param openBytesMax memory of all streams and watches, without their responses */
     public WatchService(
-            MemberApi member, WatchResponseMapper responseMapper, WatchMetrics metrics, WatchMemory memory) {
+            MemberApi member,
+            WatchResponseMapper responseMapper,
+            WatchMetrics metrics,
+            WatchMemory memory,
+            long openBytesMax) {
         this.member = member;
         this.responseMapper = responseMapper;
         this.metrics = metrics;
         this.memory = memory;
+        this.freeBytes = new AtomicLong(openBytesMax);
     }
 
     public ServerServiceDefinition definition(MethodFactory methods) {
@@ -46,15 +54,20 @@ public final class WatchService {
     }
 
     private StreamingCall.RequestListener<WatchRequest> open(StreamingCall<WatchResponse> stream) {
-        WatchResponseQueue responseQueue = new WatchResponseQueue(stream, responseMapper, metrics, memory);
+        OpenWatches watches = OpenWatches.tryOpen(freeBytes, metrics);
+        if (watches == null) {
+            return stream.refuse(EtcdErrors.TOO_MANY_WATCHES);
+        }
+        WatchResponseQueue responseQueue = new WatchResponseQueue(stream, responseMapper, metrics, memory, watches);
         WatchStreamHandle storeStream = member.openWatchStream(responseQueue);
-        WatchRequestListener requestListener = new WatchRequestListener(stream, storeStream, responseQueue);
+        WatchRequestListener requestListener = new WatchRequestListener(stream, storeStream, responseQueue, watches);
         responseQueue.onSpace(requestListener::onSpace);
         metrics.streamOpened();
         stream.onClose(() -> {
             metrics.streamClosed();
             storeStream.close();
             responseQueue.close();
+            watches.close();
         });
         stream.sendHeaders();
         return requestListener;
@@ -65,13 +78,18 @@ public final class WatchService {
         private final StreamingCall<WatchResponse> stream;
         private final WatchStreamHandle storeStream;
         private final WatchResponseQueue responseQueue;
+        private final OpenWatches watches;
         private boolean isReadPaused;
 
         WatchRequestListener(
-                StreamingCall<WatchResponse> stream, WatchStreamHandle storeStream, WatchResponseQueue responseQueue) {
+                StreamingCall<WatchResponse> stream,
+                WatchStreamHandle storeStream,
+                WatchResponseQueue responseQueue,
+                OpenWatches watches) {
             this.stream = stream;
             this.storeStream = storeStream;
             this.responseQueue = responseQueue;
+            this.watches = watches;
         }
 
         @Override
@@ -98,7 +116,12 @@ public final class WatchService {
          * A rejected watch also goes to the store, which responds in the order of the requests. The stream stays open.
          */
         private void create(WatchCreateRequest request, VerifiedIdentity identity, @Nullable Status error) {
-            responseQueue.expectCreated(request.getFragment());
+            if (!watches.tryRequest(
+                    request.getFragment(),
+                    request.getKey().size() + request.getRangeEnd().size())) {
+                storeStream.request(new RejectedCreate(EtcdErrors.cancelReason(EtcdErrors.TOO_MANY_WATCHES)));
+                return;
+            }
             Create create = create(request);
             Status reason = error == null ? permissionError(create.keys(), identity) : error;
             storeStream.request(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ClientMemoryTest {
@@ -28,6 +29,15 @@ class ClientMemoryTest {
         assertThat(small.tryAdd(1)).isFalse();
         large.release();
         assertThat(small.tryAdd(1)).isTrue();
+    }
+
+    @Test
+    void small_calls_of_many_connections_have_a_limit_too() {
+        long acceptedCount = IntStream.range(0, 10_000)
+                .filter(connection -> call("small").tryAdd(ClientMemory.CONNECTION_BYTES))
+                .count();
+
+        assertThat(acceptedCount * ClientMemory.CONNECTION_BYTES).isEqualTo(8 * MIB + ClientMemory.EXCESS_BYTES_MAX);
     }
 
     @Test

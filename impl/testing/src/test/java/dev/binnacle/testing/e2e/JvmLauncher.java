@@ -19,6 +19,10 @@ record JvmLauncher(List<String> jvmOptions) implements Launcher {
 
     @Override
     public RunningServer launch(List<String> flags) {
+        return new ServerProcess(command(), flags);
+    }
+
+    List<String> command() {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("@" + OPTION_FILES.resolve("member.args"));
@@ -28,7 +32,7 @@ record JvmLauncher(List<String> jvmOptions) implements Launcher {
         command.addAll(List.of("-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         command.addAll(jvmOptions);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), "dev.binnacle.cli.Main", "server"));
-        return new ServerProcess(command, flags);
+        return command;
     }
 
     @Override

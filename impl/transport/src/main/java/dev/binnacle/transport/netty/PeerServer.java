@@ -1,6 +1,7 @@
 package dev.binnacle.transport.netty;
 
 import dev.binnacle.tls.AlertDelivery;
+import dev.binnacle.tls.ConnectionLimiter;
 import dev.binnacle.transport.PeerTls;
 import dev.binnacle.transport.PeerUrl;
 import io.netty.bootstrap.ServerBootstrap;
@@ -27,8 +28,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Listens on the peer port and accepts connections from other members and HTTP clients. */
 final class PeerServer {
-    /** Far more than a cluster needs. Limits the resources that faulty or malicious clients can use. */
-    private static final int CONNECTIONS_MAX = 1024;
     /** An inbound connection is closed when it has received nothing for this many idle timeouts. */
     private static final int IDLE_TIMEOUTS_MAX = 3;
 
@@ -47,10 +46,12 @@ final class PeerServer {
 
     /** Listens on all URLs. After an exception, the caller must call {@link #close}. */
     void listen(EventLoopGroup group) throws IOException {
+        ConnectionLimiter limiter = ConnectionLimiter.forPeers();
         for (URI url : transportContext.config.listenUrls()) {
             ChannelFuture bound = new ServerBootstrap()
                     .group(group)
                     .channel(sockets.serverChannelClass())
+                    .handler(limiter)
                     .option(ChannelOption.SO_REUSEADDR, true)
                     .childOption(ChannelOption.TCP_NODELAY, true)
                     .childOption(ChannelOption.SO_KEEPALIVE, true)
@@ -85,12 +86,6 @@ final class PeerServer {
     }
 
     private void accept(SocketChannel channel, boolean isTls) {
-        if (connectionCount() >= CONNECTIONS_MAX) {
-            transportContext.rateLimitedLogger.warn(
-                    "full", "closed a connection to the peer port: the limit is " + CONNECTIONS_MAX + " connections");
-            channel.close();
-            return;
-        }
         channels.add(channel);
         int idleMsMax = IDLE_TIMEOUTS_MAX * transportContext.config.timing().idleTimeoutMs();
         channel.pipeline().addLast(new IdleStateHandler(idleMsMax, 0, 0, TimeUnit.MILLISECONDS));
