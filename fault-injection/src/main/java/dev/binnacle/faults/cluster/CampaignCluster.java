@@ -42,6 +42,7 @@ public final class CampaignCluster implements AutoCloseable {
     private final List<String> members = new CopyOnWriteArrayList<>(); // those that should run
     private final Map<String, ManagedProcess> processes = new ConcurrentHashMap<>();
     private final Map<String, MemberClient> clients = new ConcurrentHashMap<>();
+    private final Map<ManagedProcess, ProcessSuspension> suspensions = new HashMap<>();
     private final Map<String, Volume> volumes = new HashMap<>();
     private final Map<Object, Map<Link, LinkImpairment>> impairmentsByFault =
             new LinkedHashMap<>(); // by the fault that caused them
@@ -245,6 +246,11 @@ public final class CampaignCluster implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of("kill", "-" + name));
         targets.forEach(each -> command.add(Long.toString(process(each).pid())));
         Shell.run(command);
+    }
+
+    /** Of the current process of the member: a restart ends a pause. */
+    public ProcessSuspension suspension(String member) {
+        return suspensions.computeIfAbsent(process(member), ProcessSuspension::new);
     }
 
     /** The state of the process as one letter, see proc(5). */

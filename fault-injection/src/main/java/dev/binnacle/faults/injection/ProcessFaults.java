@@ -1,19 +1,13 @@
 package dev.binnacle.faults.injection;
 
 import dev.binnacle.faults.cluster.CampaignCluster;
+import dev.binnacle.faults.cluster.ProcessSuspension;
 import dev.binnacle.faults.host.Capability;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Faults of the process of a member. */
 final class ProcessFaults {
     private static final Set<Capability> REQUIRED_CAPABILITIES = Set.of(Capability.PROCESSES);
-    private static final String STOP_AND_CONTINUE_LOOP =
-            "while kill -STOP $0; do sleep 0.18; kill -CONT $0; sleep 0.02; done 2>/dev/null";
 
     private ProcessFaults() {}
 
@@ -32,55 +26,37 @@ final class ProcessFaults {
 
     /** Stops the process with SIGSTOP; to its peers it appears infinitely slow. */
     static Fault pause(TargetSelector target) {
-        return new MemberFault(
-                "pause",
-                REQUIRED_CAPABILITIES,
-                target,
-                new MemberFault.FaultProcedure(
-                        (cluster, member) -> cluster.signal("STOP", List.of(member)),
-                        (cluster, member) -> awaitState(cluster, member, 'T'),
-                        ProcessFaults::continueProcess,
-                        ProcessFaults::verifyNotStopped));
+        return suspend("pause", target, ProcessSuspension.Mode.PAUSED);
     }
 
-    /** Leaves the process a tenth of the processor time by stopping and continuing it five times a second. */
+    /** Leaves the process a tenth of the processor time. */
     static Fault starve(TargetSelector target) {
-        Map<String, Process> loopsByMember = new ConcurrentHashMap<>();
+        return suspend("starve", target, ProcessSuspension.Mode.STARVED);
+    }
+
+    private static Fault suspend(String name, TargetSelector target, ProcessSuspension.Mode mode) {
+        Object fault = new Object();
         return new MemberFault(
-                "starve",
+                name,
                 REQUIRED_CAPABILITIES,
                 target,
                 new MemberFault.FaultProcedure(
-                        (cluster, member) -> loopsByMember.put(
-                                member,
-                                startStopAndContinueLoop(cluster.process(member).pid())),
-                        (cluster, member) -> Verification.of(
-                                Objects.requireNonNull(loopsByMember.get(member))
-                                        .isAlive(),
-                                "stopped nine tenths of the time"),
-                        (cluster, member) -> {
-                            Objects.requireNonNull(loopsByMember.get(member))
-                                    .destroyForcibly()
-                                    .onExit()
-                                    .join();
-                            continueProcess(cluster, member);
-                        },
+                        (cluster, member) -> cluster.suspension(member).add(fault, mode),
+                        ProcessFaults::verifySuspended,
+                        (cluster, member) -> cluster.suspension(member).remove(fault),
                         ProcessFaults::verifyNotStopped));
     }
 
-    private static Process startStopAndContinueLoop(long pid) throws IOException {
-        return new ProcessBuilder("bash", "-c", STOP_AND_CONTINUE_LOOP, Long.toString(pid)).start();
-    }
-
-    private static void continueProcess(CampaignCluster cluster, String member) throws IOException {
-        if (cluster.isRunning(member)) {
-            cluster.signal("CONT", List.of(member));
-        }
+    private static Verification verifySuspended(CampaignCluster cluster, String member) {
+        ProcessSuspension suspension = cluster.suspension(member);
+        return suspension.isPaused()
+                ? awaitState(cluster, member, 'T')
+                : Verification.of(suspension.isStarved(), "stopped nine tenths of the time");
     }
 
     private static Verification awaitState(CampaignCluster cluster, String member, char expectedState) {
         char state = cluster.state(member);
-        for (int attempt = 0; state != expectedState && attempt < 50; attempt++) {
+        for (int attempt = 0; state != expectedState && attempt < 1000; attempt++) {
             java.util.concurrent.locks.LockSupport.parkNanos(2_000_000); // the threads of a process stop one by one
             state = cluster.state(member);
         }
@@ -88,6 +64,10 @@ final class ProcessFaults {
     }
 
     private static Verification verifyNotStopped(CampaignCluster cluster, String member) {
+        ProcessSuspension suspension = cluster.suspension(member);
+        if (suspension.isPaused() || suspension.isStarved()) {
+            return Verification.of(true, "another fault still stops it");
+        }
         char state = cluster.state(member);
         return Verification.of(state != 'T', "State: " + state);
     }
