@@ -10,7 +10,7 @@
   </parent>
   <artifactId>binnacle-tls</artifactId>
   <name>Binnacle :: tls</name>
-  <description>Certificates and TLS contexts for the client and the peer port</description>
+  <description>Certificates, TLS contexts and connection limits for the client and the peer port</description>
 
   <dependencies>
     <dependency>
