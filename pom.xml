@@ -15,9 +15,10 @@
     </license>
   </licenses>
 
-  <!-- A module may depend only on modules above it in this list; impl/testing's LayersTest holds the finer rules. -->
+  <!-- A module may depend only on modules above it in this list; LayersTest in impl/system-tests holds the finer rules. -->
   <modules>
     <module>impl/cli</module>
+    <module>impl/local-cluster</module>
     <module>impl/raft</module>
     <module>impl/store</module>
     <module>linearizability-checker</module>
@@ -33,6 +34,7 @@
     <module>fault-injection</module>
     <module>impl/node</module>
     <module>impl/testing</module>
+    <module>impl/system-tests</module>
     <module>impl/distribution</module>
   </modules>
 
@@ -183,6 +185,16 @@
       <dependency>
         <groupId>dev.binnacle</groupId>
         <artifactId>binnacle-reports</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.binnacle</groupId>
+        <artifactId>binnacle-local-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.binnacle</groupId>
+        <artifactId>binnacle-testing</artifactId>
         <version>${project.version}</version>
       </dependency>
 

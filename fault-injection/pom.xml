@@ -21,6 +21,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-local-cluster</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-cli</artifactId>
     </dependency>
     <dependency>

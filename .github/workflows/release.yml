@@ -18,10 +18,10 @@ jobs:
         with: { distribution: temurin, java-version: '25', cache: maven }
       - name: version of the tag
         run: ./mvnw -B -q versions:set -DnewVersion="${GITHUB_REF_NAME#v}" -DgenerateBackupPoms=false
-      - run: .ci/etcd target/peers
+      - run: impl/system-tests/run build-etcd target/peers
       - run: ./mvnw -B install -Plint,release
       - run: ./mvnw -B package -DskipTests -Dimage.etcdctl="$PWD/target/peers/etcdctl"
-      - run: sudo -E env "PATH=$PATH" .ci/packages
+      - run: sudo -E env "PATH=$PATH" impl/system-tests/run packages
       - name: list of parts (SBOM)
         run: ./mvnw -B -q -pl impl/distribution cyclonedx:makeBom -DoutputDirectory=target/packages -DoutputName=binnacle-sbom
       - name: checksums

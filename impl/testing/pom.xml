@@ -45,37 +45,8 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-fault-injection</artifactId>
+      <artifactId>binnacle-local-cluster</artifactId>
       <optional>true</optional>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <!-- A member in its own process loads all commands on the class path, and those of fault-injection need this. -->
-    <dependency>
-      <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-reports</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-pkitesting</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- Checks the traces of members. -->
-    <dependency>
-      <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-spec</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- The layer rules read the class files of every module from its target folder. -->
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 
@@ -105,32 +76,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Makes a parallel build finish the other modules before the tests of this one, which read their classes. Nothing is added to
-           the class path. -->
-      <id>tests-after-all-modules</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>dev.binnacle</groupId>
-          <artifactId>binnacle-inspect</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- What .ci/stress needs beside the member's own jars. Not a module: nothing of it is in a build or a release. -->
+<!-- What impl/system-tests/run stress needs beside the member's own jars. Not a module: nothing of it is in a build or a release. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>

@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * Opens the pages in Chromium in two widths, in light and dark, and operates their controls: {@code PagesInChromium
- * DIRECTORY CHROMIUM}. Run by {@code .ci/report-pages}, not by the build. Saves a screenshot of each page in the
+ * DIRECTORY CHROMIUM}. Run by {@code impl/system-tests/run report-pages}, not by the build. Saves a screenshot of each page in the
  * directory.
  */
 final class PagesInChromium {

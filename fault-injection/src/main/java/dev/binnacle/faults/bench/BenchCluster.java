@@ -3,7 +3,7 @@ package dev.binnacle.faults.bench;
 import dev.binnacle.faults.api.CompactionRequest;
 import dev.binnacle.faults.api.PutRequest;
 import dev.binnacle.faults.api.StatusResponse;
-import dev.binnacle.faults.host.FreePort;
+import dev.binnacle.local.FreePort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

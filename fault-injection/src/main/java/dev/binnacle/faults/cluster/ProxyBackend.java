@@ -2,13 +2,13 @@ package dev.binnacle.faults.cluster;
 
 import dev.binnacle.faults.client.Endpoint;
 import dev.binnacle.faults.host.Capability;
-import dev.binnacle.faults.host.FreePort;
 import dev.binnacle.faults.host.HostCapabilities;
-import dev.binnacle.faults.network.ConnectionOwners;
 import dev.binnacle.faults.network.Link;
 import dev.binnacle.faults.network.LinkImpairment;
 import dev.binnacle.faults.network.MemberNetwork;
 import dev.binnacle.faults.network.TcpProxy;
+import dev.binnacle.local.ConnectionOwners;
+import dev.binnacle.local.FreePort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import com.github.dockerjava.api.command.BuildImageResultCallback;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Image;
-import dev.binnacle.faults.host.Shell;
+import dev.binnacle.local.Shell;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

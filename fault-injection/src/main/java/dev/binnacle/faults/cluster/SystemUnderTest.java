@@ -1,7 +1,7 @@
 package dev.binnacle.faults.cluster;
 
 import dev.binnacle.faults.host.Capability;
-import dev.binnacle.faults.host.Shell;
+import dev.binnacle.local.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.binnacle.faults.cluster;
 
-import dev.binnacle.faults.host.Shell;
+import dev.binnacle.local.Shell;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileStore;

@@ -1,5 +1,6 @@
 package dev.binnacle.faults.host;
 
+import dev.binnacle.local.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

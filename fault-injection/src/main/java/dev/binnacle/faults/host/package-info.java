@@ -1,5 +1,5 @@
 /**
- * The machine that runs the members: its tools and capabilities, free ports, and reservations that are cleaned up after
+ * The machine that runs the members: its tools and capabilities, and reservations that are cleaned up after
  * a crash.
  */
 @NullMarked

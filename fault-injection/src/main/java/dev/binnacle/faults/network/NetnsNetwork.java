@@ -1,6 +1,6 @@
 package dev.binnacle.faults.network;
 
-import dev.binnacle.faults.host.Shell;
+import dev.binnacle.local.Shell;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

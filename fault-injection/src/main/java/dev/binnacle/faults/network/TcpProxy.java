@@ -1,5 +1,7 @@
 package dev.binnacle.faults.network;
 
+import dev.binnacle.local.ConnectionOwners;
+import dev.binnacle.local.TcpRelay;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

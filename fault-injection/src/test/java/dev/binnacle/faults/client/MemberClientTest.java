@@ -10,7 +10,7 @@ import dev.binnacle.faults.api.PutResponse;
 import dev.binnacle.faults.api.RangeRequest;
 import dev.binnacle.faults.api.RangeResponse;
 import dev.binnacle.faults.api.ResponseHeader;
-import dev.binnacle.faults.host.FreePort;
+import dev.binnacle.local.FreePort;
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;

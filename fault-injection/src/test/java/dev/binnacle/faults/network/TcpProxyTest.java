@@ -3,6 +3,7 @@ package dev.binnacle.faults.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.local.ConnectionOwners;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The script {@code .ci/backup} checks such a file with etcd's own tools. */
+/** The script {@code impl/system-tests/run backup} checks such a file with etcd's own tools. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class EtcdDatabaseEncoderTest {
     private static final int RECORDS = 20_000;

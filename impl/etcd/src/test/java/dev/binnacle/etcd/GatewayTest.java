@@ -103,7 +103,7 @@ class GatewayTest {
         }
     }
 
-    /** Replaces values that depend on the server, as {@code .ci/gateway} does. */
+    /** Replaces values that depend on the server, as {@code impl/system-tests/run gateway} does. */
     private static String withoutIdentity(String json) {
         return json.replaceAll(
                         "\"(cluster_id|member_id|raft_term|leader|raft[A-Za-z]*|dbSize|dbSizeInUse)\":\"[0-9]+\"",

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Opens the pages of a violation and of a million operations in headless Chromium. {@code .ci/page} runs it and names the
+ * Opens the pages of a violation and of a million operations in headless Chromium. {@code impl/system-tests/run page} runs it and names the
  * browser in the environment variable CHROMIUM and, optionally, a folder for screenshots in SCREENSHOTS.
  */
 class PageInBrowser {

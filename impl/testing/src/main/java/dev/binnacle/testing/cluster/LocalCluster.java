@@ -1,7 +1,7 @@
 package dev.binnacle.testing.cluster;
 
 import dev.binnacle.etcd.api.StatusResponse;
-import dev.binnacle.faults.host.FreePort;
+import dev.binnacle.local.FreePort;
 import dev.binnacle.testing.server.Launcher;
 import dev.binnacle.testing.server.Poll;
 import dev.binnacle.testing.server.RunningServer;

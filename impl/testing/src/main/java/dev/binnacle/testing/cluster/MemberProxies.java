@@ -1,6 +1,6 @@
 package dev.binnacle.testing.cluster;
 
-import dev.binnacle.faults.network.TcpRelay;
+import dev.binnacle.local.TcpRelay;
 import dev.binnacle.testing.recording.CallRecorder;
 import dev.binnacle.testing.recording.GrpcDecoder;
 import dev.binnacle.testing.spi.ClusterControl;

@@ -1,6 +1,6 @@
 package dev.binnacle.testing.cluster;
 
-import dev.binnacle.faults.network.ConnectionOwners;
+import dev.binnacle.local.ConnectionOwners;
 import dev.binnacle.transport.codec.FrameEncoder;
 import dev.binnacle.transport.codec.FrameException;
 import dev.binnacle.transport.codec.Hello;

@@ -1,6 +1,6 @@
 package dev.binnacle.testing.server;
 
-import dev.binnacle.faults.host.Shell;
+import dev.binnacle.local.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

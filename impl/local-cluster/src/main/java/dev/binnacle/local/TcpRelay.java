@@ -1,0 +1,197 @@
+package dev.binnacle.local;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
+
+/** Forwards TCP connections to a local port. A {@link Router} observes their data and decides when it is delivered. */
+public final class TcpRelay implements AutoCloseable {
+    private static final int CHUNK_BYTES = 16 << 10;
+    private static final int CHUNKS_MAX = 256;
+    private static final int CONNECTIONS_MAX = 1024;
+    private static final long CLOSE_TIMEOUT_MS = 10_000;
+
+    /** Called for each accepted connection, before the relay connects to its target. It may wait. */
+    public interface Router {
+        /** @throws IOException to reset the connection */
+        Route route(Socket caller) throws IOException, InterruptedException;
+    }
+
+    /** The two directions of a connection. */
+    public record Route(Direction toTarget, Direction toCaller) {}
+
+    /** @param observer gets the data as soon as it is read */
+    public record Direction(Consumer<byte[]> observer, Delivery delivery) {}
+
+    public interface Delivery {
+        /** Waits until data that was read at {@code readNs} is due. Returns false to reset the connection instead. */
+        boolean await(int sizeBytes, long readNs) throws InterruptedException;
+    }
+
+    /** Received bytes with the time of their arrival; empty at the end of the stream. */
+    private record Chunk(byte[] bytes, long readNs) {}
+
+    private interface Task {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private final ServerSocket server;
+    private final int targetPort;
+    private final Router router;
+    private final Thread acceptor;
+    private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+
+    /** Starts to accept connections of {@code server}, which belongs to the relay from now on. */
+    public TcpRelay(ServerSocket server, int targetPort, Router router) {
+        this.server = server;
+        this.targetPort = targetPort;
+        this.router = router;
+        this.acceptor = newThread(this::accept);
+        acceptor.start();
+    }
+
+    public int port() {
+        return server.getLocalPort();
+    }
+
+    private Thread newThread(Runnable work) {
+        Thread thread = new Thread(work, "relay to " + targetPort);
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    private void accept() {
+        try {
+            while (true) {
+                Connection connection = new Connection(server.accept());
+                if (connections.size() < CONNECTIONS_MAX) {
+                    connections.add(connection);
+                    connection.start(connection::connect);
+                } else {
+                    connection.close(true);
+                }
+            }
+        } catch (IOException closed) {
+            resetConnections();
+        }
+    }
+
+    /** Resets the open connections and discards their undelivered data. */
+    public void resetConnections() {
+        connections.forEach(connection -> connection.close(true));
+    }
+
+    /** Resets all connections and waits until their threads have ended. */
+    @Override
+    public void close() throws IOException {
+        server.close();
+        try {
+            acceptor.join(CLOSE_TIMEOUT_MS);
+            for (Connection connection : connections) {
+                for (Thread thread : connection.threads) {
+                    thread.join(CLOSE_TIMEOUT_MS);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private final class Connection {
+        private final Socket caller;
+        private final Socket target = new Socket(Proxy.NO_PROXY);
+        private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+        private boolean isClosed; // guarded by this
+
+        Connection(Socket caller) {
+            this.caller = caller;
+        }
+
+        synchronized void start(Task task) {
+            if (!isClosed) {
+                Thread thread = newThread(() -> run(task));
+                threads.add(thread);
+                thread.start();
+            }
+        }
+
+        private void run(Task task) {
+            try {
+                task.run();
+            } catch (IOException | InterruptedException e) {
+                close(true);
+            } finally {
+                threads.remove(Thread.currentThread());
+                if (threads.isEmpty()) {
+                    connections.remove(this);
+                }
+            }
+        }
+
+        void connect() throws IOException, InterruptedException {
+            Route route = router.route(caller);
+            synchronized (this) {
+                // Creates the descriptor. On JDK 17, a close during its creation may leave it open.
+                target.setTcpNoDelay(true);
+            }
+            target.connect(new InetSocketAddress(server.getInetAddress(), targetPort));
+            caller.setTcpNoDelay(true);
+            forward(route.toTarget(), caller, target);
+            forward(route.toCaller(), target, caller);
+        }
+
+        private void forward(Direction direction, Socket from, Socket to) {
+            BlockingQueue<Chunk> queue = new LinkedBlockingQueue<>(CHUNKS_MAX);
+            start(() -> read(from, direction.observer(), queue));
+            start(() -> write(queue, direction.delivery(), to));
+        }
+
+        private void read(Socket from, Consumer<byte[]> observer, BlockingQueue<Chunk> queue)
+                throws InterruptedException {
+            byte[] buffer = new byte[CHUNK_BYTES];
+            try {
+                InputStream in = from.getInputStream();
+                for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+                    byte[] bytes = Arrays.copyOf(buffer, length);
+                    observer.accept(bytes);
+                    queue.put(new Chunk(bytes, System.nanoTime()));
+                }
+            } catch (IOException reset) {
+                queue.clear();
+            }
+            queue.put(new Chunk(new byte[0], System.nanoTime()));
+        }
+
+        private void write(BlockingQueue<Chunk> queue, Delivery delivery, Socket to)
+                throws IOException, InterruptedException {
+            Chunk chunk = queue.take();
+            while (chunk.bytes().length > 0 && delivery.await(chunk.bytes().length, chunk.readNs())) {
+                to.getOutputStream().write(chunk.bytes());
+                chunk = queue.take();
+            }
+            close(chunk.bytes().length > 0);
+        }
+
+        synchronized void close(boolean resets) {
+            isClosed = true;
+            for (Socket socket : List.of(caller, target)) {
+                try (socket) {
+                    socket.setSoLinger(resets, 0);
+                } catch (IOException alreadyClosed) {
+                    // nothing is left to do
+                }
+            }
+            threads.forEach(Thread::interrupt);
+        }
+    }
+}

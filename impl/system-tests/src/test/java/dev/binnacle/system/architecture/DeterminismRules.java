@@ -1,0 +1,134 @@
+package dev.binnacle.system.architecture;
+
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.lang.ArchRule;
+import java.util.Set;
+
+/** Rules that keep simulated code deterministic: runs with the same inputs must be equal. */
+final class DeterminismRules {
+    /** The packages of the JDK that the core may use. */
+    private static final String[] PURE_JDK = {
+        "java.lang",
+        "java.lang.annotation",
+        "java.math",
+        "java.nio",
+        "java.nio.charset",
+        "java.util",
+        "java.util.function",
+        "java.util.stream",
+        "java.util.zip",
+        "org.jspecify.annotations"
+    };
+
+    /** These classes of java.io only use memory. */
+    private static final String MEMORY_STREAMS = "java\\.io\\.ByteArray(In|Out)putStream";
+
+    private static final Set<String> SLEEP_METHODS = Set.of(
+            "java.lang.Thread.sleep",
+            "java.util.concurrent.TimeUnit.sleep",
+            "java.util.concurrent.locks.LockSupport.parkNanos",
+            "java.util.concurrent.locks.LockSupport.parkUntil");
+
+    private static final Set<String> CLOCK_METHODS =
+            Set.of("java.lang.System.currentTimeMillis()", "java.lang.System.nanoTime()", "java.util.Date.<init>()");
+
+    private static final Set<String> UNSEEDED_RANDOM_METHODS =
+            Set.of("java.lang.Math.random()", "java.util.UUID.randomUUID()", "java.util.SplittableRandom.<init>()");
+
+    private DeterminismRules() {}
+
+    static ArchRule usesOnlyPureJdk(Layer core) {
+        DescribedPredicate<JavaClass> pure = resideInAnyPackage(PURE_JDK)
+                .or(resideInAPackage(core.packages()))
+                .or(nameMatching(MEMORY_STREAMS).forSubtype())
+                .as("deterministic classes");
+        return classes()
+                .that()
+                .resideInAPackage(core.packages())
+                .should()
+                .onlyDependOnClassesThat(pure)
+                .allowEmptyShould(true);
+    }
+
+    /** Commands are exempt: they run outside of the simulation. */
+    static ArchRule mustNotAccess(DescribedPredicate<JavaAccess<?>> access, Layer... layers) {
+        return noClasses()
+                .that()
+                .resideInAnyPackage(Layer.packagesOf(layers))
+                .and()
+                .areNotAssignableTo("dev.binnacle.cli.Subcommand")
+                .should()
+                .accessTargetWhere(access)
+                .allowEmptyShould(true);
+    }
+
+    static DescribedPredicate<JavaAccess<?>> readsClock() {
+        return DescribedPredicate.describe("reads a clock", access -> {
+            String owner = access.getTargetOwner().getName();
+            String name = access.getName();
+            return CLOCK_METHODS.contains(access.getTarget().getFullName())
+                    || (owner.equals("java.util.Calendar") && name.equals("getInstance"))
+                    || (owner.startsWith("java.time.") && (name.equals("now") || name.startsWith("system")));
+        });
+    }
+
+    static DescribedPredicate<JavaAccess<?>> sleeps() {
+        return access("sleeps", (owner, name) -> SLEEP_METHODS.contains(owner + "." + name));
+    }
+
+    static DescribedPredicate<JavaAccess<?>> usesUnseededRandom() {
+        return DescribedPredicate.describe("uses unseeded random numbers", access -> {
+            String owner = access.getTargetOwner().getName();
+            return UNSEEDED_RANDOM_METHODS.contains(access.getTarget().getFullName())
+                    || owner.equals("java.util.Random")
+                    || owner.endsWith("SecureRandom")
+                    || owner.endsWith("ThreadLocalRandom");
+        });
+    }
+
+    /** Threads, and classes that are useful only with several threads. */
+    /** Concurrent collections are allowed: they start no threads, and readers on other threads may need them. */
+    static DescribedPredicate<JavaAccess<?>> usesThreads() {
+        return access(
+                "uses threads",
+                (owner, name) -> (owner.startsWith("java.util.concurrent.")
+                                && !owner.startsWith("java.util.concurrent.Concurrent"))
+                        || owner.startsWith("java.lang.Thread")
+                        || owner.startsWith("java.util.Timer")
+                        || Set.of("wait", "notify", "notifyAll").contains(name));
+    }
+
+    /** Properties, environment, standard streams, exit, and child processes. */
+    static DescribedPredicate<JavaAccess<?>> accessesProcess() {
+        return access("accesses the process", (owner, name) -> switch (owner) {
+            case "java.lang.System" -> !name.equals("arraycopy");
+            case "java.lang.Runtime", "java.lang.Process", "java.lang.ProcessBuilder" -> true;
+            default -> false;
+        });
+    }
+
+    static DescribedPredicate<JavaClass> sockets() {
+        return nameMatching(
+                        "java\\.net\\..*(Socket|Connection).*|java\\.net\\.http\\..*|java\\.nio\\.channels\\..*Socket.*")
+                .<JavaClass>forSubtype()
+                .as("sockets");
+    }
+
+    private interface AccessPredicate {
+        boolean test(String owner, String name);
+    }
+
+    private static DescribedPredicate<JavaAccess<?>> access(String description, AccessPredicate access) {
+        return DescribedPredicate.describe(
+                description,
+                (JavaAccess<?> found) -> access.test(found.getTargetOwner().getName(), found.getName()));
+    }
+}

@@ -1,0 +1,75 @@
+package dev.binnacle.system.architecture;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.lang.ArchRule;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The base packages from the lowest layer up, and the layers that each may use. */
+enum Layer {
+    CLI,
+    LOCAL,
+    RAFT,
+    STORE,
+    HISTORY,
+    CHECKER,
+    SPEC,
+    REPORTS,
+    WAL_FORMAT,
+    WAL_LOG,
+    WAL_CHRONICLE,
+    BACKEND,
+    TLS,
+    TRANSPORT,
+    ETCD,
+    INSPECT,
+    SIMULATION,
+    FAULTS,
+    NODE,
+    TESTING;
+
+    private List<Layer> dependencies() {
+        return switch (this) {
+            case CLI, LOCAL, RAFT, STORE, HISTORY, TLS -> List.of();
+            case SPEC, REPORTS -> List.of(CLI);
+            case CHECKER -> List.of(HISTORY);
+            case WAL_FORMAT -> List.of(RAFT);
+            case WAL_LOG -> List.of(RAFT, WAL_FORMAT);
+            case BACKEND -> List.of(STORE);
+            case ETCD -> List.of(STORE, TLS);
+            case INSPECT -> List.of(CLI, STORE, BACKEND, TLS, ETCD);
+            case WAL_CHRONICLE -> List.of(RAFT, WAL_FORMAT, WAL_LOG);
+            case TRANSPORT -> List.of(RAFT, TLS);
+            case SIMULATION -> List.of(CLI, RAFT, STORE, WAL_FORMAT, WAL_LOG, HISTORY, CHECKER, SPEC);
+            case FAULTS -> List.of(CLI, LOCAL, SIMULATION, HISTORY, CHECKER, REPORTS);
+            case TESTING -> List.of(CLI, HISTORY, CHECKER, TLS, TRANSPORT, ETCD, LOCAL, NODE);
+            case NODE -> List.of(CLI, RAFT, STORE, WAL_FORMAT, WAL_LOG, WAL_CHRONICLE, BACKEND, TLS, TRANSPORT, ETCD);
+        };
+    }
+
+    /** This layer's packages in ArchUnit's notation. */
+    String packages() {
+        return "dev.binnacle." + name().toLowerCase(Locale.ROOT).replace('_', '.') + "..";
+    }
+
+    static String[] packagesOf(Layer... layers) {
+        return Arrays.stream(layers).map(Layer::packages).toArray(String[]::new);
+    }
+
+    ArchRule usesOnlyLowerLayers() {
+        List<Layer> dependencies = dependencies();
+        Layer[] others = Stream.of(values())
+                .filter(other -> other != this && !dependencies.contains(other))
+                .toArray(Layer[]::new);
+        return noClasses()
+                .that()
+                .resideInAPackage(packages())
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(packagesOf(others))
+                .allowEmptyShould(true);
+    }
+}

@@ -1,0 +1,148 @@
+package dev.binnacle.system.architecture;
+
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.properties.HasName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Which packages may use which others, and which parts of the JDK. {@link ArchitectureRulesTest} shows that each rule
+ * finds violations.
+ */
+class LayersTest {
+    /** Only tests with real processes may use the clock of the system. */
+    private static final String REAL_PROCESSES = "dev.binnacle.system.e2e..";
+
+    /**
+     * Documented classes of the checker that lead to packages above their own: the one class for everything that can be
+     * judged, and the first names of classes that moved. No class below them may use them for that.
+     */
+    private static final DescribedPredicate<HasName> ENTRY_POINTS =
+            nameMatching("dev\\.binnacle\\.checker\\.(Checker|etcd\\.EtcdStory|etcd\\.RevisionJudge)(\\$.*)?");
+
+    private static final JavaClasses MAIN = SourceTree.mainClasses();
+    private static final JavaClasses TESTS = SourceTree.testClasses();
+
+    @ParameterizedTest
+    @EnumSource
+    void a_layer_uses_only_the_layers_below_it(Layer layer) {
+        layer.usesOnlyLowerLayers().check(MAIN);
+    }
+
+    @Test
+    void every_class_belongs_to_a_layer() {
+        // TLC finds operators written in Java only there.
+        classes()
+                .that()
+                .resideOutsideOfPackage("tlc2.overrides")
+                .should()
+                .resideInAnyPackage(Layer.packagesOf(Layer.values()))
+                .check(MAIN);
+    }
+
+    @Test
+    void this_module_is_built_after_all_others_except_the_packages() {
+        assertThat(SourceTree.modules()).endsWith(SourceTree.THIS_MODULE, "impl/distribution");
+    }
+
+    @Test
+    void packages_form_no_cycle() {
+        slices().matching("dev.binnacle.(**)")
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(ENTRY_POINTS.forSubtype(), DescribedPredicate.alwaysTrue())
+                .check(MAIN);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RAFT", "STORE"})
+    void the_core_uses_only_the_pure_part_of_the_jdk(Layer core) {
+        DeterminismRules.usesOnlyPureJdk(core).check(MAIN);
+    }
+
+    @Test
+    void the_core_does_not_access_its_process() {
+        DeterminismRules.mustNotAccess(DeterminismRules.accessesProcess(), Layer.RAFT, Layer.STORE)
+                .check(MAIN);
+    }
+
+    @Test
+    void simulated_code_reads_no_clock() {
+        DeterminismRules.mustNotAccess(
+                        DeterminismRules.readsClock(),
+                        Layer.RAFT,
+                        Layer.STORE,
+                        Layer.WAL_FORMAT,
+                        Layer.WAL_LOG,
+                        Layer.SIMULATION)
+                .check(MAIN);
+    }
+
+    @Test
+    void simulated_code_uses_only_seeded_random_numbers() {
+        DeterminismRules.mustNotAccess(
+                        DeterminismRules.usesUnseededRandom(),
+                        Layer.RAFT,
+                        Layer.STORE,
+                        Layer.WAL_FORMAT,
+                        Layer.WAL_LOG,
+                        Layer.SIMULATION)
+                .check(MAIN);
+    }
+
+    @Test
+    void simulated_code_uses_no_threads() {
+        DeterminismRules.mustNotAccess(
+                        DeterminismRules.usesThreads(),
+                        Layer.RAFT,
+                        Layer.STORE,
+                        Layer.WAL_FORMAT,
+                        Layer.WAL_LOG,
+                        Layer.SIMULATION)
+                .check(MAIN);
+    }
+
+    @Test
+    void only_network_modules_open_sockets() {
+        noClasses()
+                .that()
+                // Interfaces of the JDK for TLS have sockets as parameters.
+                .resideOutsideOfPackages(Layer.packagesOf(
+                        Layer.NODE, Layer.TRANSPORT, Layer.ETCD, Layer.LOCAL, Layer.FAULTS, Layer.TESTING, Layer.TLS))
+                .should()
+                .dependOnClassesThat(DeterminismRules.sockets())
+                .check(MAIN);
+    }
+
+    @Test
+    void no_test_sleeps() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(REAL_PROCESSES)
+                .should()
+                .accessTargetWhere(DeterminismRules.sleeps())
+                .check(TESTS);
+    }
+
+    @Test
+    void only_programs_that_measure_read_a_clock() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(REAL_PROCESSES)
+                .and()
+                .haveSimpleNameNotEndingWith("Benchmark")
+                .and()
+                .doNotHaveSimpleName("ProcessMutantSearch")
+                .should()
+                .accessTargetWhere(DeterminismRules.readsClock())
+                .check(TESTS);
+    }
+}

@@ -1,0 +1,67 @@
+package dev.binnacle.system.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Conventions for source files and READMEs. */
+class SourceConventionsTest {
+    private static final int MODULE_README_LINES_MAX = 85;
+    private static final int README_LINES_MAX = 150;
+    private static final Pattern MEANINGLESS_PACKAGE =
+            Pattern.compile("package dev\\.binnacle\\.(.*\\.)?(util|utils|common|helper|helpers|manager|impl)\\b");
+    /** Concatenated, so that the pattern does not match this file. */
+    private static final Pattern UNFINISHED_WORK = Pattern.compile("//.*\\b(TO" + "DO|FIX" + "ME|XX" + "X)\\b");
+
+    @Test
+    void every_package_of_main_is_null_marked() {
+        Stream<Path> folders = SourceTree.javaFiles().stream()
+                .filter(file -> SourceTree.nameOf(file).contains("/src/main/java/"))
+                .map(Path::getParent)
+                .distinct();
+
+        assertThat(folders).allSatisfy(folder -> {
+            Path packageInfo = folder.resolve("package-info.java");
+            assertThat(packageInfo).exists();
+            assertThat(SourceTree.read(packageInfo)).contains("@NullMarked");
+        });
+    }
+
+    @Test
+    void no_package_has_a_meaningless_name() {
+        assertThat(filesWith(MEANINGLESS_PACKAGE)).isEmpty();
+    }
+
+    @Test
+    void no_comment_marks_unfinished_work() {
+        assertThat(filesWith(UNFINISHED_WORK)).isEmpty();
+    }
+
+    @Test
+    void the_readme_of_a_module_is_short() {
+        assertThat(SourceTree.modules())
+                .map(module -> SourceTree.ROOT.resolve(module).resolve("README.md"))
+                .filteredOn(Files::exists)
+                .allSatisfy(readme ->
+                        assertThat(SourceTree.read(readme).lines()).hasSizeLessThanOrEqualTo(MODULE_README_LINES_MAX));
+    }
+
+    @Test
+    void the_root_readme_is_short() {
+        assertThat(SourceTree.read(SourceTree.ROOT.resolve("README.md")).lines())
+                .hasSizeLessThanOrEqualTo(README_LINES_MAX);
+    }
+
+    private static List<String> filesWith(Pattern pattern) {
+        return SourceTree.javaFiles().stream()
+                .filter(Files::isRegularFile)
+                .filter(file -> pattern.matcher(SourceTree.read(file)).find())
+                .map(SourceTree::nameOf)
+                .toList();
+    }
+}

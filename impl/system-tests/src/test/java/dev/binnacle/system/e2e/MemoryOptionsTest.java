@@ -1,0 +1,76 @@
+package dev.binnacle.system.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The JVM options that both launchers take from {@code jvm-options.sh}. */
+class MemoryOptionsTest {
+    private static final Path SCRIPT =
+            Path.of("../distribution/src/main/package/lib/jvm-options.sh").toAbsolutePath();
+
+    @TempDir
+    Path directory = Path.of("set by JUnit");
+
+    /** Returns the options for a member with these arguments. */
+    static List<String> options(Path workingDirectory, Map<String, String> variables, String... arguments)
+            throws IOException {
+        List<String> command = new ArrayList<>(
+                List.of("/bin/sh", "-euc", ". \"$0\"; choose_jvm_options \"$@\"; echo \"$jvm_options\"", "" + SCRIPT));
+        command.addAll(List.of(arguments));
+        ProcessBuilder shell = new ProcessBuilder(command).directory(workingDirectory.toFile());
+        shell.environment().keySet().removeIf(name -> name.startsWith("ETCD_") || name.equals("BINNACLE_JAVA_OPTS"));
+        shell.environment().putAll(variables);
+        byte[] output = shell.redirectErrorStream(true).start().getInputStream().readAllBytes();
+        return List.of(new String(output, StandardCharsets.UTF_8).strip().split(" "));
+    }
+
+    private String collector(Map<String, String> variables, String... arguments) throws IOException {
+        return options(directory, variables, arguments).stream()
+                .filter(option -> option.endsWith("GC"))
+                .findFirst()
+                .orElse("none");
+    }
+
+    private Path dataDirWithManyKeys(String name) throws IOException {
+        Path dataDir = directory.resolve(name);
+        Files.createDirectories(dataDir.resolve("member"));
+        Files.createFile(dataDir.resolve("member/many-keys"));
+        return dataDir;
+    }
+
+    @Test
+    void a_store_with_many_keys_gets_a_collector_without_long_pauses() throws IOException {
+        String large = dataDirWithManyKeys("large data").toString();
+        Path config = Files.writeString(directory.resolve("member.yml"), "name: a\ndata-dir: \"" + large + "\"\n");
+
+        assertThat(collector(Map.of(), "server")).isEqualTo("-XX:+UseSerialGC");
+        assertThat(collector(Map.of(), "server", "--data-dir", large)).isEqualTo("-XX:+UseG1GC");
+        assertThat(collector(Map.of(), "server", "-data-dir=" + large)).isEqualTo("-XX:+UseG1GC");
+        assertThat(collector(Map.of("ETCD_DATA_DIR", large), "server")).isEqualTo("-XX:+UseG1GC");
+        assertThat(collector(Map.of(), "server", "--config-file", config.toString()))
+                .isEqualTo("-XX:+UseG1GC");
+    }
+
+    @Test
+    void the_default_data_dir_has_the_name_of_the_member() throws IOException {
+        dataDirWithManyKeys("n1.etcd");
+
+        assertThat(collector(Map.of(), "server", "--name=n1")).isEqualTo("-XX:+UseG1GC");
+        assertThat(collector(Map.of(), "server")).isEqualTo("-XX:+UseSerialGC");
+    }
+
+    @Test
+    void the_users_collector_is_not_replaced() throws IOException {
+        assertThat(collector(Map.of("BINNACLE_JAVA_OPTS", "-XX:+UseZGC"), "server"))
+                .isEqualTo("none");
+    }
+}

@@ -1,0 +1,201 @@
+package dev.binnacle.system.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import com.google.protobuf.ByteString;
+import dev.binnacle.etcd.api.DefragmentRequest;
+import dev.binnacle.etcd.api.KVGrpc;
+import dev.binnacle.etcd.api.LeaseGrantRequest;
+import dev.binnacle.etcd.api.LeaseRevokeRequest;
+import dev.binnacle.etcd.api.MaintenanceGrpc;
+import dev.binnacle.etcd.api.MoveLeaderRequest;
+import dev.binnacle.etcd.api.PutRequest;
+import dev.binnacle.etcd.api.RangeRequest;
+import dev.binnacle.etcd.api.RequestOp;
+import dev.binnacle.etcd.api.SnapshotRequest;
+import dev.binnacle.etcd.api.TxnRequest;
+import dev.binnacle.local.FreePort;
+import dev.binnacle.testing.cluster.EtcdClient;
+import dev.binnacle.testing.server.Poll;
+import dev.binnacle.testing.server.RunningServer;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.BlockingClientCall;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MemoryScenarios {
+    private static final int EXIT_OUT_OF_MEMORY = 3; // of the JVM
+    private static final int VALUE_COUNT = 80;
+    private static final RangeRequest ALL = RangeRequest.newBuilder()
+            .setKey(ByteString.copyFromUtf8("a"))
+            .setRangeEnd(ByteString.copyFromUtf8("z"))
+            .build();
+    private static final PutRequest LARGE_PUT = PutRequest.newBuilder()
+            .setKey(ByteString.copyFromUtf8("k0"))
+            .setValue(ByteString.copyFrom(new byte[1_000_000]))
+            .build();
+
+    @TempDir
+    Path directory = Path.of("set by JUnit");
+
+    private static int streamedKeyCount(EtcdClient etcd) {
+        int count = 0;
+        for (var chunks = etcd.kv().withMaxInboundMessageSize(Integer.MAX_VALUE).rangeStream(ALL); chunks.hasNext(); ) {
+            count += chunks.next().getRangeResponse().getKvsCount();
+        }
+        return count;
+    }
+
+    @Test
+    void a_leader_keeps_no_object_for_each_request_that_it_has_served() throws IOException {
+        int roundCount = 400;
+        try (TestCluster cluster = new TestCluster(directory, 1, new JvmLauncher())
+                .start("--snapshot-count=50", "--snapshot-catchup-entries=10")) {
+            EtcdClient etcd = cluster.client(0);
+            for (int round = 1; round <= roundCount; round++) {
+                etcd.put("k", "v");
+                etcd.getPrefix("k");
+                etcd.lease()
+                        .leaseGrant(LeaseGrantRequest.newBuilder()
+                                .setID(round)
+                                .setTTL(60)
+                                .build());
+                Http.post(
+                        "http://127.0.0.1:" + cluster.clientPort(0) + "/v3/lease/keepalive", "{\"ID\":" + round + "}");
+                etcd.lease()
+                        .leaseRevoke(
+                                LeaseRevokeRequest.newBuilder().setID(round).build());
+            }
+            etcd.maintenance().defragment(DefragmentRequest.getDefaultInstance()); // empties the write buffer
+
+            assertThat(liveObjectsByClass(cluster.server(0).pid().orElseThrow()))
+                    .isNotEmpty()
+                    .allSatisfy((name, count) -> assertThat(count).as(name).isLessThan(roundCount));
+        }
+    }
+
+    /** Only Binnacle's own classes. */
+    private static Map<String, Integer> liveObjectsByClass(long pid) throws IOException {
+        Process jcmd = new ProcessBuilder(System.getProperty("java.home") + "/bin/jcmd", "" + pid, "GC.class_histogram")
+                .start();
+        return Pattern.compile("(\\d+) +\\d+ +(dev\\.binnacle\\S+)")
+                .matcher(new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .results()
+                .collect(Collectors.toMap(line -> line.group(2), line -> Integer.valueOf(line.group(1))));
+    }
+
+    /** The follower takes more writes than its leader has memory for. */
+    @Test
+    void writes_through_a_follower_succeed_or_are_refused_at_once() throws IOException {
+        try (TestCluster cluster = new TestCluster(directory, 2)) {
+            cluster.launch(0, new JvmLauncher("-Xmx128m"));
+            cluster.launch(1, new JvmLauncher("-Xmx1g"));
+            cluster.awaitReady(cluster.members());
+            cluster.client(cluster.awaitLeader())
+                    .maintenance()
+                    .moveLeader(MoveLeaderRequest.newBuilder()
+                            .setTargetID(cluster.memberId(0))
+                            .build());
+            var follower = KVGrpc.newFutureStub(cluster.client(1).channel());
+
+            assertServedOrRefused(100, () -> follower.put(LARGE_PUT), "too many requests");
+        }
+    }
+
+    @Test
+    void a_member_outlives_calls_that_together_need_several_times_its_heap() throws IOException {
+        var launcher = new JvmLauncher("-Xmx128m", "-XX:+ExitOnOutOfMemoryError");
+        try (TestCluster cluster = new TestCluster(directory, 1, launcher).start()) {
+            EtcdClient etcd = cluster.client(0);
+            IntStream.range(0, 10).forEach(i -> etcd.put("k" + i, "x".repeat(1_000_000)));
+            var keys = KVGrpc.newFutureStub(etcd.channel()).withMaxInboundMessageSize(Integer.MAX_VALUE);
+            TxnRequest writeAndRead = TxnRequest.newBuilder()
+                    .addSuccess(RequestOp.newBuilder()
+                            .setRequestPut(PutRequest.newBuilder().setKey(ALL.getKey())))
+                    .addSuccess(RequestOp.newBuilder().setRequestRange(ALL))
+                    .build();
+
+            assertServedOrRefused(40, () -> keys.txn(writeAndRead), "no memory for its response");
+            assertServedOrRefused(150, () -> keys.put(LARGE_PUT), "too many requests");
+            List<BlockingClientCall<?, ?>> unread = new ArrayList<>();
+            for (int i = 0; i < 40; i++) {
+                unread.add(MaintenanceGrpc.newBlockingV2Stub(etcd.channel())
+                        .snapshot(SnapshotRequest.getDefaultInstance()));
+                unread.add(KVGrpc.newBlockingV2Stub(etcd.channel()).rangeStream(ALL));
+            }
+            assertThat(unread.stream().map(call -> catchThrowable(call::read)).filter(Objects::nonNull))
+                    .isNotEmpty()
+                    .allSatisfy(failure -> assertThat(failure).hasMessageFindingMatch("too many requests|no memory"));
+            etcd.put("small", "writes go on");
+
+            unread.forEach(call -> call.cancel("done", null));
+            assertThat(Poll.await("free memory", () -> streamedKeyCount(etcd))).isEqualTo(12);
+        }
+    }
+
+    private static void assertServedOrRefused(int callCount, Supplier<Future<?>> start, String refusal) {
+        for (Future<?> call : Stream.generate(start).limit(callCount).toList()) {
+            Throwable failure = catchThrowable(call::get);
+            if (failure != null) {
+                assertThat(failure).hasMessageContaining(refusal);
+            }
+        }
+    }
+
+    /** If it did not end, it would run on without the threads that failed. */
+    @Test
+    void a_member_refuses_a_range_larger_than_its_heap_and_ends_with_one_line_when_keys_fill_it() throws IOException {
+        int port = FreePort.next();
+        String client = "http://127.0.0.1:" + port;
+        String peer = "http://127.0.0.1:" + FreePort.next();
+        List<String> options = new ArrayList<>(
+                MemoryOptionsTest.options(directory, Map.of("BINNACLE_JAVA_OPTS", "-Xmx64m"), "server"));
+        options.add("-Xmx64m");
+        RunningServer member = new JvmLauncher(options)
+                .launch(List.of(
+                        "--data-dir=" + directory.resolve("data"),
+                        "--listen-client-urls=" + client,
+                        "--advertise-client-urls=" + client,
+                        "--listen-peer-urls=" + peer,
+                        "--initial-advertise-peer-urls=" + peer,
+                        "--initial-cluster=default=" + peer));
+        member.awaitReady();
+
+        try (member;
+                EtcdClient etcd = new EtcdClient(port)) {
+            for (int i = 0; i < VALUE_COUNT; i++) {
+                etcd.put("k" + i, "x".repeat(1_000_000));
+            }
+            assertThatThrownBy(() -> etcd.getPrefix("k")).hasMessageContaining("too large for the member's heap");
+            assertThat(etcd.getPrefix("k79").getCount()).isOne();
+            assertThat(Http.post(client + "/v3/kv/range", "{\"key\":\"aw==\",\"range_end\":\"bA==\",\"limit\":5}"))
+                    .contains("response is too large");
+            // The chunks grow with the small values, until one with large values exceeds the limit.
+            IntStream.range(0, 30).forEach(i -> etcd.put("a" + i, ""));
+            assertThat(streamedKeyCount(etcd)).isEqualTo(30 + VALUE_COUNT);
+
+            assertThatThrownBy(() ->
+                            IntStream.range(0, VALUE_COUNT).forEach(i -> etcd.put(i + "k".repeat(1_000_000), "")))
+                    .isInstanceOf(StatusRuntimeException.class);
+            assertThat(member.awaitExit()).isEqualTo(EXIT_OUT_OF_MEMORY);
+        }
+
+        assertThat(member.log().lines().filter(line -> line.contains("OutOfMemoryError")))
+                .containsExactly("Terminating due to java.lang.OutOfMemoryError: Java heap space");
+    }
+}

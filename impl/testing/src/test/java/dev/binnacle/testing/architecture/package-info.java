@@ -1,5 +1,0 @@
-/** Rules for all modules: layers, determinism, sizes and conventions. */
-@NullMarked
-package dev.binnacle.testing.architecture;
-
-import org.jspecify.annotations.NullMarked;
