@@ -521,6 +521,11 @@
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>3.6.1</version>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
           <artifactId>versions-maven-plugin</artifactId>
           <version>2.18.0</version>
         </plugin>
@@ -656,6 +661,42 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- One setting for the seeds of all properties. As a module, it would keep the others from building alone. -->
+      <id>has-tests</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/test/java</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>property-seeds</id>
+                <goals>
+                  <goal>add-test-source</goal>
+                  <goal>add-test-resource</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>${root.dir}/impl/system-tests/src/seeds/java</source>
+                  </sources>
+                  <resources>
+                    <resource>
+                      <directory>${root.dir}/impl/system-tests/src/seeds/resources</directory>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- Runs the tests tagged "slow" instead of the others; with -Dgroups=exhaustive, the longest ones. -->
       <id>slow</id>

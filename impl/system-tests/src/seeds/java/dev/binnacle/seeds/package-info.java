@@ -1,0 +1,5 @@
+/** The seeds of all property tests of this project. */
+@NullMarked
+package dev.binnacle.seeds;
+
+import org.jspecify.annotations.NullMarked;
