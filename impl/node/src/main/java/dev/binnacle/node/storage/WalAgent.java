@@ -130,8 +130,10 @@ public final class WalAgent implements Agent {
             long startNs = System.nanoTime();
             log.force();
             metrics.recordSync(System.nanoTime() - startNs);
-            needsSync = false;
+        } else if (needsSync) {
+            log.flush(); // what is acknowledged must still survive the end of this process
         }
+        needsSync = false;
         if (persistedId != appendedId) {
             persistedId = appendedId;
             consensusSignal.wake();

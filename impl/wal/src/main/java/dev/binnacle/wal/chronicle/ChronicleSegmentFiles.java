@@ -1,6 +1,7 @@
 package dev.binnacle.wal.chronicle;
 
 import dev.binnacle.raft.Invariant;
+import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.RecordCodec;
 import dev.binnacle.wal.format.RecordHeader;
 import dev.binnacle.wal.format.WalStorage;
@@ -19,6 +20,7 @@ import net.openhft.chronicle.bytes.SyncMode;
 import net.openhft.chronicle.queue.ExcerptAppender;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
+import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueStore;
 import net.openhft.chronicle.wire.DocumentContext;
 import net.openhft.posix.PosixAPI;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -50,6 +52,8 @@ final class ChronicleSegmentFiles implements SegmentFiles {
     private @Nullable SingleChronicleQueue queue;
     private @Nullable ExcerptAppender appender;
     private @Nullable PreallocatedFile file;
+    private @Nullable SingleChronicleQueueStore store; // Chronicle's view of the same file
+    private long headerPosition;
     private long firstUnsealedSegment = Long.MAX_VALUE;
     private long writtenBytes;
     private long forcedBytes;
@@ -133,12 +137,14 @@ final class ChronicleSegmentFiles implements SegmentFiles {
                 .build();
         appender = queue.createAppender();
         appender.singleThreadedCheckDisabled(true); // opened by one thread, then handed to the WAL agent
+        storage.delete(metadata); // it stays mapped, and without a name nothing can cut it off or change it
     }
 
     @Override
     public void write(RecordHeader header, byte[] payload, int payloadBytes) throws IOException {
         int recordBytes = RecordCodec.recordBytes(payloadBytes);
         activeFile().ensureAllocated(writtenBytes + FRAMING_BYTES_MAX + recordBytes);
+        requireUnchangedHeader();
         try (DocumentContext document =
                 Objects.requireNonNull(appender, "a segment has begun").writingDocument()) {
             try {
@@ -152,6 +158,25 @@ final class ChronicleSegmentFiles implements SegmentFiles {
                 throw e;
             }
         }
+        rememberHeader();
+    }
+
+    /**
+     * Chronicle takes the place of the next record from the header of the file, which has no checksum. With a flipped
+     * bit there it would overwrite records, or map terabytes.
+     */
+    private void requireUnchangedHeader() {
+        if (store != null && store.writePosition() != headerPosition) {
+            throw new LogDamagedException(file(cycle.number()), "has a header that was changed while the log was open");
+        }
+    }
+
+    private void rememberHeader() {
+        if (store == null) {
+            SingleChronicleQueue open = Objects.requireNonNull(queue, "a segment has begun");
+            store = open.storeForCycle(open.cycle(), open.epoch(), false, null);
+        }
+        headerPosition = store.writePosition();
     }
 
     /** Checks that Chronicle writes to the file that this class forces, and that it has the expected name. */
@@ -205,6 +230,7 @@ final class ChronicleSegmentFiles implements SegmentFiles {
 
     @Override
     public void close() throws IOException {
+        closeFile();
         if (appender != null) {
             appender.close();
             appender = null;
@@ -213,14 +239,18 @@ final class ChronicleSegmentFiles implements SegmentFiles {
             queue.close();
             queue = null;
         }
-        closeFile();
     }
 
-    private PreallocatedFile activeFile() {
+    @Override
+    public PreallocatedFile activeFile() {
         return Objects.requireNonNull(file, "a segment has begun");
     }
 
     private void closeFile() throws IOException {
+        if (store != null) {
+            store.close();
+            store = null;
+        }
         if (file != null) {
             file.close();
             file = null;

@@ -3,6 +3,7 @@ package dev.binnacle.wal.chronicle;
 import dev.binnacle.wal.format.RecordHeader;
 import dev.binnacle.wal.format.WalStorage;
 import dev.binnacle.wal.log.PlainSegmentFiles;
+import dev.binnacle.wal.log.PreallocatedFile;
 import dev.binnacle.wal.log.SegmentFiles;
 import dev.binnacle.wal.log.WalConfig;
 import java.io.IOException;
@@ -79,6 +80,11 @@ final class MixedSegmentFiles implements SegmentFiles {
     @Override
     public void force() throws IOException {
         active.force();
+    }
+
+    @Override
+    public PreallocatedFile activeFile() {
+        return active.activeFile();
     }
 
     @Override

@@ -22,7 +22,12 @@ final class SegmentRollCycle implements RollCycle, TimeProvider {
 
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss'W.cq4'");
     private static final int CYCLE_MS = 1000; // the shortest that Chronicle supports
-    private static final RollCycleArithmetic ARITHMETIC = RollCycleArithmetic.of(1024, 64);
+
+    /**
+     * Only the first record of a segment gets into Chronicle's index. The log does not read the index, and to extend it
+     * Chronicle would follow addresses in the file that have no checksum.
+     */
+    private static final RollCycleArithmetic ARITHMETIC = RollCycleArithmetic.of(16, 1 << 24);
 
     private long number;
 

@@ -3,13 +3,16 @@ package dev.binnacle.wal.format;
 import org.jspecify.annotations.Nullable;
 
 /** The log cannot be opened or written. The message is one line with the file, the index and what to do. */
-public final class WalException extends RuntimeException {
+public sealed class WalException extends RuntimeException permits LogDamagedException {
     private static final long serialVersionUID = 1;
 
     private final Reason reason;
 
     public WalException(Reason reason, String message, @Nullable Throwable cause) {
         super(message, cause);
+        if ((reason == Reason.DAMAGED) != (getClass() == LogDamagedException.class)) {
+            throw new IllegalArgumentException("damage is reported as a LogDamagedException, and nothing else is");
+        }
         this.reason = reason;
     }
 
@@ -22,7 +25,9 @@ public final class WalException extends RuntimeException {
         LOCKED,
         /** The directory belongs to another cluster or member, or its log has another format. */
         FOREIGN,
-        /** Durable data is missing or was changed. */
+        /** A later release has written the log, in a format that this one cannot read. */
+        NEWER_FORMAT,
+        /** Durable data is missing or was changed. The exception is a {@link LogDamagedException}. */
         DAMAGED,
         /** The disk is full. No acknowledged data is lost. */
         DISK_FULL,

@@ -1,5 +1,6 @@
 package dev.binnacle.wal.log;
 
+import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.RecordCodec;
 import dev.binnacle.wal.format.WalException;
 import dev.binnacle.wal.format.WalException.Reason;
@@ -23,18 +24,43 @@ import java.util.zip.CRC32C;
 public record IdentityFile(WalIdentity identity, String kind) {
     private static final String NAME = "identity";
     private static final int SIZE_BYTES_MAX = 1 << 10;
-    private static final String FIRST_LINE = "binnacle write-ahead log, version " + RecordCodec.VERSION;
+    private static final String VERSION_PREFIX = "binnacle write-ahead log, version ";
+    private static final String FIRST_LINE = VERSION_PREFIX + RecordCodec.VERSION;
 
-    /** Reads the file in {@code directory}. Returns nothing if the directory has none. */
+    /**
+     * Reads the file in {@code directory}. Returns nothing if no log was created there.
+     *
+     * @throws LogDamagedException if the file is damaged, or is missing although the log was in use
+     * @throws WalException if the log has a newer format
+     */
     public static Optional<IdentityFile> read(WalStorage storage, Path directory) throws IOException {
         Path file = directory.resolve(NAME);
         if (!storage.exists(file)) {
+            if (storage.exists(directory)
+                    && ConfirmedEnd.among(storage.list(directory)).isAfterCreation()) {
+                throw new LogDamagedException(directory, "was in use but has no identity file");
+            }
             return Optional.empty();
         }
         String text = text(storage, file);
-        return Optional.of(parse(text)
-                .orElseThrow(() ->
-                        new WalException(Reason.DAMAGED, file + " is damaged; " + LogRecovery.DAMAGE_REMEDY, null)));
+        requireKnownVersion(file, text);
+        return Optional.of(parse(text).orElseThrow(() -> new LogDamagedException(file, "is damaged")));
+    }
+
+    /** Every version keeps the first line and the checksum in the last, so that it is not mistaken for damage. */
+    private static void requireKnownVersion(Path file, String text) {
+        String firstLine = text.lines().findFirst().orElse("");
+        String lines = text.substring(0, text.lastIndexOf("\ncrc32c ") + 1);
+        if (firstLine.startsWith(VERSION_PREFIX)
+                && !firstLine.equals(FIRST_LINE)
+                && withChecksum(lines).equals(text)) {
+            throw new WalException(
+                    Reason.NEWER_FORMAT,
+                    file + " belongs to a log of version " + firstLine.substring(VERSION_PREFIX.length())
+                            + ", and this release reads only version " + RecordCodec.VERSION
+                            + "; start the release that wrote it, or a later one",
+                    null);
+        }
     }
 
     private static String text(WalStorage storage, Path path) throws IOException {
@@ -81,8 +107,11 @@ public record IdentityFile(WalIdentity identity, String kind) {
     }
 
     private String text() {
-        String lines = FIRST_LINE + "\ncluster " + Long.toHexString(identity.clusterId()) + "\nmember "
-                + Long.toHexString(identity.memberId()) + "\nwritten by " + kind + "\n";
+        return withChecksum(FIRST_LINE + "\ncluster " + Long.toHexString(identity.clusterId()) + "\nmember "
+                + Long.toHexString(identity.memberId()) + "\nwritten by " + kind + "\n");
+    }
+
+    private static String withChecksum(String lines) {
         CRC32C crc32c = new CRC32C();
         crc32c.update(lines.getBytes(StandardCharsets.ISO_8859_1));
         return lines + String.format(Locale.ROOT, "crc32c %08x\n", crc32c.getValue());

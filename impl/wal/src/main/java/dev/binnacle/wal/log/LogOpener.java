@@ -1,6 +1,7 @@
 package dev.binnacle.wal.log;
 
 import dev.binnacle.raft.Entry;
+import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.RecordCodec;
 import dev.binnacle.wal.format.RecordKind;
 import dev.binnacle.wal.format.RecordScanner;
@@ -39,7 +40,8 @@ public final class LogOpener {
             List<Entry> entries,
             EntryPositions positions,
             List<ClosedSegment> segments,
-            long lastSegment) {}
+            long lastSegment,
+            ConfirmedEnd confirmed) {}
 
     public WriteAheadLog open() {
         try {
@@ -89,7 +91,8 @@ public final class LogOpener {
                     config,
                     storage,
                     segments,
-                    new ExistingLog(new LogState(), List.of(), new EntryPositions(), List.of(), 0),
+                    new ExistingLog(
+                            new LogState(), List.of(), new EntryPositions(), List.of(), 0, ConfirmedEnd.among(files())),
                     lock);
             log.startNewSegment();
             identity.write(directory, storage);
@@ -113,7 +116,7 @@ public final class LogOpener {
         for (Path file : files()) {
             String name = String.valueOf(file.getFileName());
             if (name.endsWith(".discard")) {
-                throw LogRecovery.damagedException(file, "is a segment that Chronicle Queue discarded as unreadable");
+                throw new LogDamagedException(file, "is a segment that Chronicle Queue discarded as unreadable");
             }
             if (name.endsWith(".precreated")) {
                 storage.delete(file);
@@ -135,9 +138,10 @@ public final class LogOpener {
 
     private ExistingLog recover(List<Long> numbers) throws IOException {
         if (numbers.isEmpty()) {
-            throw LogRecovery.damagedException(directory, "has an identity but no segment");
+            throw new LogDamagedException(directory, "has an identity but no segment");
         }
-        LogRecovery recovery = new LogRecovery(storage, new RecordCodec(config.identity()), segments);
+        ConfirmedEnd confirmed = ConfirmedEnd.among(files());
+        LogRecovery recovery = new LogRecovery(storage, new RecordCodec(config.identity()), segments, confirmed);
         LogReplay replay = recovery.recover(numbers);
         List<ClosedSegment> closedSegments = recovery.closedSegments();
         return new ExistingLog(
@@ -145,7 +149,8 @@ public final class LogOpener {
                 replay.entries(),
                 recovery.positions(),
                 closedSegments,
-                closedSegments.get(closedSegments.size() - 1).number());
+                closedSegments.get(closedSegments.size() - 1).number(),
+                confirmed);
     }
 
     /**
@@ -155,7 +160,7 @@ public final class LogOpener {
     private void deleteUnfinishedCreation(List<Long> numbers) throws IOException {
         for (long number : numbers) {
             if (number != 1 || !holdsNoLogData(segments.file(number))) {
-                throw LogRecovery.damagedException(directory, "has segments but no identity file");
+                throw new LogDamagedException(directory, "has segments but no identity file");
             }
             storage.delete(segments.file(number));
         }

@@ -1,13 +1,12 @@
 package dev.binnacle.wal.log;
 
 import dev.binnacle.raft.Invariant;
+import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.RecordCodec;
 import dev.binnacle.wal.format.RecordHeader;
 import dev.binnacle.wal.format.RecordKind;
 import dev.binnacle.wal.format.RecordScanner;
 import dev.binnacle.wal.format.SegmentStart;
-import dev.binnacle.wal.format.WalException;
-import dev.binnacle.wal.format.WalException.Reason;
 import dev.binnacle.wal.format.WalStorage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,26 +21,27 @@ import org.jspecify.annotations.Nullable;
  * <p>Records have consecutive sequences. A gap means either that a crash interrupted writes that were not yet
  * acknowledged, or that acknowledged data was lost. Each of these proves a loss: a later segment, because a segment
  * starts only when all previous records are durable; a later record whose {@code syncedThrough} lies after the gap; an
- * entry that is in neither a segment nor the snapshot. After a loss the member must not start, since it may have lost a
- * vote or an acknowledged entry. Otherwise the log ends at the gap.
+ * entry that is in neither a segment nor the snapshot; a log that ends before its {@link ConfirmedEnd}. After a loss the
+ * member must not start, since it may have lost a vote or an acknowledged entry. Otherwise the log ends at the gap.
  */
 final class LogRecovery {
-    static final String DAMAGE_REMEDY =
-            "do not start this member on this data: remove it from the cluster, delete its data directory and add it"
-                    + " again as a new member (for the only member of a cluster: restore a snapshot)";
-
     /** Stands for the last sequence of the newest segment, which is unknown. */
     private static final long NO_LATER_SEGMENT = Long.MAX_VALUE;
 
     private static final int REWRITE_CHUNK_BYTES = 64 << 10;
 
+    /** Longer than any run of zeros directly after a record that another record follows. */
+    private static final int UNUSED_BYTES_MIN = 256;
+
     private final WalStorage storage;
     private final RecordCodec codec;
     private final SegmentFiles segments;
+    private final ConfirmedEnd confirmed;
     private final List<ClosedSegment> closedSegments = new ArrayList<>();
     private final EntryPositions positions = new EntryPositions();
 
-    LogRecovery(WalStorage storage, RecordCodec codec, SegmentFiles segments) {
+    LogRecovery(WalStorage storage, RecordCodec codec, SegmentFiles segments, ConfirmedEnd confirmed) {
+        this.confirmed = confirmed;
         this.storage = storage;
         this.codec = codec;
         this.segments = segments;
@@ -76,8 +76,9 @@ final class LogRecovery {
         }
         List<SegmentOpening> unfinished = removeUnfinished(openings);
         if (openings.isEmpty()) {
-            throw damagedException(segments.file(numbers.get(0)), "does not begin with a valid record");
+            throw new LogDamagedException(segments.file(numbers.get(0)), "does not begin with a valid record");
         }
+        requireConfirmedSegment(openings.get(openings.size() - 1).number, numbers);
         List<SegmentOpening> replaced = removeReplaced(openings);
         LogReplay replay = new LogReplay(snapshotIndexOfLast(openings));
         for (int i = 0; i < openings.size(); i++) {
@@ -96,8 +97,18 @@ final class LogRecovery {
         for (int i = 1; i < numbers.size(); i++) {
             long expected = numbers.get(i - 1) + 1;
             if (numbers.get(i) != expected) {
-                throw damagedException(segments.file(expected), "is missing, although later segments exist");
+                throw new LogDamagedException(segments.file(expected), "is missing, although later segments exist");
             }
+        }
+    }
+
+    private void requireConfirmedSegment(long newestValid, List<Long> numbers) {
+        if (newestValid < confirmed.segment()) {
+            long lost = newestValid + 1;
+            throw new LogDamagedException(
+                    segments.file(lost),
+                    (numbers.contains(lost) ? "does not begin with a valid record" : "is missing")
+                            + ", although the disk had confirmed it");
         }
     }
 
@@ -160,18 +171,18 @@ final class LogRecovery {
         Path path = segments.file(opening.number);
         SegmentStart start = opening.start;
         if (start == null) {
-            throw damagedException(path, "does not begin with a valid record, although later segments exist");
+            throw new LogDamagedException(path, "does not begin with a valid record, although later segments exist");
         }
         if (isFirst) {
             replay.startFirstSegment(opening.header, start);
         } else if (!replay.startNextSegment(opening.header, start)) {
-            throw damagedException(path, "contradicts the segments before it");
+            throw new LogDamagedException(path, "contradicts the segments before it");
         }
         long lastSequence = next == null ? NO_LATER_SEGMENT : next.header.sequence - 1;
         try (RecordScanner scanner = new RecordScanner(storage, path, codec)) {
             readChain(scanner, opening.number, lastSequence, replay);
         }
-        closedSegments.add(new ClosedSegment(opening.number, replay.highestIndex()));
+        closedSegments.add(new ClosedSegment(opening.number, opening.header.sequence, replay.highestIndex()));
     }
 
     /** Applies the records of a segment up to the first gap, then searches the rest of the file for a proof of loss. */
@@ -181,8 +192,10 @@ final class LogRecovery {
         boolean isUnbroken = true;
         long batchOffset = 0;
         long endOffset = 0;
+        long lastRecordEnd = 0;
         while (state.lastSequence < lastSequence && scanner.next()) {
             RecordHeader header = scanner.header();
+            lastRecordEnd = scanner.endOffset();
             state.syncedThrough = Math.max(state.syncedThrough, header.syncedThrough);
             isUnbroken = isUnbroken && header.sequence <= state.lastSequence + 1;
             if (header.kind == RecordKind.SEGMENT_START) {
@@ -192,7 +205,7 @@ final class LogRecovery {
                 continue;
             }
             if (!replay.apply(scanner)) {
-                throw damagedException(
+                throw new LogDamagedException(
                         path,
                         "holds record " + header.sequence + " (index " + header.index
                                 + "), which contradicts the records before it");
@@ -208,7 +221,28 @@ final class LogRecovery {
             throw damagedAfterLastEntry(path, replay);
         }
         if (lastSequence == NO_LATER_SEGMENT) {
+            if (state.lastSequence < confirmed.sequence() || isCutOff(number, lastRecordEnd)) {
+                throw damagedAfterLastEntry(path, replay);
+            }
             makeDurable(path, batchOffset, state.lastSequence > state.syncedThrough ? endOffset : batchOffset);
+        }
+    }
+
+    /**
+     * Whether the file is shorter than the disk had confirmed, which no crash causes, and records may be lost with its
+     * end. None are lost if the last record is still followed by preallocated zeros.
+     */
+    private boolean isCutOff(long number, long lastRecordEnd) throws IOException {
+        if (number != confirmed.segment()) {
+            return false;
+        }
+        try (WalStorage.StorageFile file = storage.openReadOnly(segments.file(number))) {
+            if (file.read(ByteBuffer.allocate(1), confirmed.sizeBytes() - 1) > 0) {
+                return false;
+            }
+            ByteBuffer after = ByteBuffer.allocate(UNUSED_BYTES_MIN);
+            file.read(after, lastRecordEnd);
+            return !after.flip().equals(ByteBuffer.allocate(UNUSED_BYTES_MIN));
         }
     }
 
@@ -247,21 +281,17 @@ final class LogRecovery {
     private void requireNoMissingEntry(SegmentOpening first, LogReplay replay) {
         long missing = replay.firstMissingIndex();
         if (missing > 0) {
-            throw damagedException(
+            throw new LogDamagedException(
                     segments.file(first.number),
                     "is the oldest segment, but entry " + missing + " is neither in the snapshot nor in any segment");
         }
     }
 
-    private static WalException damagedAfterLastEntry(Path path, LogReplay replay) {
+    private static LogDamagedException damagedAfterLastEntry(Path path, LogReplay replay) {
         LogState state = replay.state();
-        return damagedException(
+        return new LogDamagedException(
                 path,
                 "is damaged after entry " + state.lastIndex + " (record " + state.lastSequence
                         + "): durable records are missing or were changed");
-    }
-
-    static WalException damagedException(Path path, String problem) {
-        return new WalException(Reason.DAMAGED, path + " " + problem + "; " + DAMAGE_REMEDY, null);
     }
 }

@@ -103,7 +103,8 @@ public final class PlainSegmentFiles implements SegmentFiles {
         }
     }
 
-    private PreallocatedFile activeFile() {
+    @Override
+    public PreallocatedFile activeFile() {
         Invariant.check(file != null, "a segment has begun");
         return Objects.requireNonNull(file);
     }

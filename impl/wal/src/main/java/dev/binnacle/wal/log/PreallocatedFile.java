@@ -22,6 +22,7 @@ public final class PreallocatedFile implements Closeable {
     private final Path path;
     private final WalStorage.StorageFile file;
     private final ByteBuffer zeros;
+    private final ByteBuffer lastByte = ByteBuffer.allocateDirect(1);
     private long allocatedBytes;
     private long forcedSizeBytes;
     private boolean isDirectoryEntryDurable;
@@ -53,6 +54,15 @@ public final class PreallocatedFile implements Closeable {
             }
             allocatedBytes += zeros.capacity();
         }
+    }
+
+    long allocatedBytes() {
+        return allocatedBytes;
+    }
+
+    /** Whether something else has cut off the file. A store through a mapping could then end the process (SIGBUS). */
+    boolean isTruncated() throws IOException {
+        return file.read(lastByte.clear(), allocatedBytes - 1) < 0;
     }
 
     public void write(ByteBuffer source, long position) throws IOException {

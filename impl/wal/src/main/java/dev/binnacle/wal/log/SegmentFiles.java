@@ -37,6 +37,9 @@ public interface SegmentFiles {
     /** Makes all records written to the newest segment durable. */
     void force() throws IOException;
 
+    /** Returns the file of the newest segment. */
+    PreallocatedFile activeFile();
+
     /** Returns the number of bytes used in the newest segment. */
     long writtenBytes();
 

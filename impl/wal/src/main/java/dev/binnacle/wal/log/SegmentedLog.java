@@ -4,6 +4,7 @@ import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Invariant;
 import dev.binnacle.raft.SnapshotMeta;
+import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.RecordCodec;
 import dev.binnacle.wal.format.RecordHeader;
 import dev.binnacle.wal.format.RecordKind;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Each start of the member starts a segment, so no record is ever written after a torn tail.
  *   <li>Each force is followed by an unforced sync mark, which proves it. The mark has no sequence of its own, so it
  *       may be lost.
+ *   <li>After a force that made a segment or its growth durable, and at the close, the {@link ConfirmedEnd} follows.
  *   <li>A failed write or force is final: the operating system may have dropped the data and report success for the
  *       next force.
  * </ul>
@@ -51,7 +53,10 @@ final class SegmentedLog implements WriteAheadLog {
     private final EntryPositions positions;
     private final EntryReader reader;
     private final Deque<ClosedSegment> closedSegments;
+    private final LogVerifier verifier;
+    private ConfirmedEnd confirmed;
     private long activeSegment;
+    private long activeFirstSequence;
     private long activeHighestIndex;
     private long appendedBytes;
     private boolean isForced = true;
@@ -80,6 +85,9 @@ final class SegmentedLog implements WriteAheadLog {
         this.reader = new EntryReader(storage, segments, config.identity(), positions);
         this.closedSegments = new ArrayDeque<>(found.segments());
         this.activeSegment = found.lastSegment();
+        this.confirmed = found.confirmed();
+        this.verifier = new LogVerifier(config, storage, segments);
+        closedSegments.forEach(segment -> verifier.onSegmentStarted(segment.number(), segment.firstSequence()));
     }
 
     /** Starts the first segment of this start of the member. It is durable when this returns. */
@@ -104,6 +112,7 @@ final class SegmentedLog implements WriteAheadLog {
         checkAppend(hardState, entries);
         recovered = null;
         try {
+            requireWholeFile();
             startSegmentIfNeeded(entries);
             if (hardState != null) {
                 write(withCommitIndexBefore(entries, hardState));
@@ -240,6 +249,23 @@ final class SegmentedLog implements WriteAheadLog {
         appendedBytes += RecordCodec.recordBytes(payloadBytes);
     }
 
+    private void requireWholeFile() throws IOException {
+        if (segments.activeFile().isTruncated()) {
+            throw new LogDamagedException(segments.file(activeSegment), "was cut off while the log was open");
+        }
+    }
+
+    @Override
+    public void flush() {
+        checkUsable();
+        try {
+            segments.flush();
+            writtenBytes = appendedBytes;
+        } catch (IOException | RuntimeException | InternalError e) {
+            throw fail(e);
+        }
+    }
+
     @Override
     public void force() {
         checkUsable();
@@ -254,10 +280,14 @@ final class SegmentedLog implements WriteAheadLog {
     }
 
     private void forceActive() throws IOException {
+        requireWholeFile();
         segments.force();
+        requireWholeFile();
         writtenBytes = appendedBytes;
         isForced = true;
         state.syncedThrough = state.lastSequence;
+        verifier.onDurable(state.lastSequence);
+        confirmGrowth();
         header.kind = RecordKind.SYNC_MARK;
         header.entryKind = 0;
         header.index = state.lastIndex;
@@ -267,15 +297,34 @@ final class SegmentedLog implements WriteAheadLog {
         segments.flush();
     }
 
+    /** Only a new segment is worth a second force. The kernel stores the other names within seconds. */
+    private void confirmGrowth() throws IOException {
+        boolean isNewSegment = activeSegment != confirmed.segment();
+        long sizeBytes = segments.activeFile().allocatedBytes();
+        if (isNewSegment || sizeBytes > confirmed.sizeBytes()) {
+            confirm(new ConfirmedEnd(activeSegment, state.syncedThrough, sizeBytes));
+        }
+        if (isNewSegment) {
+            storage.forceDirectoryEntry(confirmed.file(config.directory()));
+        }
+    }
+
+    private void confirm(ConfirmedEnd end) throws IOException {
+        end.replace(confirmed, storage, config.directory());
+        confirmed = end;
+    }
+
     private void rollSegment(boolean replacesAll, int payloadBytesMax) throws IOException {
         Invariant.check(isForced, "all records are durable before the next segment starts");
-        closedSegments.addLast(new ClosedSegment(activeSegment, activeHighestIndex));
+        closedSegments.addLast(new ClosedSegment(activeSegment, activeFirstSequence, activeHighestIndex));
         startSegment(activeSegment + 1, replacesAll, payloadBytesMax);
     }
 
     private void startSegment(long number, boolean replacesAll, int payloadBytesMax) throws IOException {
         activeSegment = number;
+        activeFirstSequence = state.lastSequence + 1;
         activeHighestIndex = 0;
+        verifier.onSegmentStarted(number, activeFirstSequence);
         segments.startSegment(number, payloadBytesMax);
         header.kind = RecordKind.SEGMENT_START;
         header.entryKind = 0;
@@ -306,6 +355,7 @@ final class SegmentedLog implements WriteAheadLog {
                 snapshot.index());
         recovered = null;
         runOrFail(() -> {
+            requireWholeFile();
             header.kind = RecordKind.SNAPSHOT_MARK;
             header.entryKind = 0;
             header.index = snapshot.index();
@@ -328,6 +378,7 @@ final class SegmentedLog implements WriteAheadLog {
                 state.snapshot.index());
         recovered = null;
         runOrFail(() -> {
+            requireWholeFile();
             if (!isForced) {
                 forceActive(); // the directory entries of segments become durable in order
             }
@@ -348,6 +399,7 @@ final class SegmentedLog implements WriteAheadLog {
         while (!closedSegments.isEmpty() && closedSegments.getFirst().highestIndex() <= throughIndex) {
             deletedThrough = closedSegments.removeFirst().number();
             Path file = segments.file(deletedThrough);
+            verifier.beforeDeletion(deletedThrough);
             storage.delete(file);
             storage.forceDirectoryEntry(file);
         }
@@ -364,6 +416,11 @@ final class SegmentedLog implements WriteAheadLog {
     }
 
     @Override
+    public boolean verifyNext(int sizeBytesMax) throws IOException {
+        return verifier.verifyNext(sizeBytesMax);
+    }
+
+    @Override
     public long writtenBytes() {
         return writtenBytes;
     }
@@ -375,11 +432,21 @@ final class SegmentedLog implements WriteAheadLog {
 
     @Override
     public void close() {
-        try {
+        confirmLastForce();
+        try (lock) {
             segments.close();
-            lock.close();
         } catch (IOException e) {
             throw fail(e);
+        }
+    }
+
+    private void confirmLastForce() {
+        if (failure == null && state.syncedThrough > confirmed.sequence()) {
+            try {
+                confirm(new ConfirmedEnd(confirmed.segment(), state.syncedThrough, confirmed.sizeBytes()));
+            } catch (IOException e) {
+                failure = fail(e); // not thrown: no data is lost, and the earlier end stays true
+            }
         }
     }
 

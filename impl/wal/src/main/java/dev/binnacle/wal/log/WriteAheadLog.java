@@ -3,6 +3,7 @@ package dev.binnacle.wal.log;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.SnapshotMeta;
+import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.WalException;
 import java.io.IOException;
 import java.util.List;
@@ -14,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Callers can group commits: append several batches, force once, and then acknowledge them all. Methods that access
  * the disk throw {@link WalException} if that fails. Such a failure is final: nothing appended after the last
- * successful {@link #force()} may be acknowledged, and all later calls throw the same exception.
+ * successful {@link #force()} may be acknowledged, and all later calls throw the same exception. It is a
+ * {@link LogDamagedException} if the files were cut off or deleted under the open log.
  */
 public interface WriteAheadLog extends AutoCloseable {
     /**
@@ -31,6 +33,9 @@ public interface WriteAheadLog extends AutoCloseable {
      * @param entries ascending without gaps, the first one at most one after the last index of the log; may be empty
      */
     void append(@Nullable HardState hardState, List<Entry> entries);
+
+    /** Hands everything appended so far to the operating system: it survives this process, but not a power loss. */
+    void flush();
 
     /** Makes everything appended so far durable. */
     void force();
@@ -57,7 +62,18 @@ public interface WriteAheadLog extends AutoCloseable {
      */
     List<Entry> read(long fromIndex, long throughIndex, int sizeBytesMax) throws IOException;
 
-    /** Returns the size of the records forced since the log was opened, without file framing. Thread-safe. */
+    /**
+     * Reads the next durable records from their files again and checks that none is missing or changed. Successive calls
+     * go through the whole log, and then begin again. Any thread may call this while the log is written.
+     *
+     * @param sizeBytesMax the call ends with the record that reaches this size, or with the end of a segment
+     * @return whether this call has completed a pass through the log
+     * @throws LogDamagedException if the log is damaged. Later calls throw it again while the damage is part of the log
+     * @throws IOException if a file cannot be read. The log remains usable
+     */
+    boolean verifyNext(int sizeBytesMax) throws IOException;
+
+    /** Returns the size of the records forced or flushed since the log was opened, without file framing. Thread-safe. */
     long writtenBytes();
 
     /** Returns the number of segment files, the active one included. Thread-safe. */

@@ -9,9 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.wal.chronicle.LogFixture.RecordPosition;
+import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.RecordKind;
-import dev.binnacle.wal.format.WalException;
-import dev.binnacle.wal.format.WalException.Reason;
 import dev.binnacle.wal.log.WalConfig;
 import dev.binnacle.wal.log.WriteAheadLog;
 import java.io.IOException;
@@ -56,8 +55,7 @@ class LogDamageTest {
 
     private static void assertRefused(LogImplementation implementation, WalConfig config, String... words) {
         assertThatThrownBy(() -> indices(implementation, config))
-                .isInstanceOfSatisfying(
-                        WalException.class, e -> assertThat(e.reason()).isEqualTo(Reason.DAMAGED))
+                .isInstanceOf(LogDamagedException.class)
                 .hasMessageContainingAll(words)
                 .hasMessageContaining("do not start this member on this data")
                 .message()
@@ -68,6 +66,7 @@ class LogDamageTest {
     @EnumSource
     void a_tail_torn_at_any_byte_of_the_last_record_is_dropped(LogImplementation implementation) throws IOException {
         WalConfig original = oneSegment(implementation, LAST);
+        LogFixture.forgetConfirmedEnd(original);
         Path file = implementation.file(original, 1);
         RecordPosition last = recordPosition(file, RecordKind.ENTRY, LAST);
 
@@ -84,9 +83,10 @@ class LogDamageTest {
 
     @ParameterizedTest
     @EnumSource
-    void a_file_truncated_within_the_last_record_loses_only_that_record(LogImplementation implementation)
+    void a_file_that_ends_within_an_unconfirmed_record_loses_only_that_record(LogImplementation implementation)
             throws IOException {
         WalConfig original = oneSegment(implementation, LAST);
+        LogFixture.forgetConfirmedEnd(original);
         Path file = implementation.file(original, 1);
         RecordPosition last = recordPosition(file, RecordKind.ENTRY, LAST);
 
@@ -102,6 +102,7 @@ class LogDamageTest {
     @EnumSource
     void a_log_with_a_torn_tail_takes_new_entries_and_keeps_them(LogImplementation implementation) throws IOException {
         WalConfig original = oneSegment(implementation, LAST);
+        LogFixture.forgetConfirmedEnd(original);
         Path file = implementation.file(original, 1);
         LogFixture.overwrite(file, recordPosition(file, RecordKind.ENTRY, LAST).offset() + 10, Long.MAX_VALUE, 0);
 
@@ -254,5 +255,70 @@ class LogDamageTest {
         Files.createFile(original.directory().resolve("19700101-000001W.cq4-123.discard"));
 
         assertRefused(implementation, original, "19700101-000001W.cq4-123.discard", "discarded as unreadable");
+    }
+
+    /** Returns the files that a kill of the process leaves after entries 1 to {@link #LAST} were forced. */
+    private WalConfig killed(LogImplementation implementation) throws IOException {
+        WalConfig config = singleSegmentConfig(temp.resolve("log"));
+        try (WriteAheadLog log = implementation.open(config)) {
+            log.append(null, LogFixture.entries(1, LAST));
+            log.force();
+            return copy(config);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void the_newest_segment_cut_off_before_any_confirmed_record_is_refused(LogImplementation implementation)
+            throws IOException {
+        WalConfig original = killed(implementation);
+
+        for (RecordPosition position : recordPositions(implementation.file(original, 1))) {
+            for (long length : new long[] {position.offset(), position.offset() + 9}) {
+                WalConfig config = copy(original);
+                Path file = implementation.file(config, 1);
+                LogFixture.truncate(file, length);
+
+                assertRefused(implementation, config, String.valueOf(file.getFileName()));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_segment_that_lost_only_preallocated_zeros_is_complete(LogImplementation implementation) throws IOException {
+        WalConfig config = killed(implementation);
+        Path file = implementation.file(config, 1);
+        LogFixture.truncate(
+                file, recordPosition(file, RecordKind.SYNC_MARK, LAST).offset() + 400);
+
+        assertThat(indices(implementation, config)).hasSize((int) LAST);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void the_newest_segment_deleted_or_emptied_is_refused(LogImplementation implementation) throws IOException {
+        WalConfig original = manySegments(implementation);
+        long newest = SEGMENT_OF_ENTRY_1 + LAST - 1;
+
+        WalConfig deleted = copy(original);
+        Files.delete(implementation.file(deleted, newest));
+        assertRefused(implementation, deleted, "is missing, although the disk had confirmed it");
+
+        WalConfig emptied = copy(original);
+        LogFixture.truncate(implementation.file(emptied, newest), 0);
+        assertRefused(implementation, emptied, "does not begin with a valid record, although the disk had confirmed");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void after_a_close_even_zeros_over_the_last_record_are_refused(LogImplementation implementation)
+            throws IOException {
+        WalConfig config = oneSegment(implementation, LAST);
+        Path file = implementation.file(config, 1);
+        LogFixture.overwrite(file, recordPosition(file, RecordKind.ENTRY, LAST).offset(), Long.MAX_VALUE, 0);
+
+        assertRefused(implementation, config, "after entry " + (LAST - 1));
+        assertRefused(implementation, config, "after entry " + (LAST - 1)); // the first refusal has repaired nothing
     }
 }

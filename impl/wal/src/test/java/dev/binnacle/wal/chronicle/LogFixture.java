@@ -61,6 +61,15 @@ final class LogFixture {
         }
     }
 
+    /** Removes the record of how far the disk had confirmed the log, as if the last writes had never been forced. */
+    static void forgetConfirmedEnd(WalConfig config) throws IOException {
+        try (var files = Files.newDirectoryStream(config.directory(), "confirmed-*")) {
+            for (Path file : files) {
+                Files.delete(file);
+            }
+        }
+    }
+
     /** Opens the log and returns the indices of its entries. */
     static List<Long> indices(LogImplementation implementation, WalConfig config) {
         try (WriteAheadLog log = implementation.open(config)) {

@@ -12,8 +12,10 @@ import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.WalConfig;
 import dev.binnacle.wal.log.WriteAheadLog;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +64,16 @@ class LogOwnershipTest {
                 Reason.FOREIGN,
                 "is the log of member a1 of cluster c1",
                 "not of member a2 of cluster c1");
+    }
+
+    @Test
+    void a_log_of_a_later_release_is_not_taken_for_a_damaged_one() throws IOException {
+        String lines = "binnacle write-ahead log, version 2\nanything else\n";
+        CRC32C crc32c = new CRC32C();
+        crc32c.update(lines.getBytes(StandardCharsets.US_ASCII));
+        Files.writeString(temp.resolve("identity"), lines + "crc32c %08x\n".formatted(crc32c.getValue()));
+
+        assertRefused(() -> ChronicleLog.open(singleSegmentConfig(temp)), Reason.NEWER_FORMAT, "version 2");
     }
 
     @Test
@@ -116,6 +128,8 @@ class LogOwnershipTest {
         LogFixture.write(implementation, singleSegmentConfig(temp), 1);
         Files.delete(temp.resolve("identity"));
 
+        assertRefused(() -> ChronicleLog.identityOf(temp), Reason.DAMAGED, "was in use but has no identity file");
+        LogFixture.forgetConfirmedEnd(singleSegmentConfig(temp));
         assertRefused(
                 () -> implementation.open(singleSegmentConfig(temp)),
                 Reason.DAMAGED,

@@ -8,6 +8,8 @@ import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.SnapshotMeta;
 import dev.binnacle.wal.log.WriteAheadLog;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -48,6 +50,16 @@ final class LogWithModel {
             recordSnapshot();
         } else {
             reset();
+        }
+        verifySomeRecords();
+    }
+
+    /** No state of an undamaged log may look damaged. */
+    private void verifySomeRecords() {
+        try {
+            log.verifyNext(1 << random.nextInt(14));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

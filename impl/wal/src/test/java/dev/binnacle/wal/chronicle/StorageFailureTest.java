@@ -88,6 +88,7 @@ class StorageFailureTest {
 
         try (Stream<Path> files = Files.list(temp)) {
             assertThat(files.map(file -> file.getFileName().toString()))
+                    .filteredOn(name -> !name.startsWith("confirmed-"))
                     .containsExactlyInAnyOrder("LOCK", "identity", "0000000001.wal");
         }
         assertThat(indices(LogImplementation.CHRONICLE, config))
@@ -187,6 +188,22 @@ class StorageFailureTest {
 
             assertThat(storage.forceCount()).isEqualTo(forces);
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void flushed_entries_survive_the_process_without_a_force(LogImplementation implementation) throws IOException {
+        try (WriteAheadLog log = implementation.open(singleSegmentConfig(temp.resolve("log")), storage)) {
+            int forces = storage.forceCount();
+            log.append(null, entries(1, 5));
+            log.flush();
+            LogFixture.copy(temp.resolve("log"), temp.resolve("after the kill"));
+
+            assertThat(storage.forceCount()).isEqualTo(forces);
+        }
+
+        assertThat(indices(implementation, singleSegmentConfig(temp.resolve("after the kill"))))
+                .hasSize(5);
     }
 
     @ParameterizedTest
