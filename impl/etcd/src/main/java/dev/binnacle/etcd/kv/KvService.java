@@ -126,7 +126,7 @@ public final class KvService {
                     request.getSerializedSize(),
                     call.onStoreResult(
                             Result.Txn.class, (revision, result) -> call.send(responseMapper.txn(revision, result))));
-        } else if (isSerializable(request.getSuccessList()) && isSerializable(request.getFailureList())) {
+        } else if (isSerializable(request)) {
             readOnlyTxn(member.view(), txn, startNs, call);
         } else {
             member.linearizableView(call.<View>onResult(view -> readOnlyTxn(view, txn, startNs, call)));
@@ -175,7 +175,15 @@ public final class KvService {
         return storeResponse;
     }
 
-    /** As in etcd, an empty transaction is serializable. */
+    /**
+     * Compares have no field for this, so they are serializable only beside ranges that all ask for it. etcd also
+     * answers compares without any range from local state, against its documented guarantees.
+     */
+    private static boolean isSerializable(TxnRequest txn) {
+        boolean hasOnlyCompares = txn.getCompareCount() > 0 && txn.getSuccessCount() + txn.getFailureCount() == 0;
+        return !hasOnlyCompares && isSerializable(txn.getSuccessList()) && isSerializable(txn.getFailureList());
+    }
+
     private static boolean isSerializable(List<RequestOp> ranges) {
         return ranges.stream().allMatch(op -> op.getRequestRange().getSerializable());
     }

@@ -180,6 +180,22 @@ class KvServiceTest {
                 .isEqualTo("UNAVAILABLE: etcdserver: request timed out");
     }
 
+    @Test
+    void a_transaction_with_only_compares_needs_a_quorum() {
+        server.put("k", "v");
+        TxnRequest txn = TxnRequest.newBuilder()
+                .addCompare(Compare.newBuilder()
+                        .setKey(utf8("k"))
+                        .setTarget(Compare.CompareTarget.VALUE)
+                        .setValue(utf8("v")))
+                .build();
+        assertThat(server.kv().txn(txn).getSucceeded()).isTrue();
+
+        server.member.injectedFailure = RequestFailure.TIMEOUT;
+
+        assertThat(errorOf(() -> server.kv().txn(txn))).isEqualTo("UNAVAILABLE: etcdserver: request timed out");
+    }
+
     private static TxnRequest onlyReads(RangeRequest range) {
         return TxnRequest.newBuilder()
                 .addSuccess(RequestOp.newBuilder().setRequestRange(range))
