@@ -20,6 +20,7 @@ import dev.binnacle.node.background.MembershipMonitor;
 import dev.binnacle.node.background.RequestTimeouts;
 import dev.binnacle.node.background.RevisionCompactor;
 import dev.binnacle.node.background.WatchProgressTimer;
+import dev.binnacle.node.config.DataDir;
 import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.config.StartException;
 import dev.binnacle.node.consensus.ConsensusClient;
@@ -160,12 +161,7 @@ public final class Node implements AutoCloseable {
                 () -> consensusState.commitIndex() - store.appliedIndex(),
                 requestTimeoutNs());
         this.snapshotWorker = new SnapshotWorker(
-                config.directories().dataDir().resolve("member"),
-                store,
-                wal,
-                inbox,
-                consensusState,
-                new SnapshotMetrics(registry));
+                DataDir.of(config).member(), store, wal, inbox, consensusState, new SnapshotMetrics(registry));
         this.consensusAgent = createConsensusAgent(core);
         this.localMember = createLocalMember(leaseClockNs);
         this.corruptionChecks =
@@ -367,7 +363,7 @@ public final class Node implements AutoCloseable {
         if (Boolean.getBoolean(HeapGrowthLimit.PROPERTY)) {
             store.addObserver(new HeapGrowthLimit(Runtime.getRuntime()::totalMemory, System::gc));
         }
-        store.addObserver(new ManyKeysMark(config.directories().dataDir().resolve("member"), MANY_KEYS));
+        store.addObserver(new ManyKeysMark(DataDir.of(config).manyKeysMark(), MANY_KEYS));
         consensusState.addListener(transferWaiters);
         consensusState.addListener((before, now) -> store.execute(agent -> leaderRequests.onLeaderChange()));
         store.addObserver(corruptionChecks);

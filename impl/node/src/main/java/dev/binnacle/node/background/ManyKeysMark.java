@@ -12,12 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Leaves the file {@value #FILE} in the data dir while the store has so many keys that full collections of the serial
+ * Leaves a file in the data dir while the store has so many keys that full collections of the serial
  * collector would take long. The launcher then starts the member with another collector.
  */
 public final class ManyKeysMark implements StoreObserver {
-    static final String FILE = "many-keys";
-
     private static final Logger LOG = LoggerFactory.getLogger(ManyKeysMark.class);
     private static final long INTERVAL_NS = 5_000_000_000L;
     private static final RangeQuery COUNT = new RangeQuery(
@@ -33,11 +31,11 @@ public final class ManyKeysMark implements StoreObserver {
     private long nextNs = System.nanoTime();
 
     /**
-     * @param directory {@code member} in the data dir
+     * @param file which the launcher looks for
      * @param keyCountMin the file is removed when there are fewer than half as many keys
      */
-    public ManyKeysMark(Path directory, long keyCountMin) {
-        this.file = directory.resolve(FILE);
+    public ManyKeysMark(Path file, long keyCountMin) {
+        this.file = file;
         this.keyCountMin = keyCountMin;
     }
 

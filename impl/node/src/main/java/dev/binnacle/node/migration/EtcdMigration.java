@@ -4,6 +4,7 @@ import dev.binnacle.backend.BackendConfig;
 import dev.binnacle.backend.LmdbBackend;
 import dev.binnacle.backend.bolt.BoltReader;
 import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.node.config.DataDir;
 import dev.binnacle.node.config.StartException;
 import dev.binnacle.node.migration.EtcdDatabase.CopiedRecords;
 import dev.binnacle.node.migration.LogTranslator.AppliedState;
@@ -35,24 +36,11 @@ import org.slf4j.LoggerFactory;
 public final class EtcdMigration {
     private static final Logger LOG = LoggerFactory.getLogger(EtcdMigration.class);
 
-    /** The directory of the new log within that of etcd's. */
-    private static final String LOG_DIRECTORY = "binnacle";
-
-    private static final String SNAPSHOT_DIRECTORY = "snap";
     private static final String UNFINISHED_SUFFIX = ".unfinished";
     private static final int ENTRIES_PER_FORCE = 1000;
 
-    private final Directories directories;
+    private final DataDir dataDir;
     private final Settings settings;
-
-    /**
-     * Where the member has its data.
-     *
-     * @param member the directory {@code member} in the data dir
-     * @param wal of etcd's write-ahead log, as given by {@code --wal-dir}
-     * @param database of Binnacle's database
-     */
-    public record Directories(Path member, Path wal, Path database) {}
 
     /**
      * What the migration takes from the flags of the member.
@@ -65,8 +53,8 @@ public final class EtcdMigration {
     public record Settings(
             BackendConfig backend, long catchUpCount, int learnersMax, long leaseTtlSecondsMin, int bcryptCost) {}
 
-    private EtcdMigration(Directories directories, Settings settings) {
-        this.directories = directories;
+    private EtcdMigration(DataDir dataDir, Settings settings) {
+        this.dataDir = dataDir;
         this.settings = settings;
     }
 
@@ -76,60 +64,55 @@ public final class EtcdMigration {
      * @return the directory of the member's log
      * @throws StartException if the data cannot be taken over, or if etcd has changed it since; nothing is written then
      */
-    public static Path prepare(Directories directories, Settings settings) throws StartException {
+    public static Path prepare(DataDir dataDir, Settings settings) throws StartException {
         try {
-            return new EtcdMigration(directories, settings).prepare();
+            return new EtcdMigration(dataDir, settings).prepare();
         } catch (IOException | RuntimeException e) { // the latter if damaged data is not what a reader expects
             throw StartException.of(
-                    "cannot take over the data of etcd in "
-                            + directories.member().toAbsolutePath().getParent() + ": ",
-                    e);
+                    "cannot take over the data of etcd in " + dataDir.root().toAbsolutePath() + ": ", e);
         }
     }
 
     /** Whether a member of Binnacle or etcd has written to the data dir. */
-    public static boolean hasStarted(Directories directories) throws IOException {
-        return Files.exists(directories.wal().resolve(LOG_DIRECTORY))
-                || ChronicleLog.identityOf(directories.wal()).isPresent()
-                || !EtcdWalFiles.list(directories.wal()).isEmpty()
-                || Files.exists(directories.member().resolve(SNAPSHOT_DIRECTORY));
+    public static boolean hasStarted(DataDir dataDir) throws IOException {
+        return Files.exists(dataDir.walAfterMove())
+                || ChronicleLog.identityOf(dataDir.wal()).isPresent()
+                || !EtcdWalFiles.list(dataDir.wal()).isEmpty()
+                || Files.isDirectory(dataDir.etcdSnap());
     }
 
     private Path prepare() throws IOException, StartException {
-        Path log = directories.wal().resolve(LOG_DIRECTORY);
+        Path log = dataDir.walAfterMove();
         Path etcdDatabase = etcdDatabase();
-        if (!Files.exists(directories.database())) {
-            List<Path> walFiles = EtcdWalFiles.list(directories.wal());
+        if (!Files.exists(dataDir.database())) {
+            // With the guard, etcd's log is outdated, also if the member has lost its own database.
+            List<Path> walFiles = EtcdGuard.isInstalled(dataDir) ? List.of() : EtcdWalFiles.list(dataDir.wal());
             if (!walFiles.isEmpty() || Files.exists(etcdDatabase)) {
                 migrate(walFiles, log);
             }
         } else if (Files.exists(etcdDatabase)) {
             checkUnchanged(etcdDatabase, log);
         }
-        return Files.exists(log) ? log : directories.wal();
-    }
-
-    private Path snapshotDirectory() {
-        return directories.member().resolve(SNAPSHOT_DIRECTORY);
+        return Files.exists(log) ? log : dataDir.wal();
     }
 
     private Path etcdDatabase() {
-        return snapshotDirectory().resolve(EtcdMemberData.DATABASE_FILE);
+        return dataDir.etcdSnap().resolve(EtcdMemberData.DATABASE_FILE);
     }
 
     private void checkUnchanged(Path etcdDatabase, Path log) throws IOException, StartException {
         if (!Files.exists(log)) {
             LOG.warn(
                     "the data of etcd in {} is not used, because this member already has data of its own in {}",
-                    snapshotDirectory(),
-                    directories.database());
+                    dataDir.etcdSnap(),
+                    dataDir.database());
             return;
         }
-        if (!MigrationRecord.isCurrent(directories.member(), transactionOfEtcd())) {
+        if (!MigrationRecord.isCurrent(dataDir.migrationRecord(), transactionOfEtcd())) {
             throw new StartException("etcd has changed " + etcdDatabase
                     + " since its data was taken over. To continue with the data of Binnacle, delete "
-                    + snapshotDirectory() + "; to take over the data of etcd again, delete "
-                    + directories.database());
+                    + dataDir.etcdSnap() + "; to take over the data of etcd again, delete "
+                    + dataDir.database());
         }
     }
 
@@ -146,22 +129,22 @@ public final class EtcdMigration {
                     + ": the data is of the v2 API only, which Binnacle does not serve, or incomplete");
         }
         if (walFiles.isEmpty()) {
-            throw new IOException("there is no write-ahead log in " + directories.wal()
+            throw new IOException("there is no write-ahead log in " + dataDir.wal()
                     + "; if etcd was started with --wal-dir, use the same value");
         }
-        LOG.info("taking over the data of etcd in {}", directories.member());
+        LOG.info("taking over the data of etcd in {}", dataDir.member());
         EtcdMemberData.Settings readSettings = new EtcdMemberData.Settings(
                 settings.learnersMax,
                 settings.catchUpCount,
                 new RequestTranslator.Settings(settings.leaseTtlSecondsMin, settings.bcryptCost));
         try (EtcdWalFiles wal = EtcdWalFiles.open(walFiles);
-                EtcdMemberData data = EtcdMemberData.read(snapshotDirectory(), wal, readSettings)) {
+                EtcdMemberData data = EtcdMemberData.read(dataDir.etcdSnap(), wal, readSettings)) {
             write(data, log);
         }
     }
 
     private void write(EtcdMemberData data, Path log) throws IOException {
-        Path newDatabase = unfinished(directories.database());
+        Path newDatabase = unfinished(dataDir.database());
         Path newLog = unfinished(log);
         try {
             for (Path unfinished : List.of(newDatabase, newLog, log)) {
@@ -169,15 +152,15 @@ public final class EtcdMigration {
             }
             CopiedRecords copied = writeDatabase(data, newDatabase);
             writeLog(data, newLog);
-            MigrationRecord.write(directories.member(), transactionOfEtcd());
-            rename(newLog, log, directories.wal());
-            rename(newDatabase, directories.database(), directories.member());
+            MigrationRecord.write(dataDir.migrationRecord(), transactionOfEtcd());
+            rename(newLog, log, dataDir.wal());
+            rename(newDatabase, dataDir.database(), dataDir.member());
             LOG.atInfo()
                     .addKeyValue("records", copied.count())
                     .addKeyValue("revision", copied.lastRevision())
                     .addKeyValue("applied-index", data.log().applied().index())
                     .addKeyValue("commit-index", data.log().hardState().commitIndex())
-                    .log("took over the data of etcd; its files are unchanged and no longer used");
+                    .log("took over the data of etcd; its files are kept unchanged and no longer used");
         } finally {
             DirectoryTree.delete(newDatabase);
             DirectoryTree.delete(newLog);

@@ -12,15 +12,12 @@ import java.util.regex.Pattern;
  * database changes. Then there are two states, and a start must not choose one silently.
  */
 final class MigrationRecord {
-    static final String FILE = "migrated-from-etcd";
-
     private static final Pattern NUMBER = Pattern.compile("at transaction (\\d+) of");
 
     private MigrationRecord() {}
 
     /** The file is durable when this returns. */
-    static void write(Path member, long transaction) throws IOException {
-        Path file = member.resolve(FILE);
+    static void write(Path file, long transaction) throws IOException {
         Files.writeString(
                 file,
                 "Binnacle has taken over the data of etcd at transaction " + transaction + " of member/snap/db.\n");
@@ -28,8 +25,7 @@ final class MigrationRecord {
     }
 
     /** Whether the database of etcd has the state that was taken over. True if nothing was taken over. */
-    static boolean isCurrent(Path member, long transaction) throws IOException {
-        Path file = member.resolve(FILE);
+    static boolean isCurrent(Path file, long transaction) throws IOException {
         if (!Files.exists(file)) {
             return true;
         }

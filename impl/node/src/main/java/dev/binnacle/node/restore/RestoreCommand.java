@@ -9,6 +9,7 @@ import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.cli.Subcommand;
 import dev.binnacle.node.config.ConfigException;
 import dev.binnacle.node.config.ConfigLoader;
+import dev.binnacle.node.config.DataDir;
 import dev.binnacle.node.config.FlagOptions;
 import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.config.StartException;
@@ -17,6 +18,7 @@ import dev.binnacle.node.membership.Bootstrap;
 import dev.binnacle.node.membership.Bootstrap.InitialState;
 import dev.binnacle.node.migration.DirectoryTree;
 import dev.binnacle.node.migration.EtcdDatabase;
+import dev.binnacle.node.migration.EtcdGuard;
 import dev.binnacle.node.restore.SnapshotRestore.RestoreSummary;
 import dev.binnacle.node.restore.SnapshotRestore.RevisionBump;
 import dev.binnacle.node.storage.MemberStorage;
@@ -142,26 +144,27 @@ public final class RestoreCommand extends Subcommand {
 
     private RestoreSummary restore(MemberConfig config, RevisionBump bump) throws StartException {
         InitialState initialState = Bootstrap.stateOfNewCluster(config);
-        Path member = config.directories().dataDir().resolve("member");
-        Path unfinished = config.directories().dataDir().resolve("member.restoring");
+        DataDir dataDir = DataDir.of(config);
+        DataDir unfinished = dataDir.whileRestoring();
         try {
-            DirectoryTree.delete(unfinished); // of a restore that was killed
-            requireEmpty(config.directories().dataDir());
-            requireEmpty(config.directories().walDir());
-            MemberStorage.createPrivateDirectory(config.directories().dataDir());
-            MemberStorage.createPrivateDirectory(unfinished);
+            DirectoryTree.delete(unfinished.root()); // of a restore that was killed
+            requireEmpty(dataDir.root());
+            requireEmpty(dataDir.wal());
+            MemberStorage.createPrivateDirectory(dataDir.root());
+            MemberStorage.createPrivateDirectory(unfinished.member());
             try (EtcdDatabase snapshot = new EtcdDatabase(open())) {
                 RestoreSummary restored = SnapshotRestore.run(
                         snapshot,
-                        unfinished.resolve(MemberStorage.DATABASE_DIRECTORY),
+                        unfinished.database(),
                         MemberStorage.backendConfig(config),
                         initialState.members(),
                         bump);
-                Files.move(unfinished, member, StandardCopyOption.ATOMIC_MOVE);
-                DurableFiles.DISK.forceDirectory(config.directories().dataDir());
+                EtcdGuard.install(unfinished);
+                Files.move(unfinished.member(), dataDir.member(), StandardCopyOption.ATOMIC_MOVE);
+                DurableFiles.DISK.forceDirectory(dataDir.root());
                 return restored;
             } finally {
-                DirectoryTree.delete(unfinished);
+                DirectoryTree.delete(unfinished.root());
             }
         } catch (NoSuchFileException e) {
             throw new StartException("there is no file " + e.getFile());

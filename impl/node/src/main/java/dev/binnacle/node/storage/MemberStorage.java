@@ -4,6 +4,7 @@ import dev.binnacle.backend.BackendConfig;
 import dev.binnacle.backend.BackendException;
 import dev.binnacle.backend.LmdbBackend;
 import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.node.config.DataDir;
 import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.config.StartException;
 import dev.binnacle.node.consensus.MemoryLimits;
@@ -11,6 +12,7 @@ import dev.binnacle.node.membership.Bootstrap;
 import dev.binnacle.node.membership.Bootstrap.InitialState;
 import dev.binnacle.node.membership.ForcedNewCluster;
 import dev.binnacle.node.membership.MembershipCodec;
+import dev.binnacle.node.migration.EtcdGuard;
 import dev.binnacle.node.migration.EtcdMigration;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.store.ClusterMember;
@@ -48,9 +50,6 @@ public record MemberStorage(
         List<ClusterMember> initialMembers) {
     private static final Logger LOG = LoggerFactory.getLogger(MemberStorage.class);
 
-    /** The directory of the database within that of the member. */
-    public static final String DATABASE_DIRECTORY = "kv";
-
     /** Returns the same without the recovered entries, which may take much memory. */
     public MemberStorage withoutEntries() {
         var empty = new RecoveredLog(recovered.hardState(), recovered.snapshot(), List.of(), recovered.identity());
@@ -60,7 +59,7 @@ public record MemberStorage(
     /** Opens the files of a member that has started before. */
     static MemberStorage openExisting(MemberConfig config) throws StartException {
         try {
-            if (!EtcdMigration.hasStarted(directories(config))) {
+            if (!EtcdMigration.hasStarted(DataDir.of(config))) {
                 throw new StartException("there is no data of a member in "
                         + config.directories().dataDir() + "; pass the flags --data-dir and --wal-dir of the member");
             }
@@ -72,11 +71,11 @@ public record MemberStorage(
 
     /** Opens the files of a member, or creates those of a new one. */
     public static MemberStorage open(MemberConfig config, TransportConfig transportConfig) throws StartException {
-        Path member = config.directories().dataDir().resolve("member");
+        DataDir dataDir = DataDir.of(config);
         try {
-            createPrivateDirectory(config.directories().dataDir());
-            createPrivateDirectory(member);
-            deleteLeftovers(member);
+            createPrivateDirectory(dataDir.root());
+            createPrivateDirectory(dataDir.member());
+            deleteLeftovers(dataDir);
             Path walDir = takeOverDataOfEtcd(config);
             Optional<WalIdentity> existing = ChronicleLog.identityOf(walDir);
             InitialState initialState = existing.isPresent() ? null : Bootstrap.initialState(config, transportConfig);
@@ -85,7 +84,7 @@ public record MemberStorage(
             if (initialState == null && wal.recovered().lastIndex() == 0) {
                 initialState = bootstrapAgain(wal, config, transportConfig);
             }
-            MemberStorage storage = openDatabase(member, wal, identity, initialState, config);
+            MemberStorage storage = openDatabase(dataDir, wal, identity, initialState, config);
             // A restored member has a database before it has a log.
             boolean hasData = initialState == null || storage.backend.appliedIndex() > 0;
             return hasData && config.storage().forcesNewCluster() ? storage.asOnlyMember() : storage;
@@ -99,10 +98,10 @@ public record MemberStorage(
         }
     }
 
-    /** Returns the directory of the log. */
+    /** Copies etcd's database and log if the data dir is still etcd's. Returns the directory of this member's log. */
     private static Path takeOverDataOfEtcd(MemberConfig config) throws StartException {
         return EtcdMigration.prepare(
-                directories(config),
+                DataDir.of(config),
                 new EtcdMigration.Settings(
                         backendConfig(config),
                         config.storage().logCompaction().catchUpCount(),
@@ -111,18 +110,13 @@ public record MemberStorage(
                         config.service().security().auth().bcryptCost()));
     }
 
-    private static EtcdMigration.Directories directories(MemberConfig config) {
-        Path member = config.directories().dataDir().resolve("member");
-        return new EtcdMigration.Directories(member, config.directories().walDir(), member.resolve(DATABASE_DIRECTORY));
-    }
-
     /**
      * Deletes what interrupted transfers left behind. This comes before anything needs disk space, so that a member
      * starts again on a disk that they have filled.
      */
-    private static void deleteLeftovers(Path member) throws IOException {
-        LmdbBackend.cleanUp(member.resolve(DATABASE_DIRECTORY));
-        Path snapshots = member.resolve("snapshots"); // of earlier releases
+    private static void deleteLeftovers(DataDir dataDir) throws IOException {
+        LmdbBackend.cleanUp(dataDir.database());
+        Path snapshots = dataDir.member().resolve("snapshots"); // of earlier releases
         if (Files.isDirectory(snapshots)) {
             DurableFiles.deleteAll(snapshots, "*");
             Files.delete(snapshots);
@@ -149,12 +143,14 @@ public record MemberStorage(
     }
 
     private static MemberStorage openDatabase(
-            Path member,
+            DataDir dataDir,
             WriteAheadLog wal,
             WalIdentity identity,
             @Nullable InitialState initialState,
-            MemberConfig config) {
+            MemberConfig config)
+            throws IOException {
         try {
+            EtcdGuard.install(dataDir);
             RecoveredLog recovered = wal.recovered();
             if (initialState != null && !initialState.entries().isEmpty() && recovered.lastIndex() == 0) {
                 wal.append(initialState.hardState(), initialState.entries());
@@ -162,11 +158,11 @@ public record MemberStorage(
                 recovered = new RecoveredLog(
                         initialState.hardState(), recovered.snapshot(), initialState.entries(), identity);
             }
-            LmdbBackend backend = LmdbBackend.open(member.resolve(DATABASE_DIRECTORY), backendConfig(config));
+            LmdbBackend backend = LmdbBackend.open(dataDir.database(), backendConfig(config));
             RecoveredLog reconciled = reconcile(wal, recovered, backend, config);
             List<ClusterMember> initialMembers = initialState == null ? List.of() : initialState.members();
             return new MemberStorage(identity, wal, backend, reconciled, initialMembers);
-        } catch (RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             wal.close();
             throw e;
         }

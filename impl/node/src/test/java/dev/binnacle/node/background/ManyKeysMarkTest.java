@@ -26,8 +26,8 @@ class ManyKeysMarkTest {
 
     @Test
     void the_mark_exists_while_there_are_many_keys(@TempDir Path directory) {
-        ManyKeysMark mark = new ManyKeysMark(directory, 2);
-        Path file = directory.resolve(ManyKeysMark.FILE);
+        ManyKeysMark mark = new ManyKeysMark(directory.resolve("many-keys"), 2);
+        Path file = directory.resolve("many-keys");
         put("a");
         mark.runPeriodic(0, store.view());
         assertThat(file).doesNotExist();

@@ -223,6 +223,7 @@ class EtcdMigrationRefusalTest {
     @Test
     void a_start_is_refused_if_etcd_has_changed_its_data_since() throws Exception {
         assertTakenOver();
+        removeGuardAsInEarlierReleases();
         writeDatabase(etcd.database(), "3.7.0");
 
         assertThatExceptionOfType(StartException.class)
@@ -235,9 +236,25 @@ class EtcdMigrationRefusalTest {
     @Test
     void the_files_of_etcd_can_be_deleted_afterwards() throws Exception {
         assertTakenOver();
-        DirectoryTree.delete(directory.resolve("member/snap"));
+        DirectoryTree.delete(directory.resolve("member/snap-before-move"));
         Files.delete(etcd.wal());
 
         assertTakenOver();
+    }
+
+    @Test
+    void a_data_dir_that_an_earlier_release_took_over_gets_the_guard() throws Exception {
+        assertTakenOver();
+        removeGuardAsInEarlierReleases();
+
+        assertTakenOver();
+
+        assertThat(directory.resolve("member/snap")).content().contains("belongs to Binnacle");
+        assertThat(directory.resolve("member/snap-before-move/db")).exists();
+    }
+
+    private void removeGuardAsInEarlierReleases() throws IOException {
+        Files.delete(directory.resolve("member/snap"));
+        Files.move(directory.resolve("member/snap-before-move"), directory.resolve("member/snap"));
     }
 }

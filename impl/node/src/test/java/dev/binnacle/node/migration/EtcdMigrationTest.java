@@ -16,6 +16,7 @@ import dev.binnacle.store.storage.EtcdRecordCodec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -76,14 +77,17 @@ class EtcdMigrationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"etcd-3.4", "etcd-3.7"})
-    void the_files_of_etcd_stay_as_they_are(String name) throws Exception {
+    void the_files_of_etcd_are_kept_but_not_where_etcd_and_recovery_scripts_look(String name) throws Exception {
         EtcdDataDir etcd = EtcdDataDir.unpack(name, directory);
-        Map<String, Integer> before = etcd.files();
+        Map<String, Integer> before = new TreeMap<>();
+        etcd.files().forEach((path, hash) -> before.put(path.replace("/snap/", "/snap-before-move/"), hash));
 
         StoppedMember.open(etcd.config()).close();
 
         assertThat(etcd.files()).containsAllEntriesOf(before);
         assertThat(directory.resolve("member").toFile().list())
-                .containsExactlyInAnyOrderElementsOf(List.of("kv", "migrated-from-etcd", "snap", "wal"));
+                .containsExactlyInAnyOrderElementsOf(
+                        List.of("kv", "migrated-from-etcd", "snap", "snap-before-move", "wal"));
+        assertThat(directory.resolve("member/snap")).isRegularFile();
     }
 }

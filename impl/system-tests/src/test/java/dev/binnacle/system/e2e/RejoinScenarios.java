@@ -84,7 +84,7 @@ class RejoinScenarios {
             for (int member = 0; member < cluster.size(); member++) {
                 assertThat(databaseFiles(cluster, member))
                         .as("neither sender nor receiver keeps a copy")
-                        .containsExactlyInAnyOrder("kv/LOCK", "kv/data.mdb", "kv/data.mdb-lock");
+                        .containsExactlyInAnyOrder("snap", "kv/LOCK", "kv/data.mdb", "kv/data.mdb-lock");
             }
 
             // The installed snapshot is durable.

@@ -1,0 +1,75 @@
+package dev.binnacle.node.config;
+
+import java.nio.file.Path;
+
+/**
+ * The places of a member's files. This record only names them.
+ *
+ * <pre>
+ * ROOT/member/kv                  the database
+ * ROOT/member/wal                 the log, unless --wal-dir names another place
+ * ROOT/member/snap                a file where etcd needs a directory, so that etcd refuses to start here
+ * ROOT/member/many-keys           tells the launcher to choose the G1 collector
+ * ROOT/fixtures                   certificates of --auto-tls
+ *
+ * after a move from etcd:
+ * ROOT/member/wal/binnacle        the log; etcd's own log stays in ROOT/member/wal
+ * ROOT/member/snap-before-move    what etcd had in ROOT/member/snap
+ * ROOT/member/migrated-from-etcd  which state of etcd's database was taken over
+ * </pre>
+ *
+ * @param root {@code --data-dir}
+ * @param wal {@code --wal-dir}
+ */
+public record DataDir(Path root, Path wal) {
+    private static final String MEMBER = "member";
+
+    public static DataDir of(MemberConfig config) {
+        return new DataDir(config.directories().dataDir(), config.directories().walDir());
+    }
+
+    /** A data dir with the log at its default place. */
+    public static DataDir at(Path root) {
+        return new DataDir(root, root.resolve(MEMBER).resolve("wal"));
+    }
+
+    public Path member() {
+        return root.resolve(MEMBER);
+    }
+
+    public Path database() {
+        return member().resolve("kv");
+    }
+
+    /** The log of a member that was taken over from etcd. */
+    public Path walAfterMove() {
+        return wal.resolve("binnacle");
+    }
+
+    /** The directory of etcd's database and snapshots. In a data dir of Binnacle it is a file. */
+    public Path etcdSnap() {
+        return member().resolve("snap");
+    }
+
+    public Path etcdSnapBeforeMove() {
+        return member().resolve("snap-before-move");
+    }
+
+    public Path migrationRecord() {
+        return member().resolve("migrated-from-etcd");
+    }
+
+    public Path manyKeysMark() {
+        return member().resolve("many-keys");
+    }
+
+    /** @param port {@code client} or {@code peer} */
+    public Path certificates(String port) {
+        return root.resolve("fixtures").resolve(port);
+    }
+
+    /** Where {@code restore} builds a data dir, before it moves that one's {@link #member} here. */
+    public DataDir whileRestoring() {
+        return at(root.resolve("member.restoring"));
+    }
+}
