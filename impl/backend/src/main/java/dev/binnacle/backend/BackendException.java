@@ -3,19 +3,18 @@ package dev.binnacle.backend;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The database cannot be written or read: the disk is full or broken, or the file is damaged. After a failed write the
- * backend accepts no further writes, and {@link LmdbBackend#flushedIndex} stays valid. The message names the file, the
- * fault and the remedy.
+ * The database cannot be opened, written or read. After a failed write the backend accepts no further writes, and
+ * {@link DurableBackend#flushedIndex} stays valid. The message names the database, the fault and the remedy.
  */
-public final class BackendException extends RuntimeException {
+public sealed class BackendException extends RuntimeException permits DatabaseDamagedException {
     private static final long serialVersionUID = 1L;
 
-    BackendException(String message, @Nullable Throwable cause) {
+    public BackendException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 
-    /** Reports an earlier failure again, on the thread of the caller. */
-    BackendException(BackendException earlier) {
-        super(earlier.getMessage(), earlier);
+    /** An exception of the same type that reports this failure again, on the thread of the caller. */
+    public BackendException again() {
+        return new BackendException(String.valueOf(getMessage()), this);
     }
 }

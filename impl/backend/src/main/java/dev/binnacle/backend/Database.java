@@ -23,7 +23,7 @@ class Database {
     private static final String NEW_FILE = "new.mdb";
 
     /** Files that a crash may leave behind. Earlier releases wrote copies for backups. */
-    private static final List<String> LEFTOVERS = List.of(NEW_FILE + "*", SnapshotReceiver.FILE + "*", "copy-*");
+    private static final List<String> LEFTOVERS = List.of(NEW_FILE + "*", FileSnapshotReceiver.FILE + "*", "copy-*");
 
     /** A failed commit has used up the rest of a full disk, or nearly so. */
     private static final long FULL_DISK_BYTES = 1L << 20;
@@ -134,7 +134,7 @@ class Database {
     }
 
     SnapshotReceiver receiver() {
-        return new SnapshotReceiver(directory, config, files);
+        return new FileSnapshotReceiver(directory, config, files);
     }
 
     Size size() {

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Encodes a state as a database file of etcd. It contains every bucket of a running etcd, including empty ones. */
-final class EtcdDatabaseEncoder implements CopyStream.Encoder {
+final class EtcdDatabaseEncoder implements EncodedCopy.Encoder {
     private static final byte[] CLUSTER_VERSION = EtcdRecordCodec.text("clusterVersion");
 
     private final ReadSnapshot state;

@@ -103,7 +103,7 @@ final class GroupCommit {
     void checkOpen() {
         BackendException failed = failure.getNow(null);
         if (failed != null) {
-            throw new BackendException(failed);
+            throw failed.again();
         }
         if (isStopped) {
             throw new IllegalStateException("the backend is closed");

@@ -7,7 +7,6 @@ import dev.binnacle.backend.file.RecordBuffer;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.backend.file.TableEntry;
 import dev.binnacle.store.MvccKeyValue;
-import dev.binnacle.store.storage.StorageBackend;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -36,7 +35,7 @@ import org.lmdbjava.Meta;
  * <p>The log must keep every entry above {@link #flushedIndex}: a crash loses their writes, and they must be applied
  * again.
  */
-public final class LmdbBackend implements StorageBackend, AutoCloseable {
+public final class LmdbBackend implements DurableBackend {
     /** Each needs a thread and one of the readers that {@link LmdbEnvironment} reserves. */
     private static final int MEASUREMENTS_MAX = 12;
 
@@ -248,56 +247,37 @@ public final class LmdbBackend implements StorageBackend, AutoCloseable {
         return new Size(stored.fileBytes() + bufferedBytes, stored.usedBytes() + bufferedBytes);
     }
 
-    /**
-     * Passes the duration of each commit in ns to {@code observer}, on the commit thread, also after {@link
-     * #replaceWith}.
-     */
+    @Override
     public void observeCommits(LongConsumer observer) {
         commits.observeCommits(observer);
     }
 
-    /** Read transactions that are open. Thread-safe. */
+    @Override
     public int openReadCount() {
         return database.openReadCount();
     }
 
-    /** Index of the last durable log entry. The log may discard the entries through it. Thread-safe. */
+    @Override
     public long flushedIndex() {
         return writeBuffer.flushedBoundary().applied().index();
     }
 
-    /**
-     * Waits until all applied log entries are durable. Thread-safe.
-     *
-     * @throws BackendException if the backend fails before that
-     */
+    @Override
     public void flush() {
         await(flushAsync());
     }
 
-    /**
-     * Commits all applied log entries without waiting for the commit interval. The future completes with {@link
-     * #flushedIndex}, or exceptionally with {@link BackendException}. Its callbacks run on the commit thread and must
-     * be short. Thread-safe.
-     */
+    @Override
     public CompletableFuture<Long> flushAsync() {
         return commits.request(this::flushedIndex);
     }
 
-    /**
-     * Completes normally with the error that makes all further writes fail, in this backend or in the one that replaces
-     * it.
-     */
+    @Override
     public CompletionStage<BackendException> failure() {
         return commits.failure();
     }
 
-    /**
-     * Copies all applied log entries for a follower, in the format that {@link SnapshotReceiver} reads. Must be called
-     * by the applying thread; returns immediately.
-     *
-     * @param membership stored unchanged in the header of the snapshot, at most 1 MiB
-     */
+    @Override
     public CompletableFuture<CopyStream> openSnapshot(byte[] membership) {
         OpenCopies copies = database.copies();
         return commits.request(() -> copies.open(
@@ -306,10 +286,7 @@ public final class LmdbBackend implements StorageBackend, AutoCloseable {
                 state -> target -> new SnapshotEncoder(state, membership, target)));
     }
 
-    /**
-     * Copies all applied log entries as a database file of etcd, as used by its backups. Must be called by the applying
-     * thread; returns immediately. Reads the whole database to find the size of the file before it completes.
-     */
+    @Override
     public CompletableFuture<CopyStream> openEtcdDatabase() {
         OpenCopies copies = database.copies();
         if (!measurements.tryAcquire()) {
@@ -317,7 +294,7 @@ public final class LmdbBackend implements StorageBackend, AutoCloseable {
                     "cannot copy the database: " + MEASUREMENTS_MAX + " copies are being prepared; try again later"));
         }
         return commits.request(() -> database.openSnapshot(copies::isClosed))
-                .thenCompose(state -> runOnNewThread(() -> {
+                .<CopyStream>thenCompose(state -> runOnNewThread(() -> {
                     BoltWriter.Layout layout = measure(state);
                     return copies.open(
                             state,
@@ -352,7 +329,7 @@ public final class LmdbBackend implements StorageBackend, AutoCloseable {
         return result;
     }
 
-    /** Receives snapshots from the leader, for {@link #replaceWith}. There must be only one receiver at a time. */
+    @Override
     public SnapshotReceiver snapshotReceiver() {
         return database.receiver();
     }
@@ -362,17 +339,17 @@ public final class LmdbBackend implements StorageBackend, AutoCloseable {
         Database.cleanUp(directory);
     }
 
-    /**
-     * Rewrites the database into a new file without free space and replaces the old file. Needs free disk space for the
-     * whole contents. Must be called by the applying thread, which waits; reads continue.
-     *
-     * @throws UncheckedIOException if the disk is full; the database is then unchanged
-     */
-    public void defragment() {
-        await(commits.request(() -> {
-            database.defragment(() -> isClosing);
-            return flushedIndex();
-        }));
+    @Override
+    public CompletableFuture<Void> defragment() {
+        try {
+            await(commits.request(() -> {
+                database.defragment(() -> isClosing);
+                return flushedIndex();
+            }));
+            return CompletableFuture.completedFuture(null);
+        } catch (UncheckedIOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
     }
 
     private static void await(CompletableFuture<Long> done) {
@@ -381,7 +358,7 @@ public final class LmdbBackend implements StorageBackend, AutoCloseable {
         } catch (CompletionException e) {
             Throwable cause = e.getCause();
             if (cause instanceof BackendException failed) {
-                throw new BackendException(failed);
+                throw failed.again();
             }
             if (cause instanceof IOException failed) {
                 throw new UncheckedIOException(failed.getMessage(), failed);
@@ -393,18 +370,12 @@ public final class LmdbBackend implements StorageBackend, AutoCloseable {
         }
     }
 
-    /**
-     * Replaces the database on disk by {@code snapshot} and opens it. After a crash, the directory contains either the
-     * old or the new database. Must be called by the applying thread. This backend accepts no further writes and stays
-     * readable until it is closed: publish a view of the new backend before closing this one. Open copies are not
-     * affected.
-     *
-     * @throws BackendException if the replacement could not be made durable; the member must be restarted
-     */
+    @Override
     public LmdbBackend replaceWith(ReceivedSnapshot snapshot) {
         commits.checkOpen();
         commits.stop(writeBuffer.flushedBoundary());
-        LmdbBackend replacement = start(config, database.replaceWith(snapshot.file()), commits.failure());
+        LmdbBackend replacement = start(
+                config, database.replaceWith(((FileSnapshotReceiver.ReceivedFile) snapshot).file()), commits.failure());
         replacement.observeCommits(commits.commitObserver());
         return replacement;
     }

@@ -13,7 +13,7 @@ final class OpenCopies {
 
     private final LongSupplier clockNs;
     private final long idleNsMax;
-    private final Set<CopyStream> copies = new HashSet<>();
+    private final Set<EncodedCopy> copies = new HashSet<>();
     private boolean isClosed;
 
     /**
@@ -34,9 +34,9 @@ final class OpenCopies {
     }
 
     /** Opens a copy. Closes {@code state} if that fails. */
-    CopyStream open(ReadSnapshot state, long sizeBytes, Function<ReadSnapshot, CopyStream.EncoderFactory> encoders)
+    EncodedCopy open(ReadSnapshot state, long sizeBytes, Function<ReadSnapshot, EncodedCopy.EncoderFactory> encoders)
             throws IOException {
-        CopyStream copy = new CopyStream(state, sizeBytes, encoders.apply(state), this);
+        EncodedCopy copy = new EncodedCopy(state, sizeBytes, encoders.apply(state), this);
         if (!add(copy)) {
             copy.close();
             throw new IOException("cannot copy the database: " + COUNT_MAX
@@ -45,22 +45,22 @@ final class OpenCopies {
         return copy;
     }
 
-    private synchronized boolean add(CopyStream copy) {
+    private synchronized boolean add(EncodedCopy copy) {
         return !isClosed && copies.size() < COUNT_MAX && copies.add(copy);
     }
 
-    synchronized void remove(CopyStream copy) {
+    synchronized void remove(EncodedCopy copy) {
         copies.remove(copy);
     }
 
-    private synchronized List<CopyStream> all() {
+    private synchronized List<EncodedCopy> all() {
         return List.copyOf(copies);
     }
 
     /** Called after each commit: only then does an open copy make the database file grow. */
     void closeIdle() {
         long sinceNs = nowNs() - idleNsMax;
-        for (CopyStream copy : all()) {
+        for (EncodedCopy copy : all()) {
             copy.closeIfIdle(
                     sinceNs,
                     "the copy of the database was not read for " + idleNsMax / 1_000_000 + " ms and was closed");
@@ -72,7 +72,7 @@ final class OpenCopies {
         synchronized (this) {
             isClosed = true;
         }
-        for (CopyStream copy : all()) {
+        for (EncodedCopy copy : all()) {
             copy.abort("the member stops");
         }
     }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /** Encodes a state as a snapshot for a follower. */
-final class SnapshotEncoder implements CopyStream.Encoder {
+final class SnapshotEncoder implements EncodedCopy.Encoder {
     private final PairCursor pairs;
     private final SnapshotWriter writer;
     private boolean isFinished;

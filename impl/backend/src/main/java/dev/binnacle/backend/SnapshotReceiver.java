@@ -1,119 +1,42 @@
 package dev.binnacle.backend;
 
-import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backend.snapshot.SnapshotException;
 import dev.binnacle.backend.snapshot.SnapshotHeader;
-import dev.binnacle.backend.snapshot.SnapshotReader;
 import java.io.IOException;
-import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a database from a snapshot that the leader sends in chunks. The only file is the new database beside the
- * current one. Nothing is kept over a restart. Not thread-safe, but successive calls may come from different threads.
+ * Builds a database beside the current one from a snapshot that the leader sends in chunks. Nothing is kept over a
+ * restart. Not thread-safe, but successive calls may come from different threads.
  */
-public final class SnapshotReceiver implements AutoCloseable {
-    static final String FILE = "received.mdb";
-
-    /** A transfer stops before it has filled the disk. */
-    private static final long SPACE_KEPT_BYTES = 16L << 20;
-
-    private final Path directory;
-    private final BackendConfig config;
-    private final DurableFiles files;
-
-    private @Nullable DatabaseFileWriter writer;
-    private @Nullable SnapshotReader reader;
-    private long receivedBytes;
-
-    SnapshotReceiver(Path directory, BackendConfig config, DurableFiles files) {
-        this.directory = directory;
-        this.config = config;
-        this.files = files;
-    }
-
+public interface SnapshotReceiver extends AutoCloseable {
     /**
-     * Stores a chunk. Offset 0 starts a new snapshot and discards any other; a chunk that does not continue the
-     * received bytes is ignored. Returns the number of bytes received so far, which is the offset of the next chunk.
+     * Stores a chunk. Offset 0 starts a new snapshot and discards any other; a chunk that does not continue the received
+     * bytes is ignored. Returns the number of bytes received so far, which is the offset of the next chunk.
      *
      * @throws SnapshotException if the snapshot is damaged
      * @throws IOException if the disk has not enough space or fails. After any exception, all received bytes are
      *     discarded
      */
-    public long storeChunk(long offset, byte[] bytes) throws IOException {
-        if (offset == 0) {
-            discard();
-        } else if (offset != receivedBytes) {
-            return receivedBytes;
-        }
-        try {
-            store(bytes);
-            return receivedBytes;
-        } catch (BackendException e) {
-            discard();
-            throw new IOException(e.getMessage(), e);
-        } catch (IOException | RuntimeException e) {
-            discard();
-            throw e;
-        }
-    }
-
-    private void store(byte[] bytes) throws IOException {
-        DurableFiles.requireSpace(directory, bytes.length + SPACE_KEPT_BYTES, "a snapshot from the leader");
-        if (writer == null || reader == null) {
-            writer = new DatabaseFileWriter(directory.resolve(FILE), config);
-            reader = new SnapshotReader(writer);
-        }
-        reader.accept(bytes);
-        writer.commit();
-        receivedBytes += bytes.length;
-    }
+    long storeChunk(long offset, byte[] bytes) throws IOException;
 
     /** The header of the snapshot that is being received; null until it has arrived. */
-    public @Nullable SnapshotHeader header() {
-        return reader == null ? null : reader.header();
-    }
+    @Nullable
+    SnapshotHeader header();
+
+    /** @throws IOException if the disk has no room for a second database of this size */
+    void requireSpace(long sizeBytes) throws IOException;
 
     /**
      * Ends the snapshot and makes its database durable.
      *
      * @throws SnapshotException if it is incomplete. After any exception, all received bytes are discarded
      */
-    public ReceivedSnapshot finish() throws IOException {
-        SnapshotHeader header = header();
-        if (writer == null || reader == null || header == null || !reader.isComplete()) {
-            discard();
-            throw new SnapshotException("is truncated");
-        }
-        Path file = directory.resolve(FILE);
-        try {
-            writer.finish(header.applied());
-            closeWriter();
-            files.force(file);
-            return new ReceivedSnapshot(file, header.applied());
-        } catch (IOException | RuntimeException e) {
-            discard();
-            throw e;
-        }
-    }
-
-    private void closeWriter() {
-        if (writer != null) {
-            writer.close();
-        }
-        writer = null;
-        reader = null;
-        receivedBytes = 0;
-    }
+    ReceivedSnapshot finish() throws IOException;
 
     /** Deletes what was received, unless it has replaced the database. */
-    public void discard() throws IOException {
-        closeWriter();
-        DurableFiles.deleteAll(directory, FILE + "*");
-    }
+    void discard() throws IOException;
 
     @Override
-    public void close() {
-        closeWriter();
-    }
+    void close();
 }

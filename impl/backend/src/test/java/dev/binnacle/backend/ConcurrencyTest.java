@@ -64,7 +64,7 @@ class ConcurrencyTest {
             backend.markApplied(main, 1);
             published.set(main);
             if (main % (REVISIONS / 5) == 0) {
-                backend.defragment();
+                backend.defragment().join();
             }
         }
     }

@@ -169,7 +169,7 @@ class CrashScenarios {
                 receiver.storeChunk(0, snapshot);
                 backend.replaceWith(receiver.finish()).close();
             } else {
-                backend.defragment();
+                backend.defragment().join();
             }
         }
 

@@ -159,7 +159,7 @@ class GroupCommitTest {
             assertThatThrownBy(backend::flush)
                     .isInstanceOf(UncheckedIOException.class)
                     .hasMessageContaining("no space");
-            assertThatThrownBy(backend::defragment).isInstanceOf(UncheckedIOException.class);
+            assertThatThrownBy(backend.defragment()::join).hasCauseInstanceOf(UncheckedIOException.class);
             assertThat(backend.failure().toCompletableFuture()).isNotDone();
             assertThat(BackendFixtures.records(backend, 0, 9)).hasSize(1);
 

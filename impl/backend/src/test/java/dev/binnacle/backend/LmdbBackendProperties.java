@@ -86,7 +86,7 @@ class LmdbBackendProperties {
             } else if (choice < 95) {
                 reopen();
             } else if (choice < 97) {
-                real.defragment();
+                real.defragment().join();
             } else if (choice < 98) {
                 restoreOwnSnapshot();
             } else {

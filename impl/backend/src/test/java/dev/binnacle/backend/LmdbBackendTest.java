@@ -267,7 +267,7 @@ class LmdbBackendTest {
             List<String> before = BackendFixtures.contentsOf(backend);
             long bytesBefore = backend.size().fileBytes();
 
-            backend.defragment();
+            backend.defragment().join();
 
             assertThat(BackendFixtures.contentsOf(backend)).isEqualTo(before);
             assertThat(backend.size().fileBytes()).isLessThan(bytesBefore / 4);
@@ -297,7 +297,8 @@ class LmdbBackendTest {
             backend.markApplied(1, 1);
             List<String> before = BackendFixtures.contentsOf(backend);
 
-            assertThatThrownBy(backend::defragment)
+            assertThatThrownBy(backend.defragment()::join)
+                    .cause()
                     .isInstanceOf(UncheckedIOException.class)
                     .hasMessageContaining("no space left");
 

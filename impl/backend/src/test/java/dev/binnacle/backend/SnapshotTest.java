@@ -152,7 +152,8 @@ class SnapshotTest {
                     receiver.finish();
                 })
                 .isInstanceOf(IOException.class);
-        assertThat(directory.resolve("follower").resolve(SnapshotReceiver.FILE)).doesNotExist();
+        assertThat(directory.resolve("follower").resolve(FileSnapshotReceiver.FILE))
+                .doesNotExist();
     }
 
     @Test

@@ -223,7 +223,7 @@ public final class Node implements AutoCloseable {
                     .addKeyValue("bootstrap-defrag-threshold-bytes", minBytes)
                     .log(isWorthIt ? "defragmenting the database" : "skipping defragmentation");
             if (isWorthIt) {
-                storage.backend().defragment();
+                storage.backend().defragment().join();
             }
         }
     }

@@ -13,7 +13,6 @@ import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.request.ResponseCallback;
 import dev.binnacle.store.storage.StorageBackend;
 import dev.binnacle.store.watch.WatchSink;
-import java.io.UncheckedIOException;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,13 +60,14 @@ public final class StoreRequests {
 
     void defragment(ResponseCallback<Boolean> callback) {
         store.execute(agent -> {
-            try {
-                agent.backend().defragment();
-                callback.succeed(true);
-            } catch (UncheckedIOException e) {
-                LOG.warn("cannot defragment the database, which is unchanged: {}", e.getMessage());
-                callback.fail(RequestFailure.COPY_FAILED);
-            }
+            var unused = agent.backend().defragment().whenComplete((done, exception) -> {
+                if (exception == null) {
+                    callback.succeed(true);
+                } else {
+                    LOG.warn("cannot defragment the database, which is unchanged: {}", exception.getMessage());
+                    callback.fail(RequestFailure.COPY_FAILED);
+                }
+            });
         });
     }
 

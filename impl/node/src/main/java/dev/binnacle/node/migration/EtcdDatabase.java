@@ -3,11 +3,11 @@ package dev.binnacle.node.migration;
 import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.binnacle.backend.LmdbBackend;
 import dev.binnacle.backend.bolt.BucketSource;
 import dev.binnacle.etcd.api.KeyValue;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.EtcdRecordCodec;
+import dev.binnacle.store.storage.StorageBackend;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -102,7 +102,7 @@ public final class EtcdDatabase implements AutoCloseable {
     }
 
     /** Copies the version of the cluster and the target of a downgrade. */
-    void copyClusterTo(LmdbBackend target) throws IOException {
+    void copyClusterTo(StorageBackend target) throws IOException {
         source.forEach(Table.CLUSTER.bucket(), (key, value) -> {
             boolean isCancelledDowngrade = EtcdRecordCodec.text(value).endsWith("\"enabled\":false}");
             if (!isCancelledDowngrade) {
@@ -112,7 +112,7 @@ public final class EtcdDatabase implements AutoCloseable {
     }
 
     /** Copies the keys with their history, leases, alarms, users, roles and compactions, but nothing about the cluster. */
-    public CopiedRecords copyTo(LmdbBackend target) throws IOException {
+    public CopiedRecords copyTo(StorageBackend target) throws IOException {
         CopiedRecords copied = copyRecords(target);
         for (Table table : List.of(Table.LEASE, Table.ALARM, Table.AUTH, Table.AUTH_USERS, Table.AUTH_ROLES)) {
             source.forEach(table.bucket(), (key, value) -> target.put(table, key, value));
@@ -125,7 +125,7 @@ public final class EtcdDatabase implements AutoCloseable {
         return copied;
     }
 
-    private CopiedRecords copyRecords(LmdbBackend target) throws IOException {
+    private CopiedRecords copyRecords(StorageBackend target) throws IOException {
         long[] count = {0};
         long[] lastRevision = {1};
         source.forEach(EtcdRecordCodec.RECORDS, (key, value) -> {

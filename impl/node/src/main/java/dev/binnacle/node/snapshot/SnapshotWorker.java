@@ -3,7 +3,6 @@ package dev.binnacle.node.snapshot;
 import dev.binnacle.backend.CopyStream;
 import dev.binnacle.backend.ReceivedSnapshot;
 import dev.binnacle.backend.SnapshotReceiver;
-import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backend.snapshot.SnapshotException;
 import dev.binnacle.backend.snapshot.SnapshotHeader;
 import dev.binnacle.node.consensus.ConsensusInbox;
@@ -278,8 +277,7 @@ public final class SnapshotWorker implements AutoCloseable {
     private void requireSpaceForAll() throws IOException {
         SnapshotHeader header = receiver.header();
         if (header != null) {
-            DurableFiles.requireSpace(
-                    directory, MembershipCodec.databaseSizeBytes(header.membership()), "a snapshot from the leader");
+            receiver.requireSpace(MembershipCodec.databaseSizeBytes(header.membership()));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.binnacle.node.storage;
 
 import dev.binnacle.backend.BackendConfig;
 import dev.binnacle.backend.BackendException;
+import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.backend.LmdbBackend;
 import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.node.config.DataDir;
@@ -45,7 +46,7 @@ import org.slf4j.LoggerFactory;
 public record MemberStorage(
         WalIdentity identity,
         WriteAheadLog wal,
-        LmdbBackend backend,
+        DurableBackend backend,
         RecoveredLog recovered,
         List<ClusterMember> initialMembers) {
     private static final Logger LOG = LoggerFactory.getLogger(MemberStorage.class);
@@ -158,7 +159,7 @@ public record MemberStorage(
                 recovered = new RecoveredLog(
                         initialState.hardState(), recovered.snapshot(), initialState.entries(), identity);
             }
-            LmdbBackend backend = LmdbBackend.open(dataDir.database(), backendConfig(config));
+            DurableBackend backend = LmdbBackend.open(dataDir.database(), backendConfig(config));
             RecoveredLog reconciled = reconcile(wal, recovered, backend, config);
             List<ClusterMember> initialMembers = initialState == null ? List.of() : initialState.members();
             return new MemberStorage(identity, wal, backend, reconciled, initialMembers);
@@ -195,7 +196,7 @@ public record MemberStorage(
      * index.
      */
     private static RecoveredLog reconcile(
-            WriteAheadLog wal, RecoveredLog recovered, LmdbBackend backend, MemberConfig config) {
+            WriteAheadLog wal, RecoveredLog recovered, DurableBackend backend, MemberConfig config) {
         var state = new LogReconciliation.AppliedState(
                 backend.appliedIndex(), backend.appliedTerm(), () -> membershipIn(backend, config));
         RecoveredLog reconciled = LogReconciliation.reconcile(wal, recovered, state);
@@ -208,7 +209,7 @@ public record MemberStorage(
         return reconciled;
     }
 
-    private static Membership membershipIn(LmdbBackend backend, MemberConfig config) {
+    private static Membership membershipIn(DurableBackend backend, MemberConfig config) {
         StoreConfig storeConfig = new StoreConfig(config.cluster().learnersMax());
         return MembershipCodec.membershipOf(
                 KeySpace.open(backend, storeConfig).view().members());

@@ -1,6 +1,6 @@
 package dev.binnacle.node.storage;
 
-import dev.binnacle.backend.LmdbBackend;
+import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.backend.ReceivedSnapshot;
 import dev.binnacle.node.agent.Agent;
 import dev.binnacle.node.agent.AgentQueue;
@@ -43,7 +43,7 @@ public final class StoreAgent implements Agent {
     // written by this agent, read by any thread
     private volatile View view;
     private volatile long appliedIndex;
-    private volatile LmdbBackend backend;
+    private volatile DurableBackend backend;
 
     // owned by this agent
     private KeySpace keySpace;
@@ -54,7 +54,7 @@ public final class StoreAgent implements Agent {
     private boolean hasLaggingWatches;
 
     public StoreAgent(
-            LmdbBackend backend,
+            DurableBackend backend,
             StoreConfig config,
             PendingProposals pendingProposals,
             WakeupSignal wakeupSignal,
@@ -95,7 +95,7 @@ public final class StoreAgent implements Agent {
         return appliedIndex;
     }
 
-    public LmdbBackend backend() {
+    public DurableBackend backend() {
         return backend;
     }
 
@@ -237,7 +237,7 @@ public final class StoreAgent implements Agent {
 
     /** Replaces the state machine by a snapshot from the leader. */
     public void installSnapshot(ReceivedSnapshot snapshot) {
-        LmdbBackend old = backend;
+        DurableBackend old = backend;
         backend = old.replaceWith(snapshot);
         keySpace = KeySpace.open(backend, config);
         unpublished.clear();
