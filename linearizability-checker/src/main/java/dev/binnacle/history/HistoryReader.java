@@ -148,9 +148,17 @@ public final class HistoryReader {
 
     /** Opens a file, decompresses it if it is compressed, converts its text to UTF-8, and removes the quoting of a spreadsheet. */
     public static InputStream open(Path file) throws IOException {
-        InputStream in = InputFiles.open(file);
+        return open(file, InputFiles.openRaw(file));
+    }
+
+    /** Like {@link #open(Path)}, for the content of the file. */
+    public static InputStream open(Path file, InputStream content) throws IOException {
+        InputStream in = InputFiles.decode(file, content);
         try {
-            return UnquotedCells.fits(head(in)) ? new BufferedInputStream(new UnquotedCells(in)) : in;
+            String head = head(in);
+            return !JepsenFile.fits(head) && UnquotedCells.fits(head)
+                    ? new BufferedInputStream(new UnquotedCells(in))
+                    : in;
         } catch (IOException e) {
             in.close();
             throw e;

@@ -80,7 +80,7 @@ public record EtcdKeySpace() implements Specification<EtcdState> {
         return !isRefused
                 && shape.argument() instanceof Txn txn
                 && Stream.concat(txn.success().stream(), txn.failure().stream())
-                        .noneMatch(step -> step instanceof EtcdRequest.Put put && put.lease() > 0);
+                        .noneMatch(step -> step instanceof EtcdRequest.Put put && put.lease() != 0);
     }
 
     @Override

@@ -9,9 +9,22 @@ import org.jspecify.annotations.Nullable;
  * @param revision the revision in the header
  * @param succeeded whether the success branch of a transaction was taken
  * @param results one result for each step of the branch; one for a range
- * @param error empty, {@code compacted}, {@code future} or {@code lease not found}
+ * @param error empty, or why the request was refused: one of the constants of this class. Any other text says only
+ *     that the request had no effect
  */
 public record EtcdResponse(long revision, boolean succeeded, List<Result> results, String error) {
+    /** The revision to read or to compact was compacted. */
+    public static final String COMPACTED = "compacted";
+
+    /** The revision to read or to compact does not exist yet. */
+    public static final String FUTURE = "future";
+
+    /** The lease of a put or of a revocation does not exist. */
+    public static final String LEASE_NOT_FOUND = "lease not found";
+
+    /** The lease to grant exists. */
+    public static final String LEASE_EXISTS = "lease already exists";
+
     public EtcdResponse {
         results = List.copyOf(results);
     }
@@ -58,7 +71,12 @@ public record EtcdResponse(long revision, boolean succeeded, List<Result> result
         }
     }
 
-    static EtcdResponse error(long revision, String error) {
+    /** Returns a refusal. A message of etcd becomes the constant that it contains. */
+    static EtcdResponse error(long revision, String message) {
+        String error = message;
+        for (String known : List.of(COMPACTED, FUTURE, LEASE_NOT_FOUND, LEASE_EXISTS)) {
+            error = message.contains(known) ? known : error;
+        }
         return new EtcdResponse(revision, false, List.of(), error);
     }
 

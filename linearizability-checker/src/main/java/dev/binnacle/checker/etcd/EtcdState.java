@@ -8,8 +8,10 @@ import dev.binnacle.checker.etcd.EtcdRequest.Step;
 import dev.binnacle.checker.etcd.EtcdRequest.Txn;
 import dev.binnacle.checker.etcd.EtcdResponse.Result;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdState {
     private final TreeMap<String, KeyValue> keys;
     private final Set<Long> leases;
+    private final Map<Long, Integer> keyCounts = new HashMap<>(); // by lease, only those with keys
     private final List<KeyChange> changes = new ArrayList<>(); // of the latest request
     private long revision = 1;
     private long compacted;
@@ -41,6 +44,7 @@ public final class EtcdState {
     EtcdState(EtcdState other) {
         keys = new TreeMap<>(other.keys);
         leases = new HashSet<>(other.leases);
+        keyCounts.putAll(other.keyCounts);
         revision = other.revision;
         compacted = other.compacted;
     }
@@ -78,11 +82,7 @@ public final class EtcdState {
     public void undo(List<KeyChange> last) {
         for (int index = last.size() - 1; index >= 0; index--) {
             KeyChange change = last.get(index);
-            if (change.before == null) {
-                keys.remove(change.key);
-            } else {
-                keys.put(change.key, change.before);
-            }
+            set(change.key, change.before);
         }
         revision -= last.isEmpty() ? 0 : 1;
     }
@@ -90,14 +90,11 @@ public final class EtcdState {
     /** Applies a transaction and returns the correct response. */
     public EtcdResponse transact(Txn txn) {
         changes.clear();
-        boolean succeeded = true;
-        for (Compare compare : txn.compares()) {
-            succeeded &= holds(compare);
-        }
+        boolean succeeded = succeeds(txn);
         List<Step> steps = succeeded ? txn.success() : txn.failure();
         for (Step step : steps) {
-            if (step instanceof Put put && put.lease() > 0 && !leases.contains(put.lease())) {
-                return EtcdResponse.error(revision, "lease not found");
+            if (step instanceof Put put && put.lease() != 0 && !leases.contains(put.lease())) {
+                return EtcdResponse.error(revision, EtcdResponse.LEASE_NOT_FOUND);
             }
         }
         List<Result> results = new ArrayList<>(steps.size());
@@ -123,11 +120,7 @@ public final class EtcdState {
     /** Deletes the keys of a lease at one revision; takes no revision if the lease has no keys. */
     public void deleteKeysOf(long lease) {
         changes.clear();
-        for (KeyValue each : List.copyOf(keys.values())) {
-            if (each.lease() == lease) {
-                change(each.key(), null);
-            }
-        }
+        keysOf(lease).forEach(each -> change(each.key(), null));
         revision += changes.isEmpty() ? 0 : 1;
     }
 
@@ -182,8 +175,41 @@ public final class EtcdState {
     }
 
     private void change(String key, @Nullable KeyValue after) {
+        changes.add(new KeyChange(key, set(key, after), after));
+    }
+
+    /** Returns the key as it was before. */
+    private @Nullable KeyValue set(String key, @Nullable KeyValue after) {
         KeyValue before = after == null ? keys.remove(key) : keys.put(key, after);
-        changes.add(new KeyChange(key, before, after));
+        if (before != null && before.lease() != 0) {
+            keyCounts.computeIfPresent(before.lease(), (lease, count) -> count == 1 ? null : count - 1);
+        }
+        if (after != null && after.lease() != 0) {
+            keyCounts.merge(after.lease(), 1, Integer::sum);
+        }
+        return before;
+    }
+
+    /** Whether any key is attached to the lease. */
+    public boolean hasKeys(long lease) {
+        return keyCounts.containsKey(lease);
+    }
+
+    /** Returns the keys that are attached to the lease, in order. */
+    public List<KeyValue> keysOf(long lease) {
+        return hasKeys(lease)
+                ? keys.values().stream().filter(each -> each.lease() == lease).toList()
+                : List.of();
+    }
+
+    /** Whether the transaction would take its success branch now. */
+    public boolean succeeds(Txn txn) {
+        for (Compare compare : txn.compares()) {
+            if (!holds(compare)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean holds(Compare compare) {

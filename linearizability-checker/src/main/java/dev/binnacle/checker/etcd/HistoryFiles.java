@@ -4,6 +4,7 @@ import dev.binnacle.history.History;
 import dev.binnacle.history.HistoryReader;
 import dev.binnacle.history.JepsenStore;
 import dev.binnacle.history.MalformedHistoryException;
+import dev.binnacle.history.input.InputFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -24,7 +25,16 @@ public final class HistoryFiles {
         if (Files.isDirectory(file)) {
             return readDirectory(file);
         }
-        try (InputStream in = HistoryReader.open(file)) {
+        return read(file, InputFiles.openRaw(file));
+    }
+
+    /**
+     * Reads the content of a file from a stream, which it closes.
+     *
+     * @param file the name for messages and reports
+     */
+    public static History read(Path file, InputStream content) throws IOException, MalformedHistoryException {
+        try (InputStream in = HistoryReader.open(file, content)) {
             String head = HistoryReader.head(in);
             if (EtcdJsonLines.fits(head)) {
                 return EtcdJsonLines.read(file, in);

@@ -197,8 +197,7 @@ public final class RobustnessDirectory {
     private static EtcdResponse response(EtcdRequest request, EtcdJsonFields output) throws IOException {
         long revision = output.number("Revision", KeyValue.UNSEEN);
         if (!output.text("ClientError").isEmpty()) {
-            boolean isCompacted = output.text("ClientError").contains("compacted");
-            return EtcdResponse.error(revision, isCompacted ? "compacted" : output.text("ClientError"));
+            return EtcdResponse.error(revision, output.text("ClientError"));
         }
         List<Result> results = new ArrayList<>();
         if (request instanceof EtcdRequest.Range) {

@@ -50,8 +50,9 @@ final class EtcdOperations {
     private final boolean[] isInformative;
     private final Set<Long> leases = new HashSet<>(); // in all puts
     private final Set<String> leasedKeys = new HashSet<>();
-    private int[] uncommon = new int[16];
-    private int uncommonCount;
+    private final Set<String> keysWithComparedValue = new HashSet<>();
+    private int[] others = new int[16];
+    private int otherCount;
 
     EtcdOperations(History history) {
         this.history = history;
@@ -76,13 +77,13 @@ final class EtcdOperations {
             switch (kinds[operation]) {
                 case READ, SERIALIZABLE_READ -> isInformative[operation] = true;
                 case WRITE, NO_OP_WRITE -> {}
-                default -> addUncommon(operation);
+                default -> addOther(operation);
             }
             if (request instanceof Txn txn) {
                 classifyTransaction(operation, txn, response);
             }
         }
-        uncommon = Arrays.copyOf(uncommon, uncommonCount);
+        others = Arrays.copyOf(others, otherCount);
     }
 
     private static OperationKind kind(@Nullable EtcdRequest request, @Nullable EtcdResponse response) {
@@ -101,14 +102,19 @@ final class EtcdOperations {
         return request instanceof EtcdRequest.Revoke ? OperationKind.REVOKE : OperationKind.OTHER;
     }
 
-    private void addUncommon(int operation) {
-        if (uncommonCount == uncommon.length) {
-            uncommon = Arrays.copyOf(uncommon, 2 * uncommonCount);
+    private void addOther(int operation) {
+        if (otherCount == others.length) {
+            others = Arrays.copyOf(others, 2 * otherCount);
         }
-        uncommon[uncommonCount++] = operation;
+        others[otherCount++] = operation;
     }
 
     private void classifyTransaction(int operation, Txn txn, @Nullable EtcdResponse response) {
+        for (EtcdRequest.Compare compare : txn.compares()) {
+            if (compare.target() == EtcdRequest.Target.VALUE) {
+                keysWithComparedValue.add(compare.key());
+            }
+        }
         collectLeases(txn.success());
         collectLeases(txn.failure());
         if (response == null || kinds[operation] == OperationKind.ERROR) {
@@ -131,7 +137,7 @@ final class EtcdOperations {
 
     private void collectLeases(List<Step> steps) {
         for (int index = 0; index < steps.size(); index++) {
-            if (steps.get(index) instanceof Put put && put.lease() > 0) {
+            if (steps.get(index) instanceof Put put && put.lease() != 0) {
                 leases.add(put.lease());
                 leasedKeys.add(put.key());
             }
@@ -198,9 +204,9 @@ final class EtcdOperations {
         return isInformative[operation];
     }
 
-    /** Returns all operations except successful reads and transactions, in the order of calls. */
-    int[] uncommon() {
-        return uncommon;
+    /** Returns the operations other than successful reads and transactions, in the order of calls. */
+    int[] others() {
+        return others;
     }
 
     /** Returns the leases that puts refer to, granted or not. */
@@ -243,8 +249,23 @@ final class EtcdOperations {
         return false;
     }
 
-    /** Whether the request can change the key space. */
-    static boolean mayWrite(@Nullable EtcdRequest request) {
-        return request instanceof Txn || request instanceof EtcdRequest.Revoke;
+    /** Whether a transaction compares the value of the key. */
+    boolean isValueCompared(String key) {
+        return keysWithComparedValue.contains(key);
+    }
+
+    /** Returns the steps that a transaction with a response took; none for all other operations. */
+    List<Step> stepsTaken(int operation) {
+        EtcdResponse response = responses[operation];
+        if (response == null || !response.error().isEmpty() || !(requests[operation] instanceof Txn txn)) {
+            return List.of();
+        }
+        return response.succeeded() ? txn.success() : txn.failure();
+    }
+
+    /** Returns the error of the response; empty if there is no error or no response. */
+    String error(int operation) {
+        EtcdResponse response = responses[operation];
+        return response == null ? "" : response.error();
     }
 }

@@ -2,10 +2,8 @@ package dev.binnacle.checker.revisions;
 
 import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.checker.etcd.EtcdRequest.Put;
-import dev.binnacle.checker.etcd.EtcdRequest.Revoke;
 import dev.binnacle.checker.etcd.EtcdRequest.Step;
 import dev.binnacle.checker.etcd.EtcdRequest.Txn;
-import dev.binnacle.checker.etcd.EtcdResponse;
 import dev.binnacle.checker.etcd.EtcdState;
 import dev.binnacle.checker.etcd.EtcdState.KeyChange;
 import dev.binnacle.checker.etcd.KeyValue;
@@ -26,58 +24,50 @@ import java.util.stream.IntStream;
  * leases.
  */
 final class GapCandidates {
-    /** Candidates are operations; negative ones are expired leases: {@code -2 - index}. */
-    private static final int FIRST_LEASE = -2;
-
     private static final IndeterminateWrites NO_WRITES = new IndeterminateWrites();
 
     private final EtcdOperations operations;
     private final RevisionClaims claims;
     private final GapEvidence evidence;
     private final Map<String, IndeterminateWrites> writesOfKey = new HashMap<>(); // writes of only this key
-    private final List<Integer> otherWrites =
-            new ArrayList<>(); // writes of several keys without a response, and revocations
+    private final List<Integer> otherWrites = new ArrayList<>(); // of several keys, or with a lease
     private final Map<KeyAndValue, List<Integer>> unknownPuts = new HashMap<>();
     private final Map<Integer, List<Integer>> revokesAt = new HashMap<>();
-    private final long[] leases; // all that a grant names
+    private final GapWriters writers;
+    private final int[] expiries;
+    private final Leases leases;
+    private final Set<Long> expired = new HashSet<>(); // at the gaps that are filled so far
     private final boolean[] isUsed;
     private final List<String> keysWritten;
     private final GapPlan plan;
 
     private record KeyAndValue(String key, String value) {}
 
-    GapCandidates(EtcdOperations operations, RevisionClaims claims, GapEvidence evidence) {
+    /** A revocation without a response is no candidate: the lease can expire at any time, with the same effect. */
+    GapCandidates(EtcdOperations operations, RevisionClaims claims, GapEvidence evidence, Leases leases) {
         this.operations = operations;
         this.claims = claims;
         this.evidence = evidence;
+        this.leases = leases;
+        this.writers = new GapWriters(operations);
+        this.expiries = writers.expiries();
         this.isUsed = new boolean[operations.size()];
-        Set<Long> granted = new HashSet<>();
-        for (int operation : operations.uncommon()) {
-            EtcdRequest request = operations.request(operation);
-            if (request instanceof EtcdRequest.Grant grant) {
-                granted.add(grant.lease());
-            }
-            if (operations.response(operation) == null && EtcdOperations.mayWrite(request)) {
-                if (request instanceof Txn txn) {
-                    indexPuts(operation, txn);
-                }
-            } else if (request instanceof Revoke) {
-                EtcdResponse response = operations.response(operation);
-                if (response != null && response.error().isEmpty()) {
-                    revokesAt
-                            .computeIfAbsent((int) response.revision(), each -> new ArrayList<>())
-                            .add(operation);
-                }
+        for (int operation : operations.others()) {
+            if (operations.response(operation) == null && operations.request(operation) instanceof Txn txn) {
+                indexPuts(operation, txn);
+            } else if (operations.kind(operation) == EtcdOperations.OperationKind.REVOKE) {
+                revokesAt
+                        .computeIfAbsent((int) operations.revision(operation), each -> new ArrayList<>())
+                        .add(operation);
             }
         }
-        for (int operation : operations.uncommon()) {
-            if (operations.response(operation) == null && EtcdOperations.mayWrite(operations.request(operation))) {
-                groupByKey(operation, Objects.requireNonNull(operations.request(operation)));
+        for (int operation : operations.others()) {
+            if (operations.response(operation) == null && operations.request(operation) instanceof Txn txn) {
+                groupByKey(operation, txn);
             }
         }
         this.keysWritten = writesOfKey.keySet().stream().sorted().toList();
         this.plan = GapPlan.of(keysWritten, evidence, unobservedGaps(), this::isPossible);
-        this.leases = granted.stream().mapToLong(Long::longValue).sorted().toArray();
     }
 
     private void indexPuts(int operation, Txn txn) {
@@ -93,16 +83,16 @@ final class GapCandidates {
     }
 
     /** A put whose value was read is a candidate only where that value was read. */
-    private void groupByKey(int operation, EtcdRequest request) {
-        String key = request instanceof Txn txn ? singleKey(txn) : "";
+    private void groupByKey(int operation, Txn txn) {
+        String key = singleKey(txn);
         if (key.isEmpty()) {
             otherWrites.add(operation);
             return;
         }
-        Txn txn = (Txn) request;
-        boolean isLocated = txn.success().get(0) instanceof Put put && isLocated(put);
-        if (!isLocated) {
-            writesOfKey.computeIfAbsent(key, each -> new IndeterminateWrites()).add(operation, txn, key);
+        Put put = txn.success().get(0) instanceof Put each ? each : null;
+        if (put == null || !isLocated(put)) {
+            boolean valueMatters = put != null && (operations.isValueCompared(key) || evidence.isValueShown(put));
+            writesOfKey.computeIfAbsent(key, each -> new IndeterminateWrites()).add(operation, txn, key, valueMatters);
         }
     }
 
@@ -136,18 +126,27 @@ final class GapCandidates {
         }
         Step step = txn.success().get(0);
         if (step instanceof Put put) {
-            return put.lease() > 0 ? "" : put.key();
+            return put.lease() != 0 ? "" : put.key();
         }
         return step instanceof EtcdRequest.Delete delete && delete.end().equals(EtcdRequest.SINGLE) ? delete.key() : "";
     }
 
-    long[] leases() {
-        return leases;
+    GapWriters writers() {
+        return writers;
+    }
+
+    /** Returns the successful revocations whose response has the revision. */
+    List<Integer> revokesAt(int revision) {
+        return revokesAt.getOrDefault(revision, List.of());
     }
 
     void markUsed(int candidate, boolean used) {
         if (candidate >= 0) {
             isUsed[candidate] = used;
+        } else if (used) {
+            expired.add(writers.endedLease(candidate));
+        } else {
+            expired.remove(writers.endedLease(candidate));
         }
     }
 
@@ -201,13 +200,13 @@ final class GapCandidates {
                 }
             }
         }
-        return new CandidateSelection(withUncommon(gap, state, found), false);
+        return new CandidateSelection(withOtherWriters(gap, state, found), false);
     }
 
     /** Returns all candidates in order of preference, for the state just before the gap. */
     int[] all(int gap, EtcdState state) {
         List<GapCandidate> found = new ArrayList<>();
-        for (int revoke : revokesAt.getOrDefault(gap, List.of())) {
+        for (int revoke : revokesAt(gap)) {
             addIfPossible(gap, state, revoke, found);
         }
         List<KeyValue> observed = evidence.observedAt(gap);
@@ -216,7 +215,7 @@ final class GapCandidates {
             for (String key : put.isEmpty() ? keysWritten : List.of(put)) {
                 addPossibleWrites(gap, state, key, writesOfKey.getOrDefault(key, NO_WRITES), found);
             }
-            return withUncommon(gap, state, found);
+            return withOtherWriters(gap, state, found);
         }
         KeyValue first = observed.get(0);
         for (int operation : unknownPuts.getOrDefault(new KeyAndValue(first.key(), first.value()), List.of())) {
@@ -225,12 +224,15 @@ final class GapCandidates {
         return sortedIds(found);
     }
 
-    private int[] withUncommon(int gap, EtcdState state, List<GapCandidate> found) {
+    private int[] withOtherWriters(int gap, EtcdState state, List<GapCandidate> found) {
         for (int operation : otherWrites) {
             addIfPossible(gap, state, operation, found);
         }
-        for (int index = 0; index < leases.length; index++) {
-            addIfPossible(gap, state, FIRST_LEASE - index, found);
+        for (int expiry : expiries) {
+            long lease = writers.endedLease(expiry);
+            if (state.hasKeys(lease) && leases.of(lease).mayExpireAt(gap)) {
+                addIfPossible(gap, state, expiry, found);
+            }
         }
         return sortedIds(found);
     }
@@ -277,10 +279,10 @@ final class GapCandidates {
         if (!isAvailable) {
             return;
         }
-        apply(candidate, state);
+        writers.apply(candidate, state);
         List<KeyChange> changes = List.copyOf(state.changes());
         state.undo(changes);
-        boolean fits = !changes.isEmpty() && explains(gap, changes);
+        boolean fits = !changes.isEmpty() && explains(gap, changes) && leasesMayExist(gap, changes);
         if (!fits) {
             return;
         }
@@ -302,15 +304,17 @@ final class GapCandidates {
         return Integer.MAX_VALUE;
     }
 
-    /** Applies the candidate to the state. */
-    void apply(int candidate, EtcdState state) {
-        if (candidate < 0) {
-            state.deleteKeysOf(leases[FIRST_LEASE - candidate]);
-        } else if (operations.request(candidate) instanceof Txn txn) {
-            state.transact(txn);
-        } else if (operations.request(candidate) instanceof Revoke revoke) {
-            state.deleteKeysOf(revoke.lease());
+    private boolean leasesMayExist(int gap, List<KeyChange> changes) {
+        for (KeyChange change : changes) {
+            KeyValue after = change.after();
+            if (after != null && after.lease() != 0) {
+                Leases.Lease lease = leases.of(after.lease());
+                if (!lease.mayAttachAt(gap) || (lease.isGrantedOnce() && expired.contains(after.lease()))) {
+                    return false;
+                }
+            }
         }
+        return true;
     }
 
     private boolean explains(int gap, List<KeyChange> changes) {

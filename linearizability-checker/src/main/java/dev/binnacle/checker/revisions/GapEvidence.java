@@ -57,10 +57,11 @@ final class GapEvidence {
                 evidence.addResponse(operations, operation, claims);
             }
         }
-        for (int operation : operations.uncommon()) {
+        for (int operation : operations.others()) {
             evidence.addWatch(operations.watch(operation), claims);
             evidence.hasUnknownDelete |= operations.isUnknown(operation) && mayDelete(operations.request(operation));
         }
+        evidence.hasUnknownDelete |= !operations.leasesOfPuts().isEmpty();
         evidence.collectChanges(operations, claims);
         evidence.absences.sort();
         return evidence;
@@ -159,8 +160,11 @@ final class GapEvidence {
         }
     }
 
-    private void addKeyValue(@Nullable KeyValue observed, RevisionClaims claims) {
-        if (observed == null || observed.mod() < 2 || observed.mod() > claims.last()) {
+    private void addKeyValue(KeyValue observed, RevisionClaims claims) {
+        if (observed.mod() == KeyValue.UNSEEN) {
+            gapsOfValue.putIfAbsent(observed.key() + "\0" + observed.value(), new HashSet<>());
+        }
+        if (observed.mod() < 2 || observed.mod() > claims.last()) {
             return;
         }
         if (observed.version() != KeyValue.UNSEEN) {
@@ -398,6 +402,11 @@ final class GapEvidence {
     int nextKnownChange(String key, int gap) {
         KeyChanges changes = keyChanges(key);
         return changes.revision(changes.firstAfter(gap));
+    }
+
+    /** Whether a response shows the value of the put at a gap, or without a revision. */
+    boolean isValueShown(EtcdRequest.Put put) {
+        return gapsOfValue.containsKey(put.key() + "\0" + put.value());
     }
 
     /** Returns the number of gaps at which responses show this value of the key. */

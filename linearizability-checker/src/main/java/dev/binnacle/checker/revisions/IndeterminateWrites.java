@@ -17,11 +17,12 @@ final class IndeterminateWrites {
     private final List<Integer> puts = new ArrayList<>();
     private final List<Integer> deletes = new ArrayList<>();
     private final Map<Long, List<Integer>> putsByMod = new HashMap<>(); // by the revision of the key that they compare
-    private final List<Integer> conditional = new ArrayList<>(); // all other conditional writes
+    private final List<Integer> conditional = new ArrayList<>(); // those that are not interchangeable
 
-    void add(int operation, Txn txn, String key) {
+    /** @param valueMatters whether a response or a compare may tell this put from others */
+    void add(int operation, Txn txn, String key, boolean valueMatters) {
         boolean isPut = txn.success().get(0) instanceof Put;
-        if (txn.compares().isEmpty()) {
+        if (txn.compares().isEmpty() && !valueMatters) {
             (isPut ? puts : deletes).add(operation);
         } else if (isPut
                 && txn.compares().size() == 1

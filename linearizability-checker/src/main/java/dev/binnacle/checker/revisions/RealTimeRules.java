@@ -2,40 +2,38 @@ package dev.binnacle.checker.revisions;
 
 import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.checker.etcd.EtcdRequest.Compact;
-import dev.binnacle.checker.etcd.EtcdRequest.Grant;
 import dev.binnacle.checker.etcd.EtcdRequest.Put;
 import dev.binnacle.checker.etcd.EtcdRequest.Range;
 import dev.binnacle.checker.etcd.EtcdRequest.Revoke;
 import dev.binnacle.checker.etcd.EtcdRequest.Step;
-import dev.binnacle.checker.etcd.EtcdRequest.Txn;
 import dev.binnacle.checker.etcd.EtcdResponse;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Rules about errors, compaction and leases that depend only on real time and not on the order of revisions. */
+/** Names the usual violations of compaction and leases, which real time alone shows. {@link RequestOrder} finds all. */
 final class RealTimeRules {
     private final EtcdOperations operations;
     private final RevisionClaims claims;
     private final List<Integer> compactions = new ArrayList<>();
-    private final Map<Long, Integer> grants = new HashMap<>();
-    private final Map<Long, Integer> revokes = new HashMap<>(); // the first to return
-    private boolean hasRules; // whether the history has any such operation or an error
+    private final Leases leases;
 
-    private RealTimeRules(EtcdOperations operations, RevisionClaims claims) {
+    private RealTimeRules(EtcdOperations operations, RevisionClaims claims, Leases leases) {
+        this.leases = leases;
         this.operations = operations;
         this.claims = claims;
     }
 
-    static Optional<EtcdFinding> checkAll(EtcdOperations operations, RevisionClaims claims) {
-        RealTimeRules rules = new RealTimeRules(operations, claims);
-        for (int operation : operations.uncommon()) {
-            rules.collect(operation);
+    static Optional<EtcdFinding> checkAll(EtcdOperations operations, RevisionClaims claims, Leases leases) {
+        RealTimeRules rules = new RealTimeRules(operations, claims, leases);
+        for (int operation : operations.others()) {
+            if (operations.request(operation) instanceof Compact
+                    && operations.error(operation).isEmpty()) {
+                rules.compactions.add(operation);
+            }
         }
-        for (int operation = 0; rules.hasRules && operation < operations.size(); operation++) {
+        for (int operation = 0; operation < operations.size(); operation++) {
             Optional<EtcdFinding> finding = rules.checkOperation(operation);
             if (finding.isPresent()) {
                 return finding;
@@ -44,45 +42,26 @@ final class RealTimeRules {
         return Optional.empty();
     }
 
-    private void collect(int operation) {
-        EtcdRequest request = operations.request(operation);
-        EtcdResponse response = operations.response(operation);
-        boolean mayHaveHappened = response == null || response.error().isEmpty();
-        hasRules |= !mayHaveHappened || !(request == null || request instanceof Txn || request instanceof Range);
-        if (request instanceof Compact && mayHaveHappened) {
-            compactions.add(operation);
-        } else if (request instanceof Grant grant && mayHaveHappened) {
-            grants.merge(grant.lease(), operation, Math::min);
-        } else if (request instanceof Revoke revoke
-                && response != null
-                && response.error().isEmpty()) {
-            revokes.merge(
-                    revoke.lease(),
-                    operation,
-                    (one, other) -> operations.returnNs(one) <= operations.returnNs(other) ? one : other);
-        }
-    }
-
     private Optional<EtcdFinding> checkOperation(int operation) {
         EtcdRequest request = operations.request(operation);
-        EtcdResponse response = operations.response(operation);
-        if (response == null) {
+        if (operations.response(operation) == null) {
             return Optional.empty();
         }
         if (request instanceof Range range && range.at() > 0) {
-            return switch (response.error()) {
-                case "compacted" -> checkCompactedError(operation, range);
-                case "future" -> checkFutureError(operation, range);
+            return switch (operations.error(operation)) {
+                case EtcdResponse.COMPACTED -> checkCompactedError(operation, range);
+                case EtcdResponse.FUTURE -> checkFutureError(operation, range);
                 default -> checkCompactedRead(operation, range);
             };
         }
-        if (request instanceof Txn txn && response.error().isEmpty()) {
-            for (Step step : response.succeeded() ? txn.success() : txn.failure()) {
-                if (step instanceof Put put && put.lease() > 0) {
-                    Optional<EtcdFinding> finding = checkLease(operation, put.lease());
-                    if (finding.isPresent()) {
-                        return finding;
-                    }
+        if (request instanceof Revoke revoke && isAnswered(operation)) {
+            return checkLease(operation, revoke.lease()).or(() -> checkRevokedOnce(operation, revoke.lease()));
+        }
+        for (Step step : operations.stepsTaken(operation)) {
+            if (step instanceof Put put && put.lease() != 0) {
+                Optional<EtcdFinding> finding = checkLease(operation, put.lease());
+                if (finding.isPresent()) {
+                    return finding;
                 }
             }
         }
@@ -137,24 +116,43 @@ final class RealTimeRules {
                 : Optional.empty();
     }
 
-    private Optional<EtcdFinding> checkLease(int operation, long lease) {
-        Integer grant = grants.get(lease);
-        if (grant != null && operations.callNs(grant) > operations.returnNs(operation)) {
-            return Optional.of(EtcdFinding.violation(
-                    "LEASE_BEFORE_GRANT",
-                    operations.describe(operation) + " succeeded before " + operations.describe(grant) + " was called.",
-                    operation,
-                    grant));
+    /** Checks an operation that succeeded and needs the lease. */
+    private Optional<EtcdFinding> checkLease(int operation, long id) {
+        Leases.Lease lease = leases.of(id);
+        String succeeded = operations.describe(operation) + " succeeded";
+        if (lease.grants.isEmpty()) {
+            boolean hasGrantWithoutId =
+                    leases.of(0).grants.size() > leases.of(0).unansweredGrants.size();
+            return Optional.of(
+                    hasGrantWithoutId
+                            ? EtcdFinding.undecided(
+                                    succeeded + ", but the history lacks the id of a lease that was granted")
+                            : EtcdFinding.violation(
+                                    "LEASE_NOT_GRANTED",
+                                    succeeded + ", but no request granted that lease.",
+                                    operation));
         }
-        Integer revoke = revokes.get(lease);
-        if (revoke != null && operations.returnNs(revoke) < operations.callNs(operation)) {
-            return Optional.of(EtcdFinding.violation(
-                    "LEASE_AFTER_REVOKE",
-                    operations.describe(operation) + " succeeded after " + operations.describe(revoke)
-                            + " had returned.",
-                    revoke,
-                    operation));
+        int grant = lease.grants.get(0);
+        if (operations.callNs(grant) > operations.returnNs(operation)) {
+            String sentence = succeeded + " before " + operations.describe(grant) + " was called.";
+            return Optional.of(EtcdFinding.violation("LEASE_BEFORE_GRANT", sentence, operation, grant));
+        }
+        int revoke = lease.isGrantedOnce() && !lease.revokes.isEmpty() ? lease.revokes.get(0) : -1;
+        if (revoke >= 0 && operations.returnNs(revoke) < operations.callNs(operation)) {
+            String sentence = succeeded + " after " + operations.describe(revoke) + " had returned.";
+            return Optional.of(EtcdFinding.violation("LEASE_AFTER_REVOKE", sentence, revoke, operation));
         }
         return Optional.empty();
+    }
+
+    private Optional<EtcdFinding> checkRevokedOnce(int operation, long id) {
+        Leases.Lease lease = leases.of(id);
+        if (lease.revokes.size() <= lease.grants.size() || lease.revokes.get(lease.grants.size()) != operation) {
+            return Optional.empty();
+        }
+        int earlier = lease.revokes.get(lease.grants.size() - 1);
+        String sentence = operations.describe(earlier) + " and " + operations.describe(operation)
+                + " both succeeded, so the lease was revoked more often than it was granted.";
+        return Optional.of(EtcdFinding.violation("LEASE_REVOKED_TWICE", sentence, earlier, operation));
     }
 }

@@ -14,9 +14,10 @@ import java.util.Optional;
  * write has a revision of its own. This gives the order of all writes, except for gaps: revisions that no response claims,
  * which belong to writes without a response.
  *
- * <p>The steps are real time ({@link RevisionClaims}), errors, compaction and leases ({@link RealTimeRules}), the replay of
- * every response ({@link RevisionReplay}), and watches ({@link WatchChecker}). The store must have been empty at the start,
- * and the history must contain all writers.
+ * <p>The steps are real time ({@link RevisionClaims}, {@link RealTimeRules}), the replay of every response and watch
+ * ({@link RevisionReplay}), and the order of the requests that create no revision ({@link RequestOrder}). The store must
+ * have been empty at the start, and the history must contain all writes, grants and compactions. A lease may expire at
+ * any time.
  */
 public final class RevisionChecker {
 
@@ -35,16 +36,21 @@ public final class RevisionChecker {
         EtcdOperations operations = new EtcdOperations(history);
         RevisionClaims claims = new RevisionClaims(operations);
         Optional<EtcdFinding> finding = claims.collect();
-        if (finding.isEmpty()) {
-            finding = RealTimeRules.checkAll(operations, claims);
+        Leases leases = new Leases(operations);
+        OrderCheck orderCheck = new OrderCheck(operations, claims, leases);
+        if (finding.isEmpty() && RequestOrder.isNeeded(operations, leases)) {
+            finding = RealTimeRules.checkAll(operations, claims, leases);
         }
         if (finding.isEmpty()) {
-            finding = replay(operations, claims);
+            finding = RevisionReplay.replay(operations, claims, leases, orderCheck);
         }
         if (finding.isPresent()) {
             return new RevisionCheckResult(finding.get(), new int[0], claims.last());
         }
-        int[] positions = order(operations, claims);
+        int[] positions = orderCheck
+                .order()
+                .map(order -> positions(operations, order))
+                .orElseGet(() -> order(operations, claims));
         if (!respectsRealTime(operations, positions)) {
             return new RevisionCheckResult(
                     EtcdFinding.undecided("the order found does not replay; please report this history"),
@@ -57,18 +63,14 @@ public final class RevisionChecker {
                 new EtcdFinding(Verdict.LINEARIZABLE, "", sentences, List.of()), positions, claims.last());
     }
 
-    private static Optional<EtcdFinding> replay(EtcdOperations operations, RevisionClaims claims) {
-        boolean hasWatches = false;
-        for (int operation : operations.uncommon()) {
-            hasWatches |= operations.watch(operation) != null;
+    private static int[] positions(EtcdOperations operations, List<Integer> order) {
+        int[] positions = new int[operations.size()];
+        Arrays.fill(positions, -1);
+        int next = 0;
+        for (int operation : order) {
+            positions[operation] = operations.kind(operation) == OperationKind.SERIALIZABLE_READ ? -1 : next++;
         }
-        GapEvidence evidence = GapEvidence.collect(operations, claims);
-        GapCandidates gaps = new GapCandidates(operations, claims, evidence);
-        RevisionReplay.ReplayResult outcome = RevisionReplay.replay(
-                operations, claims, gaps, new StaticContradictions(operations, claims, evidence), hasWatches);
-        return outcome.finding().isEmpty() && hasWatches
-                ? WatchChecker.check(operations, outcome.log())
-                : outcome.finding();
+        return positions;
     }
 
     /**
@@ -128,7 +130,7 @@ public final class RevisionChecker {
         }
         long latestCallNs = Long.MIN_VALUE;
         for (int operation : order) {
-            if (operation >= 0 && hasFixedPosition(operations, operation)) {
+            if (operation >= 0) {
                 if (operations.returnNs(operation) < latestCallNs) {
                     return false;
                 }
@@ -136,13 +138,5 @@ public final class RevisionChecker {
             }
         }
         return true;
-    }
-
-    /** Grants and compactions do not change the revision, so their position among its reads is not determined. */
-    private static boolean hasFixedPosition(EtcdOperations operations, int operation) {
-        return switch (operations.kind(operation)) {
-            case READ, SERIALIZABLE_READ, WRITE, NO_OP_WRITE -> true;
-            default -> operations.request(operation) instanceof EtcdRequest.Txn;
-        };
     }
 }

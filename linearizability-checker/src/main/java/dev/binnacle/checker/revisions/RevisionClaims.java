@@ -8,8 +8,9 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The revisions that responses claim, and the limits that real time sets. A successful write claims its revision. A response
- * with revision r shows that r existed at its return and, unless the read was serializable, that r + 1 was not complete at its
+ * The revisions that responses claim, and the limits that real time sets. A successful write claims its revision; a
+ * revision that no response claims is a gap. A response
+ * with revision r shows that r existed at its return and, unless the read was serializable, that r + 1 did not exist at its
  * call.
  */
 final class RevisionClaims {
@@ -20,13 +21,21 @@ final class RevisionClaims {
     private static final long REVISIONS_MAX = 1L << 27;
 
     private final EtcdOperations operations;
-    private int last = 1; // the highest revision in any response
-    private int[] writer = new int[0]; // by revision
-    private int[] latestCall =
-            new int[0]; // by revision: the operation with the latest call at which it was not complete
-    private int[] earliestReturn =
-            new int[0]; // by revision: the operation with the earliest return at which it existed
-    private long[] deadlineNs = new long[0]; // by revision: the time by which it existed
+
+    /** The highest revision in any response. */
+    private int last = FIRST;
+
+    /** By revision: the operation that created it. */
+    private int[] writer = new int[0];
+
+    /** By revision: of the operations that were called before it existed, the one that was called last. */
+    private int[] latestCall = new int[0];
+
+    /** By revision: of the operations whose response has it, the one that returned first. */
+    private int[] earliestReturn = new int[0];
+
+    /** By revision: the time by which it existed. */
+    private long[] deadlineNs = new long[0];
 
     RevisionClaims(EtcdOperations operations) {
         this.operations = operations;
@@ -44,13 +53,14 @@ final class RevisionClaims {
             }
             last = (int) Math.max(last, revision);
         }
-        for (int operation : operations.uncommon()) {
+        for (int operation : operations.others()) {
             Watch watch = operations.watch(operation);
             last = watch == null ? last : (int) Math.max(last, Math.min(REVISIONS_MAX, watch.lastRevision()));
         }
-        writer = arrayOfNone(last + 2);
-        latestCall = arrayOfNone(last + 3);
-        earliestReturn = arrayOfNone(last + 2);
+        int size = last + 2; // a read of the last revision says something about the one after it
+        writer = arrayOfNone(size);
+        latestCall = arrayOfNone(size);
+        earliestReturn = arrayOfNone(size);
         for (int operation = 0; operation < operations.size(); operation++) {
             if (operations.revision(operation) > 0) {
                 Optional<EtcdFinding> duplicate = claim(operation, (int) operations.revision(operation));
@@ -132,9 +142,9 @@ final class RevisionClaims {
     }
 
     private Optional<EtcdFinding> checkRealTime() {
-        deadlineNs = new long[last + 3];
+        deadlineNs = new long[writer.length];
         deadlineNs[last + 1] = Long.MAX_VALUE;
-        deadlineNs[last + 2] = Long.MAX_VALUE;
+
         for (int revision = last; revision >= 1; revision--) {
             int earliest = earliestReturn[revision];
             long here = earliest == NONE ? Long.MAX_VALUE : operations.returnNs(earliest);

@@ -16,6 +16,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +56,7 @@ final class RevisionReplay {
     private final RevisionClaims claims;
     private final GapCandidates gaps;
     private final StaticContradictions staticContradictions;
-    private final EtcdState state = new EtcdState();
+    private final EtcdState state;
     private final int[] firstResponse; // by revision: the first of a linked list of operations that read it
     private final int[] nextResponse;
     private final Deque<GapChoice> choices = new ArrayDeque<>();
@@ -65,37 +66,38 @@ final class RevisionReplay {
     private EtcdFinding furthestFinding = EtcdFinding.undecided("nothing was replayed");
     private int furthestRevision = -1;
     private int contradictions;
-    private final boolean isThorough;
+    private boolean isThorough;
     private boolean hasSkipped; // a choice that may have been relevant
-    private final boolean keepsLog;
-    private final List<List<KeyChange>> log = new ArrayList<>(); // by revision, if requested
+    private final WatchChecker watches;
+    private final OrderCheck orderCheck;
+    private long stepsLeft;
 
     /**
-     * The result.
-     *
-     * @param finding empty if every response is explained
-     * @param log by revision: its changes; empty unless requested
+     * Replays all revisions and fills the gaps in {@code claims} with the writers found. Returns empty if every
+     * response is explained.
      */
-    record ReplayResult(Optional<EtcdFinding> finding, List<List<KeyChange>> log) {}
-
-    /** Replays all revisions and fills the gaps in {@code claims} with the writers found. */
-    static ReplayResult replay(
-            EtcdOperations operations,
-            RevisionClaims claims,
-            GapCandidates gaps,
-            StaticContradictions staticContradictions,
-            boolean keepsLog) {
-        RevisionReplay replay = new RevisionReplay(operations, claims, gaps, staticContradictions, keepsLog, false);
-        Optional<EtcdFinding> finding = replay.run();
-        if (finding.isPresent() && staticContradictions.contradiction().isPresent()) {
-            return new ReplayResult(staticContradictions.contradiction(), List.of());
+    static Optional<EtcdFinding> replay(
+            EtcdOperations operations, RevisionClaims claims, Leases leases, OrderCheck orderCheck) {
+        GapEvidence evidence = GapEvidence.collect(operations, claims);
+        WatchChecker watches = new WatchChecker(operations, claims, evidence);
+        Optional<EtcdFinding> finding = watches.collect();
+        if (finding.isPresent()) {
+            return finding;
+        }
+        GapCandidates gaps = new GapCandidates(operations, claims, evidence, leases);
+        StaticContradictions contradictions = new StaticContradictions(operations, claims, evidence, leases);
+        RevisionReplay replay = new RevisionReplay(operations, claims, gaps, contradictions, watches, orderCheck);
+        finding = replay.run();
+        if (finding.isPresent() && contradictions.contradiction().isPresent()) {
+            return contradictions.contradiction();
         }
         if (finding.isPresent() && finding.get().verdict() == Verdict.UNDECIDED) {
             replay.unassign(2, claims.last());
-            replay = new RevisionReplay(operations, claims, gaps, staticContradictions, keepsLog, true);
+            replay = new RevisionReplay(operations, claims, gaps, contradictions, watches, orderCheck);
+            replay.isThorough = true;
             finding = replay.run();
         }
-        return new ReplayResult(finding, replay.log);
+        return finding;
     }
 
     private RevisionReplay(
@@ -103,21 +105,18 @@ final class RevisionReplay {
             RevisionClaims claims,
             GapCandidates gaps,
             StaticContradictions staticContradictions,
-            boolean keepsLog,
-            boolean isThorough) {
+            WatchChecker watches,
+            OrderCheck orderCheck) {
         this.operations = operations;
         this.claims = claims;
         this.gaps = gaps;
         this.staticContradictions = staticContradictions;
-        this.keepsLog = keepsLog;
-        this.isThorough = isThorough;
-        this.firstResponse = new int[claims.last() + 2];
+        this.watches = watches;
+        this.orderCheck = orderCheck;
+        this.state = gaps.writers().emptyState();
+        this.firstResponse = new int[claims.last() + 1];
         this.nextResponse = new int[operations.size()];
         Arrays.fill(firstResponse, -1);
-        for (long lease : gaps.leases()) {
-            state.grant(lease);
-        }
-        operations.leasesOfPuts().forEach(state::grant); // RealTimeRules checks whether the lease was granted
         for (int operation = operations.size() - 1; operation >= 0; operation--) {
             addResponse(operation);
         }
@@ -134,35 +133,34 @@ final class RevisionReplay {
     }
 
     private Optional<EtcdFinding> run() {
-        log.add(List.of()); // revision 0 does not exist
-        log.add(List.of()); // revision 1 is the empty store
-        long stepsLeft = (long) STEPS_PER_REVISION_MAX * claims.last() + (isThorough ? THOROUGH_STEPS_MIN : UNDO_MIN);
-        Optional<EtcdFinding> finding = checkResponses(1);
-        int revision = 2;
-        if (finding.isPresent()) {
-            return finding;
-        }
-        while (revision <= claims.last()) {
+        stepsLeft = (long) STEPS_PER_REVISION_MAX * claims.last() + (isThorough ? THOROUGH_STEPS_MIN : UNDO_MIN);
+        int revision = 1; // the empty store
+        Optional<Contradiction> contradiction = checkRevision(revision);
+        while (contradiction.isPresent() || revision < claims.last()) {
             if (stepsLeft-- < 0) {
                 return Optional.of(tooManyAssignments());
             }
-            finding = step(revision);
-            if (finding.isEmpty()) {
-                revision++;
+            if (contradiction.isEmpty()) {
+                contradiction = step(++revision);
                 continue;
+            }
+            if (contradiction.get().lastRelevant() == 0) {
+                return Optional.of(contradiction.get().finding());
             }
             if (revision > furthestRevision) {
                 furthestRevision = revision;
-                furthestFinding = finding.get();
+                furthestFinding = contradiction.get().finding();
             }
             if (++contradictions == CONTRADICTIONS_MANY
                     && staticContradictions.contradiction().isPresent()) {
                 return staticContradictions.contradiction();
             }
-            revision = backtrack(finding.get());
-            if (revision < 0) {
+            GapChoice choice = popRelevant(contradiction.get());
+            if (choice == null) {
                 return Optional.of(hasSkipped ? tooManyAssignments() : furthestFinding);
             }
+            revision = choice.revision;
+            contradiction = assignNext(choice);
         }
         return Optional.empty();
     }
@@ -175,41 +173,41 @@ final class RevisionReplay {
         return EtcdFinding.undecided(TOO_MANY_ASSIGNMENTS + furthest);
     }
 
-    private Optional<EtcdFinding> step(int revision) {
+    private Optional<Contradiction> step(int revision) {
         int writer = claims.writer(revision);
         if (writer == RevisionClaims.NONE) {
             GapCandidates.CandidateSelection selection = gaps.select(revision, state);
             int[] candidates = selection.candidates();
             if (candidates.length == 0) {
-                return Optional.of(EtcdFinding.violation(
+                return Optional.of(Contradiction.possible(EtcdFinding.violation(
                         "PHANTOM_WRITE",
                         "revision " + revision + " exists, but no request can have created it ("
-                                + gaps.describe(revision) + ")."));
+                                + gaps.describe(revision) + ").")));
             }
             if (candidates.length > 1 || selection.hasLessLikely()) {
                 choices.push(new GapChoice(revision, candidates, 1, selection.hasLessLikely()));
             }
             assign(revision, candidates[0]);
-            return checkResponses(revision);
+            return checkRevision(revision);
         }
         Txn txn = (Txn) Objects.requireNonNull(operations.request(writer));
         if (operations.singlePutKey(writer) != null && !operations.isInformative(writer)) {
             state.put((EtcdRequest.Put) txn.success().get(0)); // the response has no information except the revision
             recordChanges(revision);
-            return checkResponses(revision);
+            return checkRevision(revision);
         }
         EtcdResponse observed = Objects.requireNonNull(operations.response(writer));
         EtcdResponse expected = state.transact(txn);
         recordChanges(revision);
         if (!expected.matchesObserved(observed)) {
-            return Optional.of(wrongResponse(writer, expected, observed));
+            return Optional.of(Contradiction.possible(wrongResponse(writer, expected, observed)));
         }
-        return checkResponses(revision);
+        return checkRevision(revision);
     }
 
     private void assign(int revision, int candidate) {
         gaps.markUsed(candidate, true);
-        gaps.apply(candidate, state);
+        gaps.writers().apply(candidate, state);
         claims.assign(revision, candidate);
         recordChanges(revision);
     }
@@ -222,41 +220,27 @@ final class RevisionReplay {
             undoBase = revision;
         }
         undo.add(List.copyOf(state.changes()));
-        if (keepsLog) {
-            log.add(List.copyOf(state.changes()));
-        }
     }
 
-    /**
-     * Returns the revision to continue with, or -1 if no gap has another relevant candidate. Skipped choices are made again;
-     * after a skip, a failure proves nothing.
-     */
-    private int backtrack(EtcdFinding contradiction) {
-        EtcdFinding finding = contradiction;
-        while (true) {
-            GapChoice choice = popRelevant(finding);
-            if (choice == null) {
-                return -1;
-            }
-            rewind(choice.revision);
-            if (choice.next + 1 < choice.candidates.length) {
-                choices.push(new GapChoice(choice.revision, choice.candidates, choice.next + 1, false));
-            }
-            assign(choice.revision, choice.candidates[choice.next]);
-            Optional<EtcdFinding> nextFinding = checkResponses(choice.revision);
-            if (nextFinding.isEmpty()) {
-                return choice.revision + 1;
-            }
-            finding = nextFinding.get();
+    /** Goes back to a gap and gives it its next candidate. The choices after it are made again. */
+    private Optional<Contradiction> assignNext(GapChoice choice) {
+        rewind(choice.revision);
+        if (choice.next + 1 < choice.candidates.length) {
+            choices.push(new GapChoice(choice.revision, choice.candidates, choice.next + 1, false));
         }
+        assign(choice.revision, choice.candidates[choice.next]);
+        return checkRevision(choice.revision);
     }
 
     /**
      * Returns the latest choice with another candidate that may resolve the contradiction (with any other candidate in a
      * thorough run). Its next candidates are the relevant ones.
      */
-    private @Nullable GapChoice popRelevant(EtcdFinding finding) {
-        List<Integer> operationsShown = finding.operations();
+    private @Nullable GapChoice popRelevant(Contradiction contradiction) {
+        while (!choices.isEmpty() && choices.element().revision > contradiction.lastRelevant()) {
+            choices.pop();
+        }
+        List<Integer> operationsShown = contradiction.finding().operations();
         EtcdRequest contradictedRequest =
                 operationsShown.isEmpty() ? null : operations.request(operationsShown.get(operationsShown.size() - 1));
         while (!choices.isEmpty()) {
@@ -306,9 +290,6 @@ final class RevisionReplay {
     private void rewind(int revision) {
         while (undoBase + undo.size() > revision) {
             state.undo(undo.remove(undo.size() - 1));
-            if (keepsLog) {
-                log.remove(log.size() - 1);
-            }
         }
         unassign(revision, furthestRevision);
     }
@@ -321,6 +302,39 @@ final class RevisionReplay {
                 claims.assign(each, RevisionClaims.NONE);
             }
         }
+    }
+
+    /** Checks all that responses say about the revision that was just applied, and after the last one the order. */
+    private Optional<Contradiction> checkRevision(int revision) {
+        Optional<Contradiction> contradiction = watches.check(revision, state.changes());
+        if (contradiction.isEmpty()) {
+            contradiction = checkRevokes(revision);
+        }
+        if (contradiction.isEmpty()) {
+            contradiction = checkResponses(revision).map(Contradiction::possible);
+        }
+        if (contradiction.isEmpty() && revision == claims.last()) {
+            stepsLeft -= operations.size(); // the search for the order passes all of them
+            contradiction = orderCheck.check();
+        }
+        return contradiction;
+    }
+
+    /** A revocation leaves its lease without keys, whether it created the revision or not. */
+    private Optional<Contradiction> checkRevokes(int revision) {
+        for (int revoke : gaps.revokesAt(revision)) {
+            List<KeyValue> left = state.keysOf(gaps.writers().endedLease(revoke));
+            if (!left.isEmpty()) {
+                KeyValue key = left.get(0);
+                String sentence = operations.describe(revoke) + " returned revision " + revision + ", at which " + key
+                        + " still exists.";
+                boolean isCertain = IntStream.rangeClosed((int) key.mod(), revision)
+                        .allMatch(each -> claims.claimedWriter(each) != RevisionClaims.NONE);
+                return Optional.of(
+                        Contradiction.of(EtcdFinding.violation("KEY_SURVIVES_REVOKE", sentence, revoke), isCertain));
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<EtcdFinding> checkResponses(int revision) {

@@ -13,22 +13,24 @@ import java.util.Set;
 
 /**
  * Contradictions that hold for every assignment of gaps and need no replay: a read at revision q that returns a key as of
- * revision m although the key changed in between, or a value that no write can have put at revision m.
+ * revision m although the key changed in between or its lease was revoked, or a value that no write can have put at revision m.
  */
 final class StaticContradictions {
     private final EtcdOperations operations;
     private final RevisionClaims claims;
     private final GapEvidence evidence;
+    private final Leases leases;
     private final Set<String> unansweredPuts = new HashSet<>(); // key, zero character and value
 
     private boolean hasSearched;
     private Optional<EtcdFinding> first = Optional.empty();
 
-    StaticContradictions(EtcdOperations operations, RevisionClaims claims, GapEvidence evidence) {
+    StaticContradictions(EtcdOperations operations, RevisionClaims claims, GapEvidence evidence, Leases leases) {
+        this.leases = leases;
         this.operations = operations;
         this.claims = claims;
         this.evidence = evidence;
-        for (int operation : operations.uncommon()) {
+        for (int operation : operations.others()) {
             if (operations.response(operation) == null && operations.request(operation) instanceof Txn txn) {
                 collect(txn.success());
                 collect(txn.failure());
@@ -61,6 +63,7 @@ final class StaticContradictions {
                 for (EtcdResponse.Result result : response.results()) {
                     for (KeyValue observed : result.keyValues()) {
                         Optional<EtcdFinding> finding = check(operation, revision, observed);
+                        finding = finding.isPresent() ? finding : checkLease(operation, revision, observed);
                         if (finding.isPresent()) {
                             return finding;
                         }
@@ -118,5 +121,34 @@ final class StaticContradictions {
             }
         }
         return false;
+    }
+
+    private Optional<EtcdFinding> checkLease(int operation, long revision, KeyValue observed) {
+        long lease = leaseOf(observed);
+        for (int revoke : lease == 0 ? List.<Integer>of() : leases.of(lease).revokes) {
+            if (observed.mod() > 0
+                    && observed.mod() <= operations.revision(revoke)
+                    && operations.revision(revoke) <= revision) {
+                String sentence = operations.describe(operation) + " at revision " + revision + " returned " + observed
+                        + ", but " + operations.describe(revoke) + " had deleted the keys of that lease by revision "
+                        + operations.revision(revoke) + ".";
+                return Optional.of(EtcdFinding.violation("KEY_SURVIVES_REVOKE", sentence, revoke, operation));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the lease that was recorded with the key, or else that of its put; 0 if neither is known. */
+    private long leaseOf(KeyValue observed) {
+        if (observed.lease() != KeyValue.UNSEEN) {
+            return observed.lease();
+        }
+        int writer = observed.mod() < 2 ? RevisionClaims.NONE : claims.claimedWriter((int) observed.mod());
+        for (Step step : writer == RevisionClaims.NONE ? List.<Step>of() : operations.stepsTaken(writer)) {
+            if (step instanceof Put put && put.key().equals(observed.key())) {
+                return put.lease();
+            }
+        }
+        return 0;
     }
 }

@@ -1,195 +1,147 @@
 package dev.binnacle.checker.revisions;
 
-import dev.binnacle.checker.Verdict;
-import dev.binnacle.checker.etcd.EtcdState.KeyChange;
+import dev.binnacle.checker.etcd.EtcdRequest;
+import dev.binnacle.checker.etcd.EtcdState;
 import dev.binnacle.checker.etcd.KeyValue;
 import dev.binnacle.checker.etcd.Watch;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Checks etcd's guarantees for watches against the replayed history: ordered, unique, atomic, reliable, resumable and
- * bookmarkable events, and correct filters, previous values and creations. A late event is not a violation.
+ * Compares the events of all watches with the changes of each revision of the replay: watches are reliable and
+ * resumable, and their events have the right values, previous values and creation flags.
  */
 final class WatchChecker {
-    private final EtcdOperations operations;
-    private final int operation;
-    private final Watch watch;
-    private final List<List<KeyChange>> log; // by revision: its changes, from index 1
-    private final int lastRevision;
-    private final Set<String> delivered = new HashSet<>();
-    private long lastEvent; // the revision of the last event
-    private long bookmark; // all events up to this revision were delivered
-    // The first revision whose events are due; 0 until the first event of a watch without a start revision.
-    private long next;
+    /** Watches are listed by blocks of revisions, so that each revision looks at few of them. */
+    private static final int BLOCK_REVISIONS = 256;
 
-    private WatchChecker(EtcdOperations operations, int operation, Watch watch, List<List<KeyChange>> log) {
+    private final EtcdOperations operations;
+    private final RevisionClaims claims;
+    private final GapEvidence evidence;
+    private final Map<Long, List<WatchDeliveries>> byBlock = new HashMap<>();
+
+    WatchChecker(EtcdOperations operations, RevisionClaims claims, GapEvidence evidence) {
         this.operations = operations;
-        this.operation = operation;
-        this.watch = watch;
-        this.log = log;
-        this.lastRevision = log.size();
-        this.next = watch.start();
+        this.claims = claims;
+        this.evidence = evidence;
     }
 
-    /** Returns the first violated guarantee of any watch. */
-    static Optional<EtcdFinding> check(EtcdOperations operations, List<List<KeyChange>> log) {
-        for (int operation = 0; operation < operations.size(); operation++) {
+    /** Reads all watches. Returns the first violation that needs no replay. */
+    Optional<EtcdFinding> collect() {
+        Set<Long> compactions = new HashSet<>();
+        for (int operation : operations.others()) {
+            if (operations.request(operation) instanceof EtcdRequest.Compact compact
+                    && operations.error(operation).isEmpty()) {
+                compactions.add(compact.at());
+            }
+        }
+        for (int operation : operations.others()) {
             Watch watch = operations.watch(operation);
             if (watch != null) {
-                Optional<EtcdFinding> finding = new WatchChecker(operations, operation, watch, log).check();
+                WatchDeliveries deliveries = new WatchDeliveries(operations, operation, watch);
+                Optional<EtcdFinding> finding = deliveries.collect(compactions);
                 if (finding.isPresent()) {
                     return finding;
                 }
-            }
-        }
-        return Optional.empty();
-    }
-
-    private Optional<EtcdFinding> check() {
-        for (int index = 0; index < watch.responses().size(); index++) {
-            Watch.Response response = watch.responses().get(index);
-            Optional<EtcdFinding> finding =
-                    response.isProgress() ? checkProgress(response) : checkEvents(response, index);
-            if (finding.isPresent()) {
-                return finding;
-            }
-        }
-        return Optional.empty();
-    }
-
-    private Optional<EtcdFinding> checkProgress(Watch.Response response) {
-        if (response.revision() < lastEvent) {
-            return violation(
-                    "BOOKMARKABLE",
-                    "a progress notification has revision " + response.revision() + " after an event of revision "
-                            + lastEvent);
-        }
-        Optional<EtcdFinding> missing = next > 0 ? checkDeliveredBefore(response.revision() + 1) : Optional.empty();
-        bookmark = Math.max(bookmark, response.revision());
-        next = Math.max(next, response.revision() + 1);
-        return missing;
-    }
-
-    private Optional<EtcdFinding> checkEvents(Watch.Response response, int index) {
-        for (Watch.Event event : response.events()) {
-            Optional<EtcdFinding> finding = checkEvent(event);
-            if (finding.isPresent()) {
-                return finding;
-            }
-        }
-        if (!response.events().isEmpty() && isContinued(index)) {
-            return violation("ATOMIC", "the events of revision " + lastEvent + " are in two responses");
-        }
-        return lastEvent > 0 ? checkDeliveredBefore(lastEvent + 1) : Optional.empty();
-    }
-
-    /** Whether the next response has more events of the last revision that were not delivered before. */
-    private boolean isContinued(int index) {
-        if (index + 1 == watch.responses().size()) {
-            return false;
-        }
-        List<Watch.Event> more = watch.responses().get(index + 1).events();
-        return !more.isEmpty()
-                && more.get(0).keyValue().mod() == lastEvent
-                && !delivered.contains(lastEvent + " " + more.get(0).keyValue().key());
-    }
-
-    private Optional<EtcdFinding> checkEvent(Watch.Event event) {
-        KeyValue keyValue = event.keyValue();
-        if (keyValue.mod() < lastEvent) {
-            return violation(
-                    "ORDERED", "an event of revision " + keyValue.mod() + " follows one of revision " + lastEvent);
-        }
-        if (keyValue.mod() <= bookmark) {
-            return violation(
-                    "BOOKMARKABLE",
-                    "an event of revision " + keyValue.mod() + " follows the progress notification of revision "
-                            + bookmark);
-        }
-        if (!delivered.add(keyValue.mod() + " " + keyValue.key())) {
-            return violation(
-                    "UNIQUE",
-                    "the event of key " + keyValue.key() + " at revision " + keyValue.mod() + " was delivered twice");
-        }
-        if (!watch.covers(keyValue.key())) {
-            return violation("FILTER", "key " + keyValue.key() + " is outside the watched range");
-        }
-        if (watch.start() > 0 && keyValue.mod() < watch.start()) {
-            return violation("RESUMABLE", "an event of revision " + keyValue.mod() + " precedes the start revision");
-        }
-        Optional<EtcdFinding> missing = next > 0 ? checkDeliveredBefore(keyValue.mod()) : Optional.empty();
-        next = Math.max(next, keyValue.mod());
-        lastEvent = keyValue.mod();
-        return missing.isPresent() ? missing : checkAgainstLog(event);
-    }
-
-    /** Checks that all events before the revision were delivered. */
-    private Optional<EtcdFinding> checkDeliveredBefore(long end) {
-        for (long revision = next; revision < Math.min(end, lastRevision); revision++) {
-            for (KeyChange change : log.get((int) revision)) {
-                if (watch.covers(change.key()) && !delivered.contains(revision + " " + change.key())) {
-                    String name = lastEvent == 0 ? "RESUMABLE" : "RELIABLE";
-                    return violation(
-                            name,
-                            "the event of key " + change.key() + " at revision " + revision + " was not delivered");
+                long lastBlock = Math.min(claims.last(), deliveries.lastDue()) / BLOCK_REVISIONS;
+                for (long block = deliveries.firstDue() / BLOCK_REVISIONS; block <= lastBlock; block++) {
+                    byBlock.computeIfAbsent(block, each -> new ArrayList<>()).add(deliveries);
                 }
             }
         }
-        next = Math.max(next, end);
         return Optional.empty();
     }
 
-    private Optional<EtcdFinding> checkAgainstLog(Watch.Event event) {
-        KeyValue keyValue = event.keyValue();
-        if (keyValue.mod() < 1 || keyValue.mod() >= lastRevision) {
-            return Optional.empty(); // no other response has this revision, so there is nothing to compare
+    /** Checks the events of a revision against its changes. */
+    Optional<Contradiction> check(int revision, List<EtcdState.KeyChange> changes) {
+        if (byBlock.isEmpty()) {
+            return Optional.empty();
         }
-        for (KeyChange change : log.get((int) keyValue.mod())) {
-            if (change.key().equals(keyValue.key())) {
-                return checkAgainstLog(event, change);
+        for (WatchDeliveries watch : byBlock.getOrDefault((long) revision / BLOCK_REVISIONS, List.of())) {
+            boolean isDue = watch.firstDue() <= revision && revision <= watch.lastDue();
+            Optional<Contradiction> contradiction = isDue ? check(watch, revision, changes) : Optional.empty();
+            if (contradiction.isPresent()) {
+                return contradiction;
             }
         }
-        return violation(
-                "RELIABLE",
-                "an event of key " + keyValue.key() + " at revision " + keyValue.mod() + ", where it did not change");
+        return Optional.empty();
     }
 
-    private Optional<EtcdFinding> checkAgainstLog(Watch.Event event, KeyChange change) {
-        @Nullable KeyValue after = change.after();
-        boolean isRight = event.isPut() ? after != null && after.matchesObserved(event.keyValue()) : after == null;
-        String where =
-                "key " + change.key() + " at revision " + event.keyValue().mod();
-        if (!isRight) {
-            return violation(
-                    "RELIABLE", "the event of " + where + " has " + event.keyValue() + ", but the key became " + after);
+    private Optional<Contradiction> check(WatchDeliveries watch, int revision, List<EtcdState.KeyChange> changes) {
+        int matched = 0;
+        for (EtcdState.KeyChange change : changes) {
+            Watch.Event event = watch.eventAt(revision, change.key());
+            Optional<Contradiction> contradiction = Optional.empty();
+            if (event != null) {
+                matched++;
+                contradiction = compare(watch, event, change);
+            } else if (watch.watch.covers(change.key())) {
+                boolean isKnown = evidence.lastKnownChange(change.key(), revision) == revision;
+                contradiction = watch.missing(revision, change.key()).map(each -> Contradiction.of(each, isKnown));
+            }
+            if (contradiction.isPresent()) {
+                return contradiction;
+            }
         }
-        if (event.isCreate() != null && event.isPut() && event.isCreate() != (change.before() == null)) {
-            return violation("IS_CREATE", "the event of " + where + " has the wrong creation flag");
-        }
-        @Nullable KeyValue previous = event.previous();
-        if (watch.wantsPrevious()
-                && previous != null
-                && (change.before() == null || !change.before().matchesObserved(previous))) {
-            return violation(
-                    "PREV_KV",
-                    "the event of " + where + " has the previous value " + previous + ", but the key was "
-                            + (change.before() == null ? "absent" : change.before()));
+        for (Watch.Event event :
+                matched < watch.eventsAt(revision).size() ? watch.eventsAt(revision) : List.<Watch.Event>of()) {
+            String key = event.keyValue().key();
+            if (changes.stream().noneMatch(change -> change.key().equals(key))) {
+                return watch.violation(
+                                "RELIABLE",
+                                "an event of key " + key + " at revision " + revision + ", where it did not change")
+                        .map(each -> Contradiction.of(each, contradictsWriter(event)));
+            }
         }
         return Optional.empty();
     }
 
-    private Optional<EtcdFinding> violation(String guarantee, String sentence) {
-        List<Integer> shown = new ArrayList<>(List.of(operation));
-        String subject = "client " + operations.history().client(operation) + "'s " + watch;
-        return Optional.of(new EtcdFinding(
-                Verdict.VIOLATION,
-                "WATCH_" + guarantee,
-                List.of("WATCH_" + guarantee + ": " + subject + ": " + sentence + "."),
-                shown));
+    private Optional<Contradiction> compare(WatchDeliveries watch, Watch.Event event, EtcdState.KeyChange change) {
+        KeyValue after = change.after();
+        KeyValue before = change.before();
+        KeyValue previous = event.previous();
+        if (event.isPut() ? after == null || !after.matchesObserved(event.keyValue()) : after != null) {
+            return watch.violation(
+                            "RELIABLE", subject(event) + " has " + event.keyValue() + ", but the key became " + after)
+                    .map(each -> Contradiction.of(each, contradictsWriter(event)));
+        }
+        if (event.isCreate() != null && event.isPut() && event.isCreate() != (before == null)) {
+            long version = event.keyValue().version();
+            return watch.violation("IS_CREATE", subject(event) + " has the wrong creation flag")
+                    .map(each -> Contradiction.of(each, version != KeyValue.UNSEEN));
+        }
+        if (previous != null && (before == null || !before.matchesObserved(previous))) {
+            boolean isOutdated = previous.mod() != KeyValue.UNSEEN
+                    && evidence.lastKnownChange(change.key(), event.keyValue().mod() - 1) > previous.mod();
+            return watch.violation(
+                            "PREV_KV",
+                            subject(event) + " has the previous value " + previous + ", but the key was "
+                                    + (before == null ? "absent" : before))
+                    .map(each -> Contradiction.of(each, isOutdated));
+        }
+        return Optional.empty();
+    }
+
+    private static String subject(Watch.Event event) {
+        return "the event of key " + event.keyValue().key() + " at revision "
+                + event.keyValue().mod();
+    }
+
+    /** Whether a response claims the revision of the event, and none of its steps can cause such an event. */
+    private boolean contradictsWriter(Watch.Event event) {
+        KeyValue shown = event.keyValue();
+        int writer = claims.claimedWriter((int) shown.mod());
+        return writer != RevisionClaims.NONE
+                && operations.stepsTaken(writer).stream()
+                        .noneMatch(step -> event.isPut()
+                                ? step instanceof EtcdRequest.Put put
+                                        && put.key().equals(shown.key())
+                                        && put.value().equals(shown.value())
+                                : step instanceof EtcdRequest.Delete);
     }
 }

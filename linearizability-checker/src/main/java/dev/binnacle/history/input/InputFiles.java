@@ -6,6 +6,7 @@ import java.io.FileInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.GZIPInputStream;
@@ -19,19 +20,29 @@ public final class InputFiles {
 
     private InputFiles() {}
 
-    /** Opens a file, or the standard input for {@code -}. The stream supports {@link InputStream#mark}. */
-    public static InputStream open(Path file) throws IOException {
-        InputStream in = new BufferedInputStream(openRaw(file), BUFFER_BYTES);
+    /**
+     * Decompresses the content of a file, and converts it to UTF-8 unless it is binary. The stream supports {@link
+     * InputStream#mark}.
+     */
+    public static InputStream decode(Path file, InputStream content) throws IOException {
+        InputStream in = new BufferedInputStream(content, BUFFER_BYTES);
         try {
-            return TextEncoding.toUtf8(decompress(file, in));
+            InputStream plain = decompress(file, in);
+            plain.mark(JepsenFile.START_BYTES);
+            String start = new String(plain.readNBytes(JepsenFile.START_BYTES), StandardCharsets.ISO_8859_1);
+            plain.reset();
+            return JepsenFile.fits(start) ? plain : TextEncoding.toUtf8(plain);
         } catch (IOException | RuntimeException | LinkageError e) {
             in.close();
             throw e;
         }
     }
 
-    /** {@link Files#newInputStream} would load 40 classes, which takes more than a millisecond. */
-    private static InputStream openRaw(Path file) throws IOException {
+    /**
+     * Opens a file, or the standard input for {@code -}. {@link Files#newInputStream} would load 40 classes, which takes
+     * more than a millisecond.
+     */
+    public static InputStream openRaw(Path file) throws IOException {
         String name = file.toString();
         if (name.equals("-")) {
             return System.in;

@@ -18,6 +18,10 @@ import java.util.Map;
  */
 public final class JepsenFile {
     private static final String MAGIC = "JEPSEN";
+
+    /** The magic text and the first byte of the version, which no text has. */
+    static final int START_BYTES = MAGIC.length() + 1;
+
     private static final int VERSION_MAX = 1;
     private static final int INDEX_OFFSET_AT = MAGIC.length() + 4;
     /** Length, checksum and type, which has 16 bytes, of which two are used. */
@@ -41,7 +45,7 @@ public final class JepsenFile {
 
     /** Whether the first bytes are those of such a file. */
     public static boolean fits(String head) {
-        return head.startsWith(MAGIC);
+        return head.startsWith(MAGIC + "\0");
     }
 
     /** Returns the events of the history. */

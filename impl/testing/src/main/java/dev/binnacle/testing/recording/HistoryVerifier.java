@@ -75,6 +75,7 @@ public final class HistoryVerifier {
             List<RecordedCall> calls, ChangeLog log, boolean allowsStaleReads, Path pageDirectory, long seed) {
         HistoryVerifier verifier = new HistoryVerifier(calls, log);
         verifier.addOtherWriters();
+        verifier.addGrants();
         boolean hasStaleRead = verifier.addExchanges(allowsStaleReads);
         Report report = EtcdReport.of(verifier.history.build(HistorySource.of("cluster with seed " + seed, "grpc")
                 .withModel("etcd")
@@ -164,5 +165,19 @@ public final class HistoryVerifier {
 
     private void add(int client, long callNs, long returnNs, EtcdRequest request, EtcdResponse response) {
         history.addDistinct(client, callNs, returnNs, new Shape("etcd", Nil.NIL, request, response, Outcome.OK));
+    }
+
+    /** The calls do not have all grants: a snapshot has leases, and the cluster grants one for a lock that names none. */
+    private void addGrants() {
+        changes.values().stream()
+                .flatMap(List::stream)
+                .map(step -> step instanceof EtcdRequest.Put put ? put.lease() : 0L)
+                .filter(lease -> lease != 0)
+                .distinct()
+                .forEach(lease -> history.addDistinct(
+                        CLUSTER_CLIENT,
+                        0,
+                        0,
+                        new Shape("etcd", Nil.NIL, new EtcdRequest.Grant(lease), Nil.NIL, Outcome.UNKNOWN)));
     }
 }

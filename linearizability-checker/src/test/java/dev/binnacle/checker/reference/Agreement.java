@@ -1,0 +1,58 @@
+package dev.binnacle.checker.reference;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.checker.CheckOptions;
+import dev.binnacle.checker.Checker;
+import dev.binnacle.checker.Verdict;
+import dev.binnacle.checker.etcd.HistoryFiles;
+import dev.binnacle.checker.report.Report;
+import dev.binnacle.history.MalformedHistoryException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.function.Supplier;
+
+/** Compares the verdicts of the checker with those of a reference, for many histories of one kind. */
+final class Agreement {
+    /** The number of histories of each kind; {@code -Dbinnacle.histories=20000} is the full comparison. */
+    static final int HISTORIES = Integer.getInteger("binnacle.histories", 500);
+
+    private final String kind;
+    private int valid;
+    private int invalid;
+
+    Agreement(String kind) {
+        this.kind = kind;
+    }
+
+    static Report check(byte[] file, CheckOptions options) {
+        try {
+            return Checker.report(HistoryFiles.read(Path.of("random"), new ByteArrayInputStream(file)), options);
+        } catch (IOException | MalformedHistoryException e) {
+            throw new AssertionError(new String(file, StandardCharsets.UTF_8), e);
+        }
+    }
+
+    /** Whether more histories are needed. */
+    boolean isOpen() {
+        return valid + invalid < HISTORIES;
+    }
+
+    void expect(boolean isValid, Report report, Supplier<String> history) {
+        String text = report.text(); // an explanation must not fail either
+        if (report.verdict() != (isValid ? Verdict.LINEARIZABLE : Verdict.VIOLATION)) {
+            throw new AssertionError(
+                    kind + ": the reference says " + (isValid ? "valid" : "invalid") + "\n" + history.get() + text);
+        }
+        valid += isValid ? 1 : 0;
+        invalid += isValid ? 0 : 1;
+    }
+
+    /** A generator that creates hardly any history of one verdict would compare nothing. */
+    void requireBothVerdicts() {
+        System.out.println(kind + ": " + valid + " valid and " + invalid + " invalid histories agree");
+        assertThat(Math.min(valid, invalid)).as("the rarer verdict of " + kind).isGreaterThan(HISTORIES / 25);
+    }
+}

@@ -1,0 +1,105 @@
+package dev.binnacle.checker.reference;
+
+import dev.binnacle.checker.reference.EtcdStore.Key;
+import dev.binnacle.checker.reference.EtcdStore.Request;
+import dev.binnacle.checker.reference.EtcdStore.Response;
+import dev.binnacle.checker.reference.EtcdStore.Step;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** Tries every order of the requests, with the expiry of every lease at every point. */
+final class EtcdReference {
+    /** A request and its response, which is {@code null} if none arrived. */
+    record Call(
+            long call,
+            long end,
+            Request request,
+            boolean isSerializable,
+            @Nullable Response response) {}
+
+    /** A watch from a revision that received these events, and then a progress notification. */
+    record WatchCall(Step range, long start, List<Key> events, long progress) {}
+
+    private final List<Call> calls = new ArrayList<>();
+    private final List<WatchCall> watches;
+    private final Set<List<Object>> visited = new HashSet<>();
+
+    private EtcdReference(List<Call> recorded, List<WatchCall> watches) {
+        this.watches = watches;
+        for (Call call : recorded) {
+            calls.add(call);
+            if (call.request.f().equals("compact") && call.response != null) { // its revision is read later
+                Request header = new Request("header", 0, List.of(), List.of(), List.of());
+                calls.add(new Call(call.call, call.end, header, false, call.response));
+            }
+        }
+    }
+
+    static boolean isLinearizable(List<Call> calls, List<WatchCall> watches) {
+        return new EtcdReference(calls, watches).search(EtcdStore.EMPTY, 0);
+    }
+
+    private boolean search(EtcdStore store, int done) {
+        if (!visited.add(List.of(store, done))) {
+            return false;
+        }
+        long deadline = IntStream.range(0, calls.size())
+                .filter(index -> (done >> index & 1) == 0 && calls.get(index).response != null)
+                .mapToLong(index -> calls.get(index).end)
+                .min()
+                .orElse(Long.MAX_VALUE);
+        if (deadline == Long.MAX_VALUE && watches.stream().allMatch(watch -> fits(watch, store))) {
+            return true;
+        }
+        for (int index = 0; index < calls.size(); index++) {
+            EtcdStore after = (done >> index & 1) == 0 && calls.get(index).call <= deadline
+                    ? after(calls.get(index), store)
+                    : null;
+            if (after != null && search(after, done | 1 << index)) {
+                return true;
+            }
+        }
+        return store.leases().stream().anyMatch(lease -> search(store.expire(lease), done));
+    }
+
+    private static @Nullable EtcdStore after(Call call, EtcdStore store) {
+        Response seen = call.response;
+        Request request = call.request;
+        if (seen == null) {
+            return store.apply(request).after();
+        }
+        if (request.f().equals("header")) {
+            return seen.revision() <= store.revision() ? store : null;
+        }
+        if (call.isSerializable && !seen.error().equals("compacted")) { // any member answers, however far behind
+            boolean fits = seen.error().equals("future")
+                    ? request.number() > 1
+                    : request.number() <= seen.revision()
+                            && seen.revision() <= store.revision()
+                            && seen.error().isEmpty()
+                            && store.read(request, seen.revision()).equals(seen);
+            return fits ? store : null;
+        }
+        EtcdStore.Transition transition = store.apply(request);
+        boolean isCompaction =
+                request.f().equals("compact") && transition.response().error().equals(seen.error());
+        boolean fits = isCompaction
+                ? transition.response().revision() <= seen.revision()
+                : transition.response().equals(seen);
+        return fits ? transition.after() : null;
+    }
+
+    private static boolean fits(WatchCall watch, EtcdStore store) {
+        return watch.progress <= store.revision()
+                && LongStream.rangeClosed(watch.start, watch.progress)
+                        .boxed()
+                        .flatMap(revision -> store.events(watch.range, revision).stream())
+                        .toList()
+                        .equals(watch.events);
+    }
+}
