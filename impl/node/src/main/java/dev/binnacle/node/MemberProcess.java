@@ -1,5 +1,6 @@
 package dev.binnacle.node;
 
+import dev.binnacle.tls.HostNames;
 import dev.binnacle.backend.LmdbBackend;
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.cli.Main;
@@ -44,6 +45,7 @@ public final class MemberProcess {
 
     /** Returns the exit code. */
     static int run(Map<String, String> flags, PrintStream out, PrintStream err) throws InterruptedException {
+        HostNames.shortenCaching();
         LoadedConfig loaded;
         try {
             if (ConfigLoader.isVersionRequested(flags)) {

@@ -1,5 +1,10 @@
 package dev.binnacle.tls;
 
+import dev.binnacle.tls.x509.ParsedCertificate;
+import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x500.style.BCStyle;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -23,61 +28,66 @@ import org.jspecify.annotations.Nullable;
  * @param addresses IP addresses
  */
 public record CertificateNames(List<String> dnsNames, List<InetAddress> addresses) {
-    private static final int DNS_NAME = 2;
-    private static final int IP_ADDRESS = 7;
-
-    /** Returns the names in {@code certificate}, without any that cannot be read. */
+    /** Returns the names in a certificate that has passed the {@code ChainVerifier}. */
     public static CertificateNames of(X509Certificate certificate) {
         List<String> dnsNames = new ArrayList<>();
         List<InetAddress> addresses = new ArrayList<>();
-        for (List<?> name : alternativeNames(certificate)) {
-            int kind = (Integer) name.get(0);
-            if (kind == DNS_NAME) {
-                dnsNames.add(((String) name.get(1)).toLowerCase(Locale.ROOT));
-            } else if (kind == IP_ADDRESS) {
-                InetAddress address = parseAddress((String) name.get(1));
-                if (address != null) {
-                    addresses.add(address);
-                }
+        for (GeneralName name : new ParsedCertificate(certificate).alternativeNames()) {
+            if (name.getTagNo() == GeneralName.dNSName) {
+                dnsNames.add(name.getName().toString().toLowerCase(Locale.ROOT));
+            } else if (name.getTagNo() == GeneralName.iPAddress) {
+                addresses.add(address(ASN1OctetString.getInstance(name.getName()).getOctets()));
             }
         }
         return new CertificateNames(List.copyOf(dnsNames), List.copyOf(addresses));
     }
 
+    private static InetAddress address(byte[] octets) {
+        try {
+            return InetAddress.getByAddress(octets);
+        } catch (UnknownHostException e) {
+            throw new IllegalArgumentException("a certificate has an IP address of " + octets.length + " bytes", e);
+        }
+    }
+
     /** Returns the common name of the subject: like etcd, the last one in the certificate if there are several. */
     static Optional<String> commonName(X509Certificate certificate) {
-        try {
-            LdapName subject =
-                    new LdapName(certificate.getSubjectX500Principal().getName());
-            return subject.getRdns().stream()
-                    .filter(rdn -> rdn.getType().equalsIgnoreCase("CN"))
-                    .map(Rdn::getValue)
-                    .map(String::valueOf)
-                    .reduce((first, last) -> last);
-        } catch (InvalidNameException e) {
-            return Optional.empty();
-        }
+        X500Name subject = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
+        return Arrays.stream(subject.getRDNs())
+                .flatMap(names -> Arrays.stream(names.getTypesAndValues()))
+                .filter(name -> name.getType().equals(BCStyle.CN))
+                .map(name -> name.getValue().toString())
+                .reduce((first, last) -> last);
     }
 
     /** Returns whether the certificate is valid for {@code host}, a name or an IP address. */
     public boolean covers(String host) {
-        InetAddress address = parseAddress(host);
+        InetAddress address = NetUtil.createInetAddressFromIpAddressString(host.replaceFirst("%.*", ""));
         if (address != null) {
             return addresses.contains(address);
         }
-        String name = host.toLowerCase(Locale.ROOT);
-        return dnsNames.stream().anyMatch(pattern -> matches(pattern, name));
+        String name = HostNames.normalized(host);
+        return dnsNames.stream()
+                .anyMatch(pattern -> matches(pattern, name) || pattern.equalsIgnoreCase(host));
     }
 
     /**
      * Returns whether a client may use this certificate from {@code clientAddress}. As in etcd, this is the case if the
-     * certificate contains no names, contains the address, or contains a host name that resolves to the address. May
-     * block on DNS lookups.
+     * certificate contains no names, the address, a name that resolves to the address, or a name of the address. A
+     * wildcard stands for any number of labels here. May block on DNS lookups.
      */
     public boolean coversClientAddress(InetAddress clientAddress) {
-        return isEmpty()
-                || addresses.contains(clientAddress)
-                || dnsNames.stream().anyMatch(name -> resolvesTo(name, clientAddress));
+        if (isDecidedWithoutLookup(clientAddress)) {
+            return addresses.isEmpty() || addresses.contains(clientAddress);
+        }
+        return dnsNames.stream()
+                        .anyMatch(name -> !name.startsWith("*.") && HostNames.addressesOf(name).contains(clientAddress))
+                || HostNames.namesOf(clientAddress).stream().anyMatch(this::coversNameOfClient);
+    }
+
+    private boolean coversNameOfClient(String name) {
+        return dnsNames.stream()
+                .anyMatch(pattern -> pattern.startsWith("*.") ? name.endsWith(pattern.substring(1)) : name.equals(pattern));
     }
 
     /** Returns whether {@link #coversClientAddress} needs no DNS lookup. */
@@ -85,19 +95,11 @@ public record CertificateNames(List<String> dnsNames, List<InetAddress> addresse
         return dnsNames.isEmpty() || addresses.contains(clientAddress);
     }
 
-    private boolean isEmpty() {
-        return dnsNames.isEmpty() && addresses.isEmpty();
-    }
-
-    private static boolean resolvesTo(String pattern, InetAddress clientAddress) {
-        if (pattern.startsWith("*.")) {
-            return matches(pattern, clientAddress.getCanonicalHostName().toLowerCase(Locale.ROOT));
-        }
-        try {
-            return Arrays.asList(InetAddress.getAllByName(pattern)).contains(clientAddress);
-        } catch (UnknownHostException e) {
-            return false; // an unknown host has no address, so not the client's either
-        }
+    /** Returns the names for a message. */
+    public String describe() {
+        List<String> names = new ArrayList<>(dnsNames);
+        addresses.forEach(address -> names.add(NetUtil.toAddressString(address)));
+        return names.isEmpty() ? "no host (it has no subject alternative names)" : String.join(", ", names);
     }
 
     private static boolean matches(String pattern, String name) {
@@ -106,18 +108,5 @@ public record CertificateNames(List<String> dnsNames, List<InetAddress> addresse
         }
         int dot = name.indexOf('.');
         return dot > 0 && name.substring(dot).equals(pattern.substring(1));
-    }
-
-    private static @Nullable InetAddress parseAddress(String host) {
-        return NetUtil.createInetAddressFromIpAddressString(host);
-    }
-
-    private static Collection<List<?>> alternativeNames(X509Certificate certificate) {
-        try {
-            Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-            return names == null ? List.of() : names;
-        } catch (CertificateParsingException e) {
-            return List.of(); // treated like a certificate without names
-        }
     }
 }

@@ -12,11 +12,12 @@ import java.util.List;
 /** A private key and its certificate chain, the key's own certificate first. */
 record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
     private static final int BORINGSSL_CURVE_BITS_MAX = 384;
+    private static final int DIGITAL_SIGNATURE_BIT = 0;
     private static final byte[] SIGNATURE_TEST_DATA = "binnacle".getBytes(StandardCharsets.US_ASCII);
 
     static CertifiedKey read(KeyPairFiles files, FileContents contents) throws IOException {
-        List<X509Certificate> chain = new PemFile(files.certFile(), contents).certificates();
-        PrivateKey key = new PemFile(files.keyFile(), contents).privateKey();
+        List<X509Certificate> chain = PemFile.of(files.certFile(), contents).certificates();
+        PrivateKey key = PemFile.of(files.keyFile(), contents).privateKey();
         if (!matches(key, chain.get(0))) {
             throw new IOException("the key in " + files.keyFile() + " does not belong to the certificate in "
                     + files.certFile() + ": use a certificate and key that were issued together");
@@ -24,8 +25,12 @@ record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
         return new CertifiedKey(key, chain);
     }
 
-    /** Returns whether only the JDK's TLS can use the key: BoringSSL signs with neither P-521 nor Ed25519. */
+    /** BoringSSL signs with neither P-521 nor Ed25519, nor with a key whose usages lack digitalSignature. */
     boolean isUnsupportedByBoringSsl() {
+        boolean[] usages = chain.get(0).getKeyUsage();
+        if (usages != null && !usages[DIGITAL_SIGNATURE_BIT]) {
+            return true;
+        }
         return key instanceof ECKey ec
                 ? ec.getParams().getCurve().getField().getFieldSize() > BORINGSSL_CURVE_BITS_MAX
                 : key.getAlgorithm().equals("EdDSA");

@@ -1,5 +1,9 @@
 package dev.binnacle.tls;
 
+import java.util.Arrays;
+import java.util.stream.Stream;
+import java.nio.file.Files;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -23,27 +27,39 @@ import org.bouncycastle.util.encoders.DecoderException;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads certificates and private keys from the blocks of one PEM file (RFC 7468).
- *
- * @param contents holds the bytes of the file at {@code path}
- */
-record PemFile(Path path, FileContents contents) {
+/** Reads certificates and keys from the blocks of one PEM file (RFC 7468). */
+public final class PemFile {
     private static final Set<String> CERTIFICATE_BLOCKS = Set.of("CERTIFICATE");
+    private static final Set<String> PUBLIC_KEY_BLOCKS = Set.of("CERTIFICATE", "PUBLIC KEY", "RSA PUBLIC KEY");
     private static final Set<String> KEY_BLOCKS =
             Set.of("PRIVATE KEY", "RSA PRIVATE KEY", "EC PRIVATE KEY", "EC PARAMETERS");
     private static final List<String> KEY_ALGORITHMS = List.of("RSA", "EC", "EdDSA");
 
+    private final Path path;
+    private final byte[] bytes;
+
+    private PemFile(Path path, byte[] bytes) {
+        this.path = path;
+        this.bytes = bytes;
+    }
+
+    public static PemFile read(Path path) throws IOException {
+        return new PemFile(path, Files.readAllBytes(path));
+    }
+
+    static PemFile of(Path path, FileContents contents) {
+        return new PemFile(path, contents.of(path));
+    }
+
     /** Returns all certificates of the file, at least one. */
     List<X509Certificate> certificates() throws IOException {
         List<X509Certificate> certificates = new ArrayList<>();
-        JcaX509CertificateConverter converter = new JcaX509CertificateConverter();
-        try (BlockParser parser = new BlockParser(CERTIFICATE_BLOCKS)) {
-            for (Object block = parser.readObject(); block != null; block = parser.readObject()) {
-                certificates.add(converter.getCertificate((X509CertificateHolder) block));
+        for (Object block : blocks(CERTIFICATE_BLOCKS, "certificate")) {
+            try {
+                certificates.add(new JcaX509CertificateConverter().getCertificate((X509CertificateHolder) block));
+            } catch (CertificateException e) {
+                throw damaged("certificate", e);
             }
-        } catch (IOException | DecoderException | CertificateException e) {
-            throw new IOException(path + " holds a damaged certificate: " + e.getMessage(), e);
         }
         if (certificates.isEmpty()) {
             throw new IOException(path + " holds no certificate: a PEM block CERTIFICATE is needed");
@@ -51,18 +67,33 @@ record PemFile(Path path, FileContents contents) {
         return certificates;
     }
 
+    /** Returns the certificates that can be read: one odd authority must not hide the others of a system's bundle. */
+    List<X509Certificate> readableCertificates() {
+        return Arrays.stream(new String(bytes, StandardCharsets.ISO_8859_1).split("(?=-----BEGIN )", -1))
+                .flatMap(block -> new PemFile(path, block.getBytes(StandardCharsets.ISO_8859_1)).certificatesOrNone())
+                .toList();
+    }
+
+    private Stream<X509Certificate> certificatesOrNone() {
+        try {
+            return certificates().stream();
+        } catch (IOException e) {
+            return Stream.of();
+        }
+    }
+
     /** Returns the first unencrypted private key of the file. */
     PrivateKey privateKey() throws IOException {
-        PrivateKey key;
-        try {
-            PrivateKeyInfo info = privateKeyInfo();
-            key = info == null ? null : new JcaPEMKeyConverter().getPrivateKey(info);
-        } catch (IOException | DecoderException e) {
-            throw new IOException(path + " holds a damaged private key: " + e.getMessage(), e);
-        }
-        if (key == null) {
+        List<PrivateKeyInfo> keys = privateKeys();
+        if (keys.isEmpty()) {
             throw new IOException(path + " holds no unencrypted private key: "
                     + "a PEM block PRIVATE KEY, RSA PRIVATE KEY or EC PRIVATE KEY is needed");
+        }
+        PrivateKey key;
+        try {
+            key = new JcaPEMKeyConverter().getPrivateKey(keys.get(0));
+        } catch (IOException e) {
+            throw damaged("private key", e);
         }
         if (!KEY_ALGORITHMS.contains(key.getAlgorithm())) {
             throw new IOException(path + " holds a private key for " + key.getAlgorithm()
@@ -71,20 +102,45 @@ record PemFile(Path path, FileContents contents) {
         return key;
     }
 
-    private @Nullable PrivateKeyInfo privateKeyInfo() throws IOException {
+    /** Returns the unencrypted private keys, whether they are written as PKCS #8, PKCS #1 or SEC 1. */
+    public List<PrivateKeyInfo> privateKeys() throws IOException {
+        List<PrivateKeyInfo> keys = new ArrayList<>();
         ASN1ObjectIdentifier curve = null;
-        try (BlockParser parser = new BlockParser(KEY_BLOCKS)) {
-            for (Object block = parser.readObject(); block != null; block = parser.readObject()) {
-                if (block instanceof ASN1ObjectIdentifier name) {
-                    curve = name;
-                } else if (block instanceof PrivateKeyInfo info) {
-                    return info;
-                } else if (block instanceof PEMKeyPair pair) {
-                    return withCurve(pair.getPrivateKeyInfo(), curve);
-                }
+        for (Object block : blocks(KEY_BLOCKS, "private key")) {
+            if (block instanceof ASN1ObjectIdentifier name) {
+                curve = name;
+            } else if (block instanceof PrivateKeyInfo info) {
+                keys.add(info);
+            } else if (block instanceof PEMKeyPair pair) {
+                keys.add(withCurve(pair.getPrivateKeyInfo(), curve));
             }
         }
-        return null;
+        return keys;
+    }
+
+    /** Returns the public keys, those of certificates included. */
+    public List<SubjectPublicKeyInfo> publicKeys() throws IOException {
+        return blocks(PUBLIC_KEY_BLOCKS, "public key").stream()
+                .map(block -> block instanceof X509CertificateHolder certificate
+                        ? certificate.getSubjectPublicKeyInfo()
+                        : (SubjectPublicKeyInfo) block)
+                .toList();
+    }
+
+    private List<Object> blocks(Set<String> types, String what) throws IOException {
+        List<Object> blocks = new ArrayList<>();
+        try (BlockParser parser = new BlockParser(types)) {
+            for (Object block = parser.readObject(); block != null; block = parser.readObject()) {
+                blocks.add(block);
+            }
+        } catch (IOException | DecoderException e) {
+            throw damaged(what, e);
+        }
+        return blocks;
+    }
+
+    private IOException damaged(String what, Exception cause) {
+        return new IOException(path + " holds a damaged " + what + ": " + cause.getMessage(), cause);
     }
 
     /** OpenSSL may write the curve of an EC key into a block EC PARAMETERS before the key instead of into the key. */
@@ -101,7 +157,7 @@ record PemFile(Path path, FileContents contents) {
         private final Set<String> types;
 
         BlockParser(Set<String> types) {
-            super(new InputStreamReader(new ByteArrayInputStream(contents.of(path)), StandardCharsets.ISO_8859_1));
+            super(new InputStreamReader(new ByteArrayInputStream(bytes), StandardCharsets.ISO_8859_1));
             this.types = types;
         }
 

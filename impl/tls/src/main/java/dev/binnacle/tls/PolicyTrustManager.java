@@ -1,5 +1,11 @@
 package dev.binnacle.tls;
 
+import dev.binnacle.tls.x509.ChainVerifier;
+import dev.binnacle.tls.x509.ChainVerifier.Role;
+import dev.binnacle.tls.x509.RefusedCertificateException;
+import dev.binnacle.tls.x509.RefusedCertificateException.Alert;
+import java.time.Instant;
+import io.netty.handler.ssl.ResumableX509ExtendedTrustManager;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -23,48 +29,20 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates certificate chains with the JDK and then applies a {@link TrustPolicy}: revoked serial numbers, allowed
- * common names and allowed hostnames.
+ * Validates certificate chains with the {@link ChainVerifier} and then applies a {@link TrustPolicy}: revoked serial
+ * numbers, allowed common names and allowed hostnames. A resumed session is checked again.
  */
-final class PolicyTrustManager extends X509ExtendedTrustManager {
-    private final X509ExtendedTrustManager pathValidator;
+final class PolicyTrustManager extends X509ExtendedTrustManager implements ResumableX509ExtendedTrustManager {
+    private final List<X509Certificate> authorities;
     private final TrustPolicy trust;
     private final Set<BigInteger> revokedSerials;
 
-    private PolicyTrustManager(
-            X509ExtendedTrustManager pathValidator, TrustPolicy trust, Set<BigInteger> revokedSerials) {
-        this.pathValidator = pathValidator;
-        this.trust = trust;
-        this.revokedSerials = revokedSerials;
-    }
-
-    static PolicyTrustManager create(TrustPolicy trust, FileContents contents) throws IOException {
-        try {
-            TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-            factory.init(trustedAuthorities(trust, contents));
-            for (TrustManager manager : factory.getTrustManagers()) {
-                if (manager instanceof X509ExtendedTrustManager extended) {
-                    return new PolicyTrustManager(extended, trust, revokedSerials(trust, contents));
-                }
-            }
-            throw new IOException("this Java has no X.509 path validation");
-        } catch (GeneralSecurityException e) {
-            throw new IOException("the trusted CA certificates cannot be used: " + e.getMessage(), e);
-        }
-    }
-
-    private static @Nullable KeyStore trustedAuthorities(TrustPolicy trust, FileContents contents)
-            throws IOException, GeneralSecurityException {
+    PolicyTrustManager(TrustPolicy trust, FileContents contents) throws IOException {
         Path file = trust.trustedCaFile();
-        if (file == null) {
-            return null;
-        }
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        for (X509Certificate certificate : new PemFile(file, contents).certificates()) {
-            store.setCertificateEntry("ca" + store.size(), certificate);
-        }
-        return store;
+        this.authorities =
+                file == null ? SystemAuthorities.read(System.getenv()) : PemFile.of(file, contents).certificates();
+        this.trust = trust;
+        this.revokedSerials = revokedSerials(trust, contents);
     }
 
     /** Like etcd, compares serial numbers only and ignores the issuer and the signature of the list. */
@@ -88,66 +66,89 @@ final class PolicyTrustManager extends X509ExtendedTrustManager {
         }
     }
 
-    private void checkPolicy(X509Certificate[] chain) throws CertificateException {
+    private void check(X509Certificate[] chain, Role role, SSLEngine engine) throws RefusedCertificateException {
+        try {
+            ChainVerifier.verify(authorities, List.of(chain), role, Instant.now());
+            CertificateNames names = CertificateNames.of(chain[0]);
+            if (role == Role.SERVER && !names.covers(String.valueOf(engine.getPeerHost()))) {
+                throw new RefusedCertificateException(
+                        "x509: certificate is valid for " + names.describe() + ", not " + engine.getPeerHost());
+            }
+            checkPolicy(chain, names);
+        } catch (RefusedCertificateException e) {
+            JdkAlerts.send(engine, role == Role.CLIENT ? e.alert() : Alert.BAD_CERTIFICATE, e); // as Go does
+            throw e;
+        }
+    }
+
+    private void checkPolicy(X509Certificate[] chain, CertificateNames names) throws RefusedCertificateException {
         for (X509Certificate certificate : chain) {
             if (revokedSerials.contains(certificate.getSerialNumber())) {
-                throw new CertificateException("certificate with serial number "
-                        + certificate.getSerialNumber().toString(16) + " is revoked");
+                throw new RefusedCertificateException(
+                        Alert.CERTIFICATE_REVOKED,
+                        "certificate with serial number " + certificate.getSerialNumber().toString(16) + " is revoked");
             }
         }
         List<String> commonNames = trust.allowedCommonNames();
         String commonName = CertificateNames.commonName(chain[0]).orElse("");
         if (!commonNames.isEmpty() && !commonNames.contains(commonName)) {
-            throw new CertificateException("common name \"" + commonName + "\" is not among " + commonNames);
+            throw new RefusedCertificateException("common name \"" + commonName + "\" is not among " + commonNames);
         }
         List<String> hostnames = trust.allowedHostnames();
-        if (!hostnames.isEmpty() && hostnames.stream().noneMatch(CertificateNames.of(chain[0])::covers)) {
-            throw new CertificateException("certificate is valid for none of the hostnames " + hostnames);
+        if (!hostnames.isEmpty() && hostnames.stream().noneMatch(names::covers)) {
+            throw new RefusedCertificateException("certificate is valid for none of the hostnames " + hostnames);
         }
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        pathValidator.checkClientTrusted(chain, authType, engine);
-        checkPolicy(chain);
+        check(chain, Role.CLIENT, engine);
     }
 
     @Override
-    public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
-            throws CertificateException {
-        pathValidator.checkClientTrusted(chain, authType, socket);
-        checkPolicy(chain);
-    }
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        pathValidator.checkClientTrusted(chain, authType);
-        checkPolicy(chain);
+    public void resumeClientTrusted(X509Certificate[] chain, SSLEngine engine) throws CertificateException {
+        check(chain, Role.CLIENT, engine);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        pathValidator.checkServerTrusted(chain, authType, engine);
-        checkPolicy(chain);
+        check(chain, Role.SERVER, engine);
     }
 
     @Override
-    public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
-            throws CertificateException {
-        pathValidator.checkServerTrusted(chain, authType, socket);
-        checkPolicy(chain);
+    public void resumeServerTrusted(X509Certificate[] chain, SSLEngine engine) throws CertificateException {
+        check(chain, Role.SERVER, engine);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket) throws CertificateException {
+        throw withoutEngine();
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+        throw withoutEngine();
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket) throws CertificateException {
+        throw withoutEngine();
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        pathValidator.checkServerTrusted(chain, authType);
-        checkPolicy(chain);
+        throw withoutEngine();
     }
 
+    private static CertificateException withoutEngine() {
+        return new CertificateException("only the connections of an SSLEngine can be checked");
+    }
+
+    /** A server names these to its clients. Those of the system would be too many. */
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return pathValidator.getAcceptedIssuers();
+        return trust.trustedCaFile() == null ? new X509Certificate[0] : authorities.toArray(X509Certificate[]::new);
     }
 }

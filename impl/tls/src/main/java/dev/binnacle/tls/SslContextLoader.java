@@ -42,14 +42,10 @@ record SslContextLoader(TlsFiles files, @Nullable KeyPairFiles keyFiles, boolean
         CertifiedKey own = keyFiles == null ? null : CertifiedKey.read(keyFiles, contents);
         SslContextBuilder builder =
                 isClient ? clientBuilder(own, contents) : serverBuilder(Objects.requireNonNull(own), contents);
-        boolean needsJdk = own != null && own.isUnsupportedByBoringSsl();
-        SslProvider provider = OpenSsl.isAvailable() && !needsJdk ? SslProvider.OPENSSL : SslProvider.JDK;
+        SslProvider provider = provider(own);
         builder.sslProvider(provider);
         builder.protocols(files.protocols().names());
-        List<String> suites = files.protocols().suites();
-        if (!suites.isEmpty()) {
-            builder.ciphers(CipherSuites.usable(suites, provider));
-        }
+        builder.ciphers(CipherSuites.usable(files.protocols().suites(), provider));
         if (!alpn.isEmpty()) {
             builder.applicationProtocolConfig(new ApplicationProtocolConfig(
                     Protocol.ALPN, SelectorFailureBehavior.NO_ADVERTISE, SelectedListenerFailureBehavior.ACCEPT, alpn));
@@ -61,21 +57,33 @@ record SslContextLoader(TlsFiles files, @Nullable KeyPairFiles keyFiles, boolean
         }
     }
 
+    /**
+     * BoringSSL takes less CPU time, but it refuses certificates of the other side that etcd accepts, and cannot be told
+     * otherwise: keys of the types Ed25519 and P-521, and key usages without digitalSignature. So it serves only ports
+     * that ask for no certificate.
+     */
+    private SslProvider provider(@Nullable CertifiedKey own) {
+        boolean needsJdk =
+                isClient || files.trust().needsClientCert() || own == null || own.isUnsupportedByBoringSsl();
+        return needsJdk || !OpenSsl.isAvailable() ? SslProvider.JDK : SslProvider.OPENSSL;
+    }
+
     private SslContextBuilder clientBuilder(@Nullable CertifiedKey own, FileContents contents) throws IOException {
         SslContextBuilder builder = SslContextBuilder.forClient();
         if (own != null) {
             builder.keyManager(new SingleKeyManager(own));
         }
-        return files.trust().trustsAllServers()
-                ? builder.trustManager(new TrustAllServers()).endpointIdentificationAlgorithm(null)
-                : builder.trustManager(PolicyTrustManager.create(files.trust(), contents))
-                        .endpointIdentificationAlgorithm("HTTPS");
+        return builder.endpointIdentificationAlgorithm(null) // the trust manager checks the host
+                .trustManager(
+                        files.trust().trustsAllServers()
+                                ? new TrustAllServers()
+                                : new PolicyTrustManager(files.trust(), contents));
     }
 
     private SslContextBuilder serverBuilder(CertifiedKey own, FileContents contents) throws IOException {
         SslContextBuilder builder = SslContextBuilder.forServer(new SingleKeyManager(own));
         return files.trust().needsClientCert()
-                ? builder.trustManager(PolicyTrustManager.create(files.trust(), contents))
+                ? builder.trustManager(new PolicyTrustManager(files.trust(), contents))
                         .clientAuth(ClientAuth.REQUIRE)
                 : builder.clientAuth(ClientAuth.NONE);
     }

@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param minVersion oldest enabled version
  * @param maxVersion newest enabled version
- * @param cipherSuites IANA names of the suites for TLS 1.2; empty for the defaults of the TLS library. The suites of
+ * @param cipherSuites IANA names of the suites for TLS 1.2; empty for those of etcd. The suites of
  *     TLS 1.3 are always enabled
  */
 public record TlsProtocols(TlsVersion minVersion, TlsVersion maxVersion, List<String> cipherSuites) {
@@ -17,6 +17,18 @@ public record TlsProtocols(TlsVersion minVersion, TlsVersion maxVersion, List<St
 
     static final List<String> TLS_1_3_SUITES =
             List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
+
+    private static final List<String> DEFAULT_SUITES = List.of(
+"TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
+"TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
+"TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
+"TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384",
+"TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
+"TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256",
+"TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA",
+"TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA",
+"TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA",
+"TLS_ECDHE_RSA_WITH_AES_256_CBC_SHA");
 
     public TlsProtocols {
         cipherSuites = List.copyOf(cipherSuites);
@@ -37,13 +49,10 @@ public record TlsProtocols(TlsVersion minVersion, TlsVersion maxVersion, List<St
                 .toList();
     }
 
-    /** Returns all suites to enable, or an empty list for the defaults of the TLS library. */
+    /** Returns all suites to enable. */
     List<String> suites() {
-        if (cipherSuites.isEmpty()) {
-            return List.of();
-        }
         List<String> suites = new ArrayList<>(maxVersion == TlsVersion.TLS_1_3 ? TLS_1_3_SUITES : List.of());
-        cipherSuites.stream().map(TlsProtocols::ianaName).forEach(suites::add);
+        (cipherSuites.isEmpty() ? DEFAULT_SUITES : cipherSuites).stream().map(TlsProtocols::ianaName).forEach(suites::add);
         return suites;
     }
 

@@ -130,7 +130,7 @@ class PemFileTest {
 
     private PemFile file(String content) throws IOException {
         Files.writeString(path(), content);
-        return new PemFile(path(), FileContents.read(List.of(path())));
+        return PemFile.of(path(), FileContents.read(List.of(path())));
     }
 
     private static String block(String type, byte[] content) throws IOException {

@@ -24,11 +24,11 @@ public final class PeerUrl {
         return "https".equals(url.getScheme());
     }
 
-    /** Returns the host, for an IPv6 address without its brackets; empty if there is none. */
+    /** Returns the host, or an empty text. An IPv6 address has no brackets, and its zone follows a plain {@code %}. */
     public static String host(URI url) {
         String address = address(url);
         String host = address.substring(0, Math.max(0, address.lastIndexOf(':')));
-        return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
+        return host.startsWith("[") ? host.substring(1, host.length() - 1).replace("%25", "%") : host;
     }
 
     /** Returns the port, or -1 if there is none. */

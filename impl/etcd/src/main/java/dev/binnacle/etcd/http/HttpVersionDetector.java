@@ -181,8 +181,18 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
         boolean isTls = reason instanceof SSLException;
         LOG.atLevel(isTls ? Level.WARN : Level.DEBUG)
                 .addKeyValue("remote-addr", context.channel().remoteAddress())
-                .addKeyValue("error", reason.getMessage())
+                .addKeyValue("error", describe(reason))
                 .log("rejected connection on client endpoint");
         context.close();
+    }
+
+    /** The reason for a refused certificate is the innermost cause. A missing one is reported in etcd's words. */
+    private static String describe(Throwable failure) {
+        Throwable cause = failure.getCause();
+        if (cause != null) {
+            return describe(cause);
+        }
+        String message = String.valueOf(failure.getMessage());
+        return message.contains("Empty client certificate chain") ? "tls: client didn't provide a certificate" : message;
     }
 }

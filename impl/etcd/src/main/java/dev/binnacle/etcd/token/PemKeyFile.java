@@ -1,5 +1,8 @@
 package dev.binnacle.etcd.token;
 
+import dev.binnacle.tls.PemFile;
+import java.util.List;
+import org.bouncycastle.asn1.ASN1Object;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +34,7 @@ import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 import org.jspecify.annotations.Nullable;
 
-/** Reads keys from PEM files: PKCS #8, PKCS #1, SEC 1, public keys and certificates. */
+/** Finds the key of a signature algorithm in a {@link PemFile}. */
 final class PemKeyFile {
     private PemKeyFile() {}
 
@@ -69,22 +72,16 @@ final class PemKeyFile {
 
     /** @throws IOException if the file has no private key of this type; the message names the file and the type */
     static PrivateKey privateKey(Path file, KeyType type) throws IOException {
-        return read(file, "private", type, pem -> {
-            Object key = pem instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : pem;
-            return key instanceof PrivateKeyInfo info
-                    ? type.factory().generatePrivate(new PKCS8EncodedKeySpec(info.getEncoded()))
-                    : null;
-        });
+        return firstOfType(
+                file, "private", type, PemFile.read(file).privateKeys(),
+                encoded -> type.factory().generatePrivate(new PKCS8EncodedKeySpec(encoded)));
     }
 
     /** @throws IOException if the file has no public key or certificate of this type; the message names both */
     static PublicKey publicKey(Path file, KeyType type) throws IOException {
-        return read(file, "public", type, pem -> {
-            Object key = pem instanceof X509CertificateHolder certificate ? certificate.getSubjectPublicKeyInfo() : pem;
-            return key instanceof SubjectPublicKeyInfo info
-                    ? type.factory().generatePublic(new X509EncodedKeySpec(info.getEncoded()))
-                    : null;
-        });
+        return firstOfType(
+                file, "public", type, PemFile.read(file).publicKeys(),
+                encoded -> type.factory().generatePublic(new X509EncodedKeySpec(encoded)));
     }
 
     /** Computes the public key of a private key. */
@@ -111,27 +108,23 @@ final class PemKeyFile {
         return ((Ed25519PrivateKeyParameters) privateKey).generatePublicKey();
     }
 
-    private interface KeyExtractor<K> {
-        /** Returns the key of a PEM object, or null if the object is not such a key. */
-        @Nullable
-        K extract(Object pem) throws IOException, GeneralSecurityException;
+    private interface KeyDecoder<K> {
+        K decode(byte[] encoded) throws InvalidKeySpecException;
     }
 
-    private static <K extends Key> K read(Path file, String keyHalf, KeyType type, KeyExtractor<K> extractor)
+    private static <K extends Key> K firstOfType(
+            Path file, String keyHalf, KeyType type, List<? extends ASN1Object> keys, KeyDecoder<K> decoder)
             throws IOException {
         IOException failure =
                 new IOException(file + " has no " + keyHalf + " key of the type " + type + " in PEM format");
-        try (BufferedReader in = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1);
-                PEMParser parser = new PEMParser(in)) {
-            for (Object pem = parser.readObject(); pem != null; pem = parser.readObject()) {
-                try {
-                    K key = extractor.extract(pem);
-                    if (key != null && type.matches(key)) {
-                        return key;
-                    }
-                } catch (GeneralSecurityException e) {
-                    failure.addSuppressed(e); // a key of another type
+        for (ASN1Object encoded : keys) {
+            try {
+                K key = decoder.decode(encoded.getEncoded());
+                if (type.matches(key)) {
+                    return key;
                 }
+            } catch (InvalidKeySpecException e) {
+                failure.addSuppressed(e); // a key of another type
             }
         }
         throw failure;

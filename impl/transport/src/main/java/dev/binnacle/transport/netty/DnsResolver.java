@@ -1,5 +1,8 @@
 package dev.binnacle.transport.netty;
 
+import dev.binnacle.tls.HostNames;
+import java.util.List;
+import java.util.function.Consumer;
 import io.netty.channel.EventLoop;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -14,15 +17,17 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves host names on a thread of its own, since a lookup may take seconds and must not delay heartbeats. The thread
- * ends when there is nothing to resolve.
+ * Resolves host names on threads of their own, since a lookup may take seconds and must not delay heartbeats. The
+ * threads end when there is nothing to resolve.
  */
 final class DnsResolver implements AutoCloseable {
     private static final int QUEUED_LOOKUPS_MAX = 1024;
+    /** The lookup of a member that is gone must not delay those of the others. */
+    private static final int THREADS_MAX = 4;
 
-    private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
-            1,
-            1,
+    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
+            THREADS_MAX,
+            THREADS_MAX,
             5,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(QUEUED_LOOKUPS_MAX),
@@ -30,35 +35,25 @@ final class DnsResolver implements AutoCloseable {
             new ThreadPoolExecutor.DiscardPolicy());
 
     DnsResolver() {
-        thread.allowCoreThreadTimeOut(true);
+        threads.allowCoreThreadTimeOut(true);
     }
 
-    /**
-     * Calls {@code callback} on {@code loop} with the address or the failure. For an IP address, calls it immediately.
-     */
-    void resolve(
-            String host,
-            int port,
-            EventLoop loop,
-            BiConsumer<@Nullable InetSocketAddress, @Nullable UnknownHostException> callback) {
+    /** Calls {@code callback} on {@code loop} with all addresses, none for an unknown host; for an address at once. */
+    void resolve(String host, EventLoop loop, Consumer<List<InetAddress>> callback) {
         InetAddress literal = NetUtil.createInetAddressFromIpAddressString(host);
         if (literal != null) {
-            callback.accept(new InetSocketAddress(literal, port), null);
+            callback.accept(List.of(literal));
             return;
         }
         run(() -> {
-            try {
-                InetSocketAddress address = new InetSocketAddress(InetAddress.getByName(host), port);
-                loop.execute(() -> callback.accept(address, null));
-            } catch (UnknownHostException e) {
-                loop.execute(() -> callback.accept(null, e));
-            }
+            List<InetAddress> addresses = HostNames.addressesOf(host);
+            loop.execute(() -> callback.accept(addresses));
         });
     }
 
-    /** Runs {@code task}, which may block on a lookup, on the thread for lookups. */
+    /** Runs {@code task}, which may block on a lookup, on a thread for lookups. */
     void run(Runnable task) {
-        thread.execute(() -> {
+        threads.execute(() -> {
             try {
                 task.run();
             } catch (RejectedExecutionException e) {
@@ -69,6 +64,6 @@ final class DnsResolver implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        threads.shutdownNow();
     }
 }

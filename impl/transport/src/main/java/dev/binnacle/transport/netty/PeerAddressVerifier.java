@@ -79,8 +79,7 @@ final class PeerAddressVerifier extends ByteToMessageDecoder {
         } else {
             refuse(
                     context,
-                    "its certificate is for " + certificateNames.dnsNames() + " and " + certificateNames.addresses()
-                            + ", not for " + remote.getHostAddress());
+                    "its certificate is for " + certificateNames.describe() + ", not for " + remote.getHostAddress());
         }
     }
 
@@ -93,7 +92,7 @@ final class PeerAddressVerifier extends ByteToMessageDecoder {
         transportContext.failedHandshakes.incrementAndGet();
         String remote = PeerServer.remoteAddress(context.channel());
         transportContext.rateLimitedLogger.warn(
-                "tls " + reason, "refused a TLS connection to the peer port from " + remote + ": " + reason);
+                "tls " + reason, "rejected connection on peer endpoint from " + remote + ": " + reason);
         context.close();
     }
 

@@ -1,5 +1,6 @@
 package dev.binnacle.transport.netty;
 
+import io.netty.channel.Channel;
 import dev.binnacle.transport.PeerUrl;
 import dev.binnacle.transport.TransportConfig;
 import dev.binnacle.transport.codec.Hello;
@@ -45,20 +46,18 @@ record PeerConnector(TransportContext transportContext, SocketType sockets, DnsR
             connection.close("the URL is https, but this member has no TLS files for its peers");
             return;
         }
-        dnsResolver.resolve(PeerUrl.host(url), PeerUrl.port(url), loop, (address, failure) -> {
-            if (address != null) {
-                connect(connection, address, loop);
-            } else {
+        dnsResolver.resolve(PeerUrl.host(url), loop, addresses -> {
+            if (addresses.isEmpty()) {
                 connection.close("unknown host " + PeerUrl.host(url));
+            } else if (!connection.isClosed()) {
+                new HappyEyeballs(bootstrap(loop), connection, channel -> addHandlers(channel, connection))
+                        .connect(addresses);
             }
         });
     }
 
-    private void connect(OutboundConnection connection, InetSocketAddress address, EventLoop loop) {
-        if (connection.isClosed()) {
-            return;
-        }
-        new Bootstrap()
+    private Bootstrap bootstrap(EventLoop loop) {
+        return new Bootstrap()
                 .group(loop)
                 .channel(sockets.channelClass())
                 .option(ChannelOption.TCP_NODELAY, true)
@@ -70,18 +69,12 @@ record PeerConnector(TransportContext transportContext, SocketType sockets, DnsR
                 .handler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channel) {
-                        addHandlers(channel, connection);
-                    }
-                })
-                .connect(address)
-                .addListener((ChannelFutureListener) future -> {
-                    if (!future.isSuccess()) {
-                        connection.close(TransportContext.rootCauseMessage(future.cause()));
+                        // Only the channel that connects first gets handlers.
                     }
                 });
     }
 
-    private void addHandlers(SocketChannel channel, OutboundConnection connection) {
+    private void addHandlers(Channel channel, OutboundConnection connection) {
         URI url = connection.url();
         @Nullable SslContext tls = PeerUrl.isTls(url) ? transportContext.clientSslContext() : null;
         if (tls != null) {

@@ -68,8 +68,8 @@ class PeerTlsScenarios {
 
             assertThat(List.of(TestPeer.next(log.lines), TestPeer.next(log.lines)))
                     .anySatisfy(line -> assertThat(line)
-                            .startsWith("WARN refused a TLS connection to the peer port from 127.0.0.1:")
-                            .contains("unable to find valid certification path"))
+                            .startsWith("WARN rejected connection on peer endpoint from 127.0.0.1:")
+                            .contains("x509: certificate signed by unknown authority"))
                     .anySatisfy(line -> assertThat(line)
                             .startsWith("WARN cannot reach peer b at https://127.0.0.1:")
                             .containsIgnoringCase("alert"));
@@ -87,7 +87,7 @@ class PeerTlsScenarios {
 
             assertThat(TestPeer.next(log.lines) + TestPeer.next(log.lines))
                     .contains("cannot reach peer b at " + bob.url()
-                            + ": TLS handshake failed: unable to find valid certification path to requested target");
+                            + ": TLS handshake failed: x509: certificate signed by unknown authority");
         }
     }
 
@@ -100,7 +100,7 @@ class PeerTlsScenarios {
 
             assertThat(TestPeer.next(log.lines) + TestPeer.next(log.lines))
                     .contains("cannot reach peer b at " + bob.url())
-                    .contains("No subject alternative names matching IP address 127.0.0.1 found");
+                    .contains("x509: certificate is valid for elsewhere.example, not 127.0.0.1");
         }
     }
 
@@ -113,7 +113,7 @@ class PeerTlsScenarios {
                 TestPeer lenient = TestPeer.start(0xc, withTls(new PeerTls(bobFiles, false)))) {
             alice.setPeers(strict);
             assertThat(TestPeer.next(log.lines) + TestPeer.next(log.lines))
-                    .contains("its certificate is for [] and [/192.0.2.1], not for 127.0.0.1");
+                    .contains("its certificate is for 192.0.2.1, not for 127.0.0.1");
 
             alice.setPeers(lenient);
             alice.transport.send(timeoutNow(alice, lenient));
@@ -179,7 +179,7 @@ class PeerTlsScenarios {
             alice.transport.setPeers(Map.of(bob.id, List.of(plain)));
 
             assertThat(TestPeer.next(log.lines) + TestPeer.next(log.lines))
-                    .contains("refused a TLS connection to the peer port from 127.0.0.1:")
+                    .contains("rejected connection on peer endpoint from 127.0.0.1:")
                     .contains("the other side does not use TLS")
                     .contains("cannot reach peer b at " + plain);
         }
