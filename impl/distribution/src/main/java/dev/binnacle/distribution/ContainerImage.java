@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 
 /**
- * The container image as an archive that {@code docker load}, {@code podman load} and {@code ctr images import} read. It
- * has one layer: the application, the C library and a shell of the build machine. No registry is needed.
+ * The container image as an archive that {@code docker load}, {@code podman load} and {@code ctr images import} read.
+ * It has one layer: the application, the C library and a shell of the build machine. No registry is needed.
  */
 final class ContainerImage {
     private static final String LAYER_TYPE = "application/vnd.oci.image.layer.v1.tar+gzip";

@@ -19,8 +19,8 @@ final class LibraryJars {
     private LibraryJars() {}
 
     /**
-     * The JVM would verify the signature of Bouncy Castle's jars, parse the digest of each class, and create their security providers while it
-     * searches for its own. That takes a third of a second.
+     * The JVM would verify the signature of Bouncy Castle's jars, parse the digest of each class, and create their
+     * security providers while it searches for its own. That takes a third of a second.
      */
     static void removeSignatureAndProviders(Path jar) throws IOException {
         try (FileSystem content = FileSystems.newFileSystem(jar);
@@ -48,8 +48,8 @@ final class LibraryJars {
     }
 
     /**
-     * Copies the native libraries for this machine out of a jar. Otherwise each start writes them to the temporary folder, which may be read-only or
-     * forbid programs, and a killed member leaves them there.
+     * Copies the native libraries for this machine out of a jar. Otherwise each start writes them to the temporary
+     * folder, which may be read-only or forbid programs, and a killed member leaves them there.
      */
     static void extractNativeLibraries(Path jar, Path folder) throws IOException {
         boolean isArm = ApplicationFolder.architecture().equals("arm64");

@@ -11,7 +11,10 @@ import java.time.Instant;
 public final class PackageCommand {
     private PackageCommand() {}
 
-    /** Arguments: the folder of the module, the version, the time stamp of all packaged files, and the etcdctl for the image or an empty text. */
+    /**
+     * Arguments: the folder of the module, the version, the time stamp of all packaged files, and the etcdctl for the
+     * image or an empty text.
+     */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Path module = Path.of(arguments[0]);
         PackageInfo info = new PackageInfo(arguments[1], Instant.parse(arguments[2]));

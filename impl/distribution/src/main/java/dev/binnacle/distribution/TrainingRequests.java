@@ -32,7 +32,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 
-/** The requests of a {@link TrainingRun}: those that clients send most often, and one of each kind whose first call loads many classes. */
+/**
+ * The requests of a {@link TrainingRun}: those that clients send most often, and one of each kind whose first call
+ * loads many classes.
+ */
 final class TrainingRequests implements AutoCloseable {
     private static final int ROUND_COUNT = 100;
     private static final int PUTS_PER_ROUND = 50;

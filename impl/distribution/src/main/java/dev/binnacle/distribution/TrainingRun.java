@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Runs a member of a cluster of three under load, as follower and as leader, and stores its loaded classes and profiles in an AOT cache, so that packaged members start
- * and warm up faster.
+ * Runs a member of a cluster of three under load, as follower and as leader, and stores its loaded classes and profiles
+ * in an AOT cache, so that packaged members start and warm up faster.
  */
 final class TrainingRun {
     static final String CACHE = "lib/binnacle.aot";

@@ -3,7 +3,7 @@ package dev.binnacle.etcd;
 import dev.binnacle.etcd.ServerConfig.KeepAliveConfig;
 import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.LeaseGrpc;
-import dev.binnacle.etcd.http.DirectMethods;
+import dev.binnacle.etcd.direct.DirectMethods;
 import dev.binnacle.etcd.http.HttpService;
 import dev.binnacle.etcd.http.LimitedHttpService;
 import dev.binnacle.etcd.http.RequestMemory;

@@ -17,8 +17,8 @@ import java.util.Base64;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * A page in one file to browse the keys of a state. It contains no values. The data is compressed and encoded as base64,
- * and the script adds it only as text, so that no key can become markup.
+ * A page in one file to browse the keys of a state. It contains no values. The data is compressed and encoded as
+ * base64, and the script adds it only as text, so that no key can become markup.
  */
 final class InspectPage {
     /** The largest keys, which the search finds. */

@@ -1,6 +1,5 @@
 package dev.binnacle.node;
 
-import dev.binnacle.tls.HostNames;
 import dev.binnacle.backend.LmdbBackend;
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.cli.Main;
@@ -14,6 +13,7 @@ import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.config.PlainFlags;
 import dev.binnacle.node.config.StartException;
 import dev.binnacle.node.log.LogSetup;
+import dev.binnacle.tls.HostNames;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
@@ -126,8 +126,8 @@ public final class MemberProcess {
 
     /**
      * Accepts calls of clients once this member is published, and waits until the node terminates. A member without a
-     * leader accepts them after some seconds, too: serializable reads and snapshots need no quorum. One that has still to
-     * receive the data of its cluster does not.
+     * leader accepts them after some seconds, too: serializable reads and snapshots need no quorum. One that has still
+     * to receive the data of its cluster does not.
      */
     public static Node.Termination serve(Node node, Runnable onReady) {
         CompletableFuture<Node.Termination> termination = node.termination().toCompletableFuture();

@@ -10,9 +10,9 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets a client receive the alert that ends a failed handshake. If the connection was closed while the client still sends,
- * its system would discard the alert, and the client would see only a broken connection. Belongs before the {@link
- * SslHandler} in the pipeline.
+ * Lets a client receive the alert that ends a failed handshake. If the connection was closed while the client still
+ * sends, its system would discard the alert, and the client would see only a broken connection. Belongs before the
+ * {@link SslHandler} in the pipeline.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the connection ends either way
 public final class AlertDelivery extends ChannelDuplexHandler {

@@ -1,25 +1,19 @@
 package dev.binnacle.tls;
 
 import dev.binnacle.tls.x509.ParsedCertificate;
-import org.bouncycastle.asn1.ASN1OctetString;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.x500.style.BCStyle;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
-import javax.naming.ldap.Rdn;
-import org.jspecify.annotations.Nullable;
+import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.GeneralName;
 
 /**
  * The subject alternative names of a certificate: the hosts that it is valid for.
@@ -36,7 +30,8 @@ public record CertificateNames(List<String> dnsNames, List<InetAddress> addresse
             if (name.getTagNo() == GeneralName.dNSName) {
                 dnsNames.add(name.getName().toString().toLowerCase(Locale.ROOT));
             } else if (name.getTagNo() == GeneralName.iPAddress) {
-                addresses.add(address(ASN1OctetString.getInstance(name.getName()).getOctets()));
+                addresses.add(
+                        address(ASN1OctetString.getInstance(name.getName()).getOctets()));
             }
         }
         return new CertificateNames(List.copyOf(dnsNames), List.copyOf(addresses));
@@ -52,7 +47,8 @@ public record CertificateNames(List<String> dnsNames, List<InetAddress> addresse
 
     /** Returns the common name of the subject: like etcd, the last one in the certificate if there are several. */
     static Optional<String> commonName(X509Certificate certificate) {
-        X500Name subject = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
+        X500Name subject =
+                X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
         return Arrays.stream(subject.getRDNs())
                 .flatMap(names -> Arrays.stream(names.getTypesAndValues()))
                 .filter(name -> name.getType().equals(BCStyle.CN))
@@ -67,8 +63,7 @@ public record CertificateNames(List<String> dnsNames, List<InetAddress> addresse
             return addresses.contains(address);
         }
         String name = HostNames.normalized(host);
-        return dnsNames.stream()
-                .anyMatch(pattern -> matches(pattern, name) || pattern.equalsIgnoreCase(host));
+        return dnsNames.stream().anyMatch(pattern -> matches(pattern, name) || pattern.equalsIgnoreCase(host));
     }
 
     /**
@@ -81,13 +76,15 @@ public record CertificateNames(List<String> dnsNames, List<InetAddress> addresse
             return addresses.isEmpty() || addresses.contains(clientAddress);
         }
         return dnsNames.stream()
-                        .anyMatch(name -> !name.startsWith("*.") && HostNames.addressesOf(name).contains(clientAddress))
+                        .anyMatch(name -> !name.startsWith("*.")
+                                && HostNames.addressesOf(name).contains(clientAddress))
                 || HostNames.namesOf(clientAddress).stream().anyMatch(this::coversNameOfClient);
     }
 
     private boolean coversNameOfClient(String name) {
         return dnsNames.stream()
-                .anyMatch(pattern -> pattern.startsWith("*.") ? name.endsWith(pattern.substring(1)) : name.equals(pattern));
+                .anyMatch(pattern ->
+                        pattern.startsWith("*.") ? name.endsWith(pattern.substring(1)) : name.equals(pattern));
     }
 
     /** Returns whether {@link #coversClientAddress} needs no DNS lookup. */

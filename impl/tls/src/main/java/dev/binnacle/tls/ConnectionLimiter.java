@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A handler for listening sockets that closes new connections beyond a limit. Together the limits of clients, peers and metrics leave file
- * descriptors for the log, without which a member must stop, and none of the three can keep the others out.
+ * A handler for listening sockets that closes new connections beyond a limit. Together the limits of clients, peers and
+ * metrics leave file descriptors for the log, without which a member must stop, and none of the three can keep the
+ * others out.
  */
 @ChannelHandler.Sharable
 public final class ConnectionLimiter extends ChannelInboundHandlerAdapter {

@@ -1,7 +1,7 @@
 package dev.binnacle.tls;
 
-import dev.binnacle.tls.x509.RefusedCertificateException.Alert;
 import dev.binnacle.tls.x509.RefusedCertificateException;
+import dev.binnacle.tls.x509.RefusedCertificateException.Alert;
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.InvocationTargetException;

@@ -4,7 +4,6 @@ import dev.binnacle.tls.x509.ChainVerifier;
 import dev.binnacle.tls.x509.ChainVerifier.Role;
 import dev.binnacle.tls.x509.RefusedCertificateException;
 import dev.binnacle.tls.x509.RefusedCertificateException.Alert;
-import java.time.Instant;
 import io.netty.handler.ssl.ResumableX509ExtendedTrustManager;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -12,21 +11,18 @@ import java.math.BigInteger;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CRL;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509CRLEntry;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Validates certificate chains with the {@link ChainVerifier} and then applies a {@link TrustPolicy}: revoked serial
@@ -39,8 +35,9 @@ final class PolicyTrustManager extends X509ExtendedTrustManager implements Resum
 
     PolicyTrustManager(TrustPolicy trust, FileContents contents) throws IOException {
         Path file = trust.trustedCaFile();
-        this.authorities =
-                file == null ? SystemAuthorities.read(System.getenv()) : PemFile.of(file, contents).certificates();
+        this.authorities = file == null
+                ? SystemAuthorities.read(System.getenv())
+                : PemFile.of(file, contents).certificates();
         this.trust = trust;
         this.revokedSerials = revokedSerials(trust, contents);
     }
@@ -86,7 +83,8 @@ final class PolicyTrustManager extends X509ExtendedTrustManager implements Resum
             if (revokedSerials.contains(certificate.getSerialNumber())) {
                 throw new RefusedCertificateException(
                         Alert.CERTIFICATE_REVOKED,
-                        "certificate with serial number " + certificate.getSerialNumber().toString(16) + " is revoked");
+                        "certificate with serial number "
+                                + certificate.getSerialNumber().toString(16) + " is revoked");
             }
         }
         List<String> commonNames = trust.allowedCommonNames();
@@ -123,7 +121,8 @@ final class PolicyTrustManager extends X509ExtendedTrustManager implements Resum
     }
 
     @Override
-    public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket) throws CertificateException {
+    public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
+            throws CertificateException {
         throw withoutEngine();
     }
 
@@ -133,7 +132,8 @@ final class PolicyTrustManager extends X509ExtendedTrustManager implements Resum
     }
 
     @Override
-    public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket) throws CertificateException {
+    public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
+            throws CertificateException {
         throw withoutEngine();
     }
 

@@ -58,13 +58,12 @@ record SslContextLoader(TlsFiles files, @Nullable KeyPairFiles keyFiles, boolean
     }
 
     /**
-     * BoringSSL takes less CPU time, but it refuses certificates of the other side that etcd accepts, and cannot be told
-     * otherwise: keys of the types Ed25519 and P-521, and key usages without digitalSignature. So it serves only ports
-     * that ask for no certificate.
+     * BoringSSL takes less CPU time, but it refuses certificates of the other side that etcd accepts, and cannot be
+     * told otherwise: keys of the types Ed25519 and P-521, and key usages without digitalSignature. So it serves only
+     * ports that ask for no certificate.
      */
     private SslProvider provider(@Nullable CertifiedKey own) {
-        boolean needsJdk =
-                isClient || files.trust().needsClientCert() || own == null || own.isUnsupportedByBoringSsl();
+        boolean needsJdk = isClient || files.trust().needsClientCert() || own == null || own.isUnsupportedByBoringSsl();
         return needsJdk || !OpenSsl.isAvailable() ? SslProvider.JDK : SslProvider.OPENSSL;
     }
 

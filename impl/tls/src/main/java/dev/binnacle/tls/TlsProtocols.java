@@ -19,16 +19,16 @@ public record TlsProtocols(TlsVersion minVersion, TlsVersion maxVersion, List<St
             List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
 
     private static final List<String> DEFAULT_SUITES = List.of(
-"TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
-"TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
-"TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
-"TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384",
-"TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
-"TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256",
-"TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA",
-"TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA",
-"TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA",
-"TLS_ECDHE_RSA_WITH_AES_256_CBC_SHA");
+            "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
+            "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
+            "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
+            "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384",
+            "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
+            "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256",
+            "TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA",
+            "TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA",
+            "TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA",
+            "TLS_ECDHE_RSA_WITH_AES_256_CBC_SHA");
 
     public TlsProtocols {
         cipherSuites = List.copyOf(cipherSuites);
@@ -52,7 +52,8 @@ public record TlsProtocols(TlsVersion minVersion, TlsVersion maxVersion, List<St
     /** Returns all suites to enable. */
     List<String> suites() {
         List<String> suites = new ArrayList<>(maxVersion == TlsVersion.TLS_1_3 ? TLS_1_3_SUITES : List.of());
-        (cipherSuites.isEmpty() ? DEFAULT_SUITES : cipherSuites).stream().map(TlsProtocols::ianaName).forEach(suites::add);
+        (cipherSuites.isEmpty() ? DEFAULT_SUITES : cipherSuites)
+                .stream().map(TlsProtocols::ianaName).forEach(suites::add);
         return suites;
     }
 

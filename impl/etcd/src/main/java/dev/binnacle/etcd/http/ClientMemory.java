@@ -8,8 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Limits memory that waits for clients: requests that they have sent in part, or responses that they have not read. While it is full, calls end that
- * have held a part of it for long, so that suspended clients do not keep it from the others. Thread-safe.
+ * Limits memory that waits for clients: requests that they have sent in part, or responses that they have not read.
+ * While it is full, calls end that have held a part of it for long, so that suspended clients do not keep it from the
+ * others. Thread-safe.
  */
 public final class ClientMemory {
     /** Each connection has this much beyond the limit, so that small calls still work. */

@@ -1,5 +1,6 @@
 package dev.binnacle.etcd.http;
 
+import dev.binnacle.etcd.direct.DirectResponseWriter;
 import io.grpc.Status;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.netty.buffer.ByteBuf;
@@ -14,7 +15,10 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts gRPC calls, and the parts of their messages until each is complete, and refuses a call for which there is no memory. Owned by the event loop. */
+/**
+ * Counts gRPC calls, and the parts of their messages until each is complete, and refuses a call for which there is no
+ * memory. Owned by the event loop.
+ */
 final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
     private final GrpcHttp2ConnectionHandler handler;
     private final RequestMemory memory;
@@ -86,7 +90,10 @@ final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
         return super.onDataRead(context, streamId, data, padding, endOfStream);
     }
 
-    /** For gRPC, the client has cancelled the call. The reset after the status asks the client to send no more (RFC 9113 §8.1). */
+    /**
+     * For gRPC, the client has cancelled the call. The reset after the status asks the client to send no more (RFC 9113
+     * §8.1).
+     */
     @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the connection
     private void refuse(ChannelHandlerContext context, Http2Stream stream) {
         try {

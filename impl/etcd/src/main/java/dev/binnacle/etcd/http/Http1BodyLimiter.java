@@ -11,7 +11,10 @@ import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the body of an HTTP/1.1 request until it is complete. Without memory, it ends the request with {@link #NO_MEMORY} and discards the rest. */
+/**
+ * Counts the body of an HTTP/1.1 request until it is complete. Without memory, it ends the request with {@link
+ * #NO_MEMORY} and discards the rest.
+ */
 final class Http1BodyLimiter extends ChannelInboundHandlerAdapter {
     static final DecoderResult NO_MEMORY = DecoderResult.failure(new IOException(LimitedHttpService.TOO_MANY_REQUESTS));
 

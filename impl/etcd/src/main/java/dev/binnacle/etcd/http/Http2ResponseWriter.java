@@ -1,5 +1,6 @@
 package dev.binnacle.etcd.http;
 
+import dev.binnacle.etcd.direct.Http2CallReset;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;

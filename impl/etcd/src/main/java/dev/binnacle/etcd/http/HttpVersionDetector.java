@@ -1,5 +1,9 @@
 package dev.binnacle.etcd.http;
 
+import dev.binnacle.etcd.direct.CallReset;
+import dev.binnacle.etcd.direct.DirectCallHandler;
+import dev.binnacle.etcd.direct.DirectMethods;
+import dev.binnacle.etcd.direct.Http2CallReset;
 import dev.binnacle.tls.AlertDelivery;
 import dev.binnacle.tls.ClientCommonName;
 import io.grpc.Attributes;
@@ -193,6 +197,8 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
             return describe(cause);
         }
         String message = String.valueOf(failure.getMessage());
-        return message.contains("Empty client certificate chain") ? "tls: client didn't provide a certificate" : message;
+        return message.contains("Empty client certificate chain")
+                ? "tls: client didn't provide a certificate"
+                : message;
     }
 }

@@ -1,5 +1,7 @@
 package dev.binnacle.etcd.http;
 
+import dev.binnacle.etcd.direct.CallReset;
+import dev.binnacle.etcd.direct.DirectMethods;
 import io.grpc.Attributes;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalProtocolNegotiator;
@@ -46,8 +48,8 @@ public final class SharedPortNegotiator implements InternalProtocolNegotiator.Pr
     private final BooleanSupplier acceptsCalls;
 
     /**
-     * @param acceptsCalls whether gRPC connections are accepted; until then they wait for the settings of the server, so
-     *     that clients choose another one
+     * @param acceptsCalls whether gRPC connections are accepted; until then they wait for the settings of the server,
+     *     so that clients choose another one
      */
     public SharedPortNegotiator(
             PortProtocols protocols,

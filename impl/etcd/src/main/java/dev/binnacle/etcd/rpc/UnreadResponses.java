@@ -1,6 +1,6 @@
 package dev.binnacle.etcd.rpc;
 
-import dev.binnacle.etcd.http.CallReset;
+import dev.binnacle.etcd.direct.CallReset;
 import dev.binnacle.etcd.http.ClientMemory;
 import dev.binnacle.etcd.http.SharedPortNegotiator;
 import io.grpc.Attributes;

@@ -1,14 +1,8 @@
 package dev.binnacle.etcd.token;
 
 import dev.binnacle.tls.PemFile;
-import java.util.List;
-import org.bouncycastle.asn1.ASN1Object;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.KeyFactory;
 import java.security.NoSuchAlgorithmException;
@@ -18,9 +12,8 @@ import java.security.interfaces.ECKey;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
-import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
-import org.bouncycastle.cert.X509CertificateHolder;
+import java.util.List;
+import org.bouncycastle.asn1.ASN1Object;
 import org.bouncycastle.crypto.params.AsymmetricKeyParameter;
 import org.bouncycastle.crypto.params.ECPrivateKeyParameters;
 import org.bouncycastle.crypto.params.ECPublicKeyParameters;
@@ -30,9 +23,6 @@ import org.bouncycastle.crypto.params.RSAPrivateCrtKeyParameters;
 import org.bouncycastle.crypto.util.PrivateKeyFactory;
 import org.bouncycastle.crypto.util.SubjectPublicKeyInfoFactory;
 import org.bouncycastle.math.ec.FixedPointCombMultiplier;
-import org.bouncycastle.openssl.PEMKeyPair;
-import org.bouncycastle.openssl.PEMParser;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the key of a signature algorithm in a {@link PemFile}. */
 final class PemKeyFile {
@@ -73,14 +63,20 @@ final class PemKeyFile {
     /** @throws IOException if the file has no private key of this type; the message names the file and the type */
     static PrivateKey privateKey(Path file, KeyType type) throws IOException {
         return firstOfType(
-                file, "private", type, PemFile.read(file).privateKeys(),
+                file,
+                "private",
+                type,
+                PemFile.read(file).privateKeys(),
                 encoded -> type.factory().generatePrivate(new PKCS8EncodedKeySpec(encoded)));
     }
 
     /** @throws IOException if the file has no public key or certificate of this type; the message names both */
     static PublicKey publicKey(Path file, KeyType type) throws IOException {
         return firstOfType(
-                file, "public", type, PemFile.read(file).publicKeys(),
+                file,
+                "public",
+                type,
+                PemFile.read(file).publicKeys(),
                 encoded -> type.factory().generatePublic(new X509EncodedKeySpec(encoded)));
     }
 

@@ -72,7 +72,10 @@ public final class Folder {
         return sums;
     }
 
-    /** The length of the key through its last slash, or through that of the deepest folder. A slash at the start is none. */
+    /**
+     * The length of the key through its last slash, or through that of the deepest folder. A slash at the start is
+     * none.
+     */
     private static int pathBytes(byte[] key, int depthMax) {
         int end = 0;
         int depth = 0;

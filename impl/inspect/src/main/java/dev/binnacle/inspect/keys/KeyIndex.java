@@ -10,7 +10,8 @@ import java.util.zip.CRC32C;
 
 /**
  * The keys of a state with their sizes, without their values. A key needs about 60 bytes of memory and its own length,
- * so that a million keys fit into a small heap. Keys are referred to by their number, in the order of their first write.
+ * so that a million keys fit into a small heap. Keys are referred to by their number, in the order of their first
+ * write.
  */
 public final class KeyIndex {
     private static final int CAPACITY_MIN = 1024;

@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Estimates when a revision was written. etcd stores no times, but objects of Kubernetes do: a revision is at least as late
- * as every time in an earlier one.
+ * Estimates when a revision was written. etcd stores no times, but objects of Kubernetes do: a revision is at least as
+ * late as every time in an earlier one.
  */
 public final class RevisionClock {
     private static final int SAMPLES_MAX = 1 << 16;

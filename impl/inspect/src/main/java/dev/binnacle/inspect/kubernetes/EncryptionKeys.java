@@ -118,7 +118,9 @@ public final class EncryptionKeys {
         return cipher.doFinal(data, GCM_NONCE_BYTES, data.length - GCM_NONCE_BYTES);
     }
 
-    /** NaCl's secretbox: {@code nonce | Poly1305 | XSalsa20}, where the first bytes of the key stream are the MAC's key. */
+    /**
+     * NaCl's secretbox: {@code nonce | Poly1305 | XSalsa20}, where the first bytes of the key stream are the MAC's key.
+     */
     private static byte[] secretbox(byte[] secret, byte[] data) throws GeneralSecurityException {
         int textOffset = SECRETBOX_NONCE_BYTES + SECRETBOX_TAG_BYTES;
         if (secret.length != SECRETBOX_KEY_BYTES || data.length < textOffset) {

@@ -7,7 +7,9 @@ import java.util.List;
 
 /** Turns a stored object into a manifest that {@code kubectl apply} takes, also if the object was deleted. */
 public final class Manifest {
-    /** Set by the API server. The owners have new ids by now: with the old ones, the object would be deleted at once. */
+    /**
+     * Set by the API server. The owners have new ids by now: with the old ones, the object would be deleted at once.
+     */
     private static final List<String> SERVER_METADATA = List.of(
             "creationTimestamp",
             "deletionGracePeriodSeconds",

@@ -56,7 +56,9 @@ public final class ObjectDiff {
         }
     }
 
-    /** The elements of a list by name or type if all have a different one, as containers and conditions do, or by index. */
+    /**
+     * The elements of a list by name or type if all have a different one, as containers and conditions do, or by index.
+     */
     private static Map<String, JsonElement> elements(JsonArray list) {
         for (String id : List.of("name", "type", "key", "ip")) {
             Map<String, JsonElement> elements = new LinkedHashMap<>();

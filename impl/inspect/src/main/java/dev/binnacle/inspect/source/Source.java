@@ -74,7 +74,9 @@ public final class Source implements Closeable {
         });
     }
 
-    /** Visits the entries of a bucket as they are stored, in their order. Those of the bucket {@code key} are records. */
+    /**
+     * Visits the entries of a bucket as they are stored, in their order. Those of the bucket {@code key} are records.
+     */
     public void forEachEntry(String bucket, BucketSource.Visitor visitor) throws IOException {
         try {
             boolean isRecords = bucket.equals(EtcdRecordCodec.RECORDS);

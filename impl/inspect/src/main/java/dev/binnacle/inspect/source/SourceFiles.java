@@ -110,7 +110,9 @@ public final class SourceFiles {
         }
     }
 
-    /** A running etcd changes its file while it is read. It holds a lock that only the kernel's list shows to others. */
+    /**
+     * A running etcd changes its file while it is read. It holds a lock that only the kernel's list shows to others.
+     */
     private static void requireStopped(Path database) throws IOException {
         if (!Files.isReadable(LOCKS)) {
             return;

@@ -6,11 +6,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the usual command lines of a member without picocli, which would take a third of the start. {@link FlagOptions} reads all others. */
+/**
+ * Reads the usual command lines of a member without picocli, which would take a third of the start. {@link FlagOptions}
+ * reads all others.
+ */
 public final class PlainFlags {
     private PlainFlags() {}
 
-    /** The flags by name, if all arguments are known flags in the forms {@code --name=value}, {@code --name value} and {@code --boolean}. */
+    /**
+     * The flags by name, if all arguments are known flags in the forms {@code --name=value}, {@code --name value} and
+     * {@code --boolean}.
+     */
     public static Optional<Map<String, String>> parse(List<String> arguments) {
         Map<String, String> values = new HashMap<>();
         for (Iterator<String> rest = arguments.iterator(); rest.hasNext(); ) {

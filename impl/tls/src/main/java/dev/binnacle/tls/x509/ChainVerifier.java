@@ -72,7 +72,8 @@ public final class ChainVerifier {
             throw chainProblem;
         }
         String hint = issuerProblem.isEmpty()
-                ? own + " was issued by \"" + own.x509().getIssuerX500Principal().getName()
+                ? own + " was issued by \""
+                        + own.x509().getIssuerX500Principal().getName()
                         + "\", and no chain leads from there to a trusted certificate"
                 : issuerProblem;
         throw new RefusedCertificateException(

@@ -27,7 +27,8 @@ record NameConstraints(ParsedCertificate authority, List<GeneralName> permitted,
             return new NameConstraints(authority, List.of(), List.of());
         }
         var parsed = org.bouncycastle.asn1.x509.NameConstraints.getInstance(extension);
-        return new NameConstraints(authority, names(parsed.getPermittedSubtrees()), names(parsed.getExcludedSubtrees()));
+        return new NameConstraints(
+                authority, names(parsed.getPermittedSubtrees()), names(parsed.getExcludedSubtrees()));
     }
 
     private static List<GeneralName> names(GeneralSubtree @Nullable [] subtrees) {

@@ -37,7 +37,9 @@ public record ParsedCertificate(X509Certificate x509) {
     /** Returns the subject alternative names. */
     public List<GeneralName> alternativeNames() {
         byte[] names = extension(Extension.subjectAlternativeName);
-        return names == null ? List.of() : List.of(GeneralNames.getInstance(names).getNames());
+        return names == null
+                ? List.of()
+                : List.of(GeneralNames.getInstance(names).getNames());
     }
 
     byte @Nullable [] extension(ASN1ObjectIdentifier id) {
@@ -70,7 +72,8 @@ public record ParsedCertificate(X509Certificate x509) {
 
     private static boolean isMalformedAddress(GeneralName name) {
         return name.getTagNo() == GeneralName.iPAddress
-                && !ADDRESS_LENGTHS.contains(ASN1OctetString.getInstance(name.getName()).getOctets().length);
+                && !ADDRESS_LENGTHS.contains(
+                        ASN1OctetString.getInstance(name.getName()).getOctets().length);
     }
 
     private boolean isUnderstood(ASN1ObjectIdentifier id) {

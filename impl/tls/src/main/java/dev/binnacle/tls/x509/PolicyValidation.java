@@ -85,15 +85,20 @@ final class PolicyValidation {
     }
 
     private static int lower(int count, @Nullable BigInteger limit) {
-        return limit == null || limit.signum() < 0 ? count : limit.min(BigInteger.valueOf(count)).intValue();
+        return limit == null || limit.signum() < 0
+                ? count
+                : limit.min(BigInteger.valueOf(count)).intValue();
     }
 
     private static List<ASN1Encodable> entries(ParsedCertificate certificate, ASN1ObjectIdentifier extension) {
         byte[] sequence = certificate.extension(extension);
-        return sequence == null ? List.of() : List.of(ASN1Sequence.getInstance(sequence).toArray());
+        return sequence == null
+                ? List.of()
+                : List.of(ASN1Sequence.getInstance(sequence).toArray());
     }
 
     private static ASN1ObjectIdentifier idAt(ASN1Encodable sequence, int index) {
-        return ASN1ObjectIdentifier.getInstance(ASN1Sequence.getInstance(sequence).getObjectAt(index));
+        return ASN1ObjectIdentifier.getInstance(
+                ASN1Sequence.getInstance(sequence).getObjectAt(index));
     }
 }

@@ -23,7 +23,9 @@ class ChainVerifierTest {
     @Test
     void key_usages_of_a_client_are_ignored() throws Exception {
         X509Bundle root = authority("root").buildSelfSigned();
-        X509Bundle client = certificate("client").setKeyUsage(true, KeyUsage.keyEncipherment).buildIssuedBy(root);
+        X509Bundle client = certificate("client")
+                .setKeyUsage(true, KeyUsage.keyEncipherment)
+                .buildIssuedBy(root);
 
         assertThatCode(() -> verify(root, client)).doesNotThrowAnyException();
     }
@@ -43,7 +45,8 @@ class ChainVerifierTest {
     @Test
     void the_name_of_a_trusted_root_does_not_replace_its_key() throws Exception {
         X509Bundle root = authority("root").buildSelfSigned();
-        X509Bundle client = certificate("client").buildIssuedBy(authority("root").buildSelfSigned());
+        X509Bundle client =
+                certificate("client").buildIssuedBy(authority("root").buildSelfSigned());
 
         assertThatThrownBy(() -> verify(root, client))
                 .hasMessageContaining("unknown authority: the key of \"CN=root\" did not sign \"CN=client\"");
@@ -52,7 +55,8 @@ class ChainVerifierTest {
     @Test
     void the_purposes_of_an_intermediate_limit_its_certificates() throws Exception {
         X509Bundle root = authority("root").buildSelfSigned();
-        X509Bundle servers = authority("servers").addExtendedKeyUsageServerAuth().buildIssuedBy(root);
+        X509Bundle servers =
+                authority("servers").addExtendedKeyUsageServerAuth().buildIssuedBy(root);
         X509Bundle client = certificate("client").buildIssuedBy(servers);
 
         assertThatThrownBy(() -> verify(root, client))

@@ -1,4 +1,4 @@
-package dev.binnacle.etcd.http;
+package dev.binnacle.etcd.direct;
 
 import com.google.protobuf.MessageLite;
 import io.netty.buffer.ByteBuf;
@@ -16,8 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The frames of several small, successful responses in one buffer. Netty's encoder needs six buffers and as many promises for each, which is a
- * third of the time of a read. The headers do not use the dynamic table of HPACK, which remains Netty's.
+ * The frames of several small, successful responses in one buffer. Netty's encoder needs six buffers and as many
+ * promises for each, which is a third of the time of a read. The headers do not use the dynamic table of HPACK, which
+ * remains Netty's.
  */
 final class PackedResponses {
     /** Below the smallest frame size that a client may set. */
@@ -25,7 +26,10 @@ final class PackedResponses {
 
     private static final int BUFFER_BYTES_MAX = 64 << 10;
 
-    /** RFC 7541: entry 8 of the static table ({@code :status 200}), and a literal for the name of entry 31 ({@code content-type}). */
+    /**
+     * RFC 7541: entry 8 of the static table ({@code :status 200}), and a literal for the name of entry 31 ({@code
+     * content-type}).
+     */
     private static final byte[] HEADERS = "\210\017\020\020application/grpc".getBytes(StandardCharsets.ISO_8859_1);
 
     /** A literal name and value, each after its length. */

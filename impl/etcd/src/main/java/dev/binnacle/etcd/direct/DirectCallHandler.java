@@ -1,4 +1,4 @@
-package dev.binnacle.etcd.http;
+package dev.binnacle.etcd.direct;
 
 import io.grpc.Attributes;
 import io.grpc.InternalMetadata;
@@ -12,6 +12,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameListener;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
@@ -22,13 +23,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the most frequent gRPC calls from the HTTP/2 frames directly to their handlers. gRPC's streams, contexts and queues would take a third of
- * the time of such a call, and most of its memory.
+ * Passes the most frequent gRPC calls from the HTTP/2 frames directly to their handlers. gRPC's streams, contexts and
+ * queues would take a third of the time of such a call, and most of its memory.
  *
- * <p>It takes a call only if one frame has its whole request, uncompressed, and ends the stream. gRPC gets all other calls with all their frames,
- * so this class has no errors of the protocol to handle. Owned by the event loop of the connection.
+ * <p>It takes a call only if one frame has its whole request, uncompressed, and ends the stream. gRPC gets all other
+ * calls with all their frames, so this class has no errors of the protocol to handle. Owned by the event loop of the
+ * connection.
  */
-final class DirectCallHandler extends Http2FrameListenerDecorator {
+public final class DirectCallHandler extends Http2FrameListenerDecorator {
     private static final AsciiString ENCODING = AsciiString.of("grpc-encoding");
     private static final AsciiString BINARY_SUFFIX = AsciiString.of(Metadata.BINARY_HEADER_SUFFIX);
 
@@ -38,10 +40,11 @@ final class DirectCallHandler extends Http2FrameListenerDecorator {
     private final DirectMethods methods;
     private final Attributes attributes;
     private @Nullable DirectResponseWriter writer;
+    private @Nullable CallDeadlines deadlines;
 
-    private record WaitingHeaders(Http2Headers headers, ServerMethodDefinition<?, ?> method) {}
+    private record WaitingHeaders(Http2Headers headers, ServerMethodDefinition<?, ?> method, long deadlineNs) {}
 
-    DirectCallHandler(
+    public DirectCallHandler(
             GrpcHttp2ConnectionHandler grpcHandler,
             Http2FrameListener grpcListener,
             DirectMethods methods,
@@ -81,10 +84,49 @@ final class DirectCallHandler extends Http2FrameListenerDecorator {
         if (waiting != null) { // these are trailers
             passToGrpc(context, streamId, waiting);
         } else if (method != null) {
-            stream.setProperty(state, new WaitingHeaders(headers, method));
-            return;
+            long deadlineNs = deadlines(context).deadlineNs(headers.get(CallDeadlines.HEADER));
+            if (deadlineNs != CallDeadlines.MALFORMED) {
+                stream.setProperty(state, new WaitingHeaders(headers, method, deadlineNs));
+                deadlines(context).watch(deadlineNs);
+                return;
+            }
         }
         super.onHeadersRead(context, streamId, headers, streamDependency, weight, exclusive, padding, endOfStream);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the listener cannot fail
+    private CallDeadlines deadlines(ChannelHandlerContext context) {
+        if (deadlines == null) {
+            CallDeadlines created = new CallDeadlines(context.executor(), () -> endLateCalls(context));
+            context.channel().closeFuture().addListener(closed -> created.cancel());
+            deadlines = created;
+        }
+        return deadlines;
+    }
+
+    private void endLateCalls(ChannelHandlerContext context) {
+        try {
+            connection.forEachActiveStream(stream -> {
+                Object call = stream.getProperty(state);
+                if (call instanceof DirectCall<?, ?> started && hasPassed(context, started.deadlineNs())) {
+                    started.onDeadline();
+                } else if (call instanceof WaitingHeaders waiting && hasPassed(context, waiting.deadlineNs)) {
+                    Http2CallReset.reset(grpcHandler, context, stream.id(), Http2Error.CANCEL);
+                }
+                return true;
+            });
+        } catch (Http2Exception e) {
+            grpcHandler.onError(context, true, e);
+        }
+    }
+
+    /** A deadline that is still to come is watched. */
+    private boolean hasPassed(ChannelHandlerContext context, long deadlineNs) {
+        boolean hasPassed = deadlines(context).hasPassed(deadlineNs);
+        if (!hasPassed) {
+            deadlines(context).watch(deadlineNs);
+        }
+        return hasPassed;
     }
 
     private @Nullable ServerMethodDefinition<?, ?> directMethod(Http2Headers headers) {
@@ -130,9 +172,13 @@ final class DirectCallHandler extends Http2FrameListenerDecorator {
         byte[] request = new byte[data.readableBytes() - DirectResponseWriter.PREFIX_BYTES];
         data.getBytes(data.readerIndex() + DirectResponseWriter.PREFIX_BYTES, request);
         methods.byteCounter().inboundUncompressedSize(request.length);
-        DirectCall<?, ?> call = new DirectCall<>(waiting.method, attributes, writer, stream.id());
+        DirectCall<?, ?> call = new DirectCall<>(waiting.method, attributes, writer, stream.id(), waiting.deadlineNs);
         stream.setProperty(state, call);
-        call.start(metadata(waiting.headers), request);
+        if (hasPassed(context, waiting.deadlineNs)) {
+            call.onDeadline();
+        } else {
+            call.start(metadata(waiting.headers), request);
+        }
     }
 
     /** Without binary values, which no method reads. */

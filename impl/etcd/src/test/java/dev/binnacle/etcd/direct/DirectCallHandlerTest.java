@@ -1,4 +1,4 @@
-package dev.binnacle.etcd.http;
+package dev.binnacle.etcd.direct;
 
 import static dev.binnacle.etcd.fixture.RawHttp2Client.DATA;
 import static dev.binnacle.etcd.fixture.RawHttp2Client.END_HEADERS;
@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.binnacle.etcd.ServerConfig;
 import dev.binnacle.etcd.fixture.RawHttp2Client;
 import dev.binnacle.etcd.fixture.TestServer;
+import io.grpc.Status;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
 import io.netty.handler.codec.http2.Http2CodecUtil;
@@ -79,6 +80,57 @@ class DirectCallHandlerTest {
             assertThat(client.next(DATA).payload())
                     .endsWith(server.kv().range(TestServer.rangeRequest("k")).toByteArray());
             assertThat(client.next(HEADERS).flags() & END_STREAM).isEqualTo(END_STREAM);
+        }
+    }
+
+    private static byte[] putHeaders(String timeout) {
+        return RawHttp2Client.headers(
+                ":method",
+                "POST",
+                ":scheme",
+                "http",
+                ":path",
+                "/etcdserverpb.KV/Put",
+                ":authority",
+                "a",
+                "content-type",
+                "application/grpc",
+                "grpc-timeout",
+                timeout);
+    }
+
+    @Test
+    void a_put_whose_deadline_has_passed_fails_and_writes_nothing() throws IOException, Http2Exception {
+        try (RawHttp2Client client = new RawHttp2Client(server.address())) {
+            client.beginBatch();
+            client.send(HEADERS, END_HEADERS, 1, putHeaders("0n"));
+            client.send(DATA, END_STREAM, 1, new byte[] {0, 0, 0, 0, 3, 0x0a, 1, 'k'});
+            client.sendBatch();
+
+            var headers = new DefaultHttp2HeadersDecoder()
+                    .decodeHeaders(
+                            1, Unpooled.wrappedBuffer(client.next(HEADERS).payload()));
+            assertThat(headers.getInt("grpc-status")).isEqualTo(Status.Code.DEADLINE_EXCEEDED.value());
+            assertThat(server.kv().range(TestServer.rangeRequest("k")).getKvsCount())
+                    .isZero();
+        }
+    }
+
+    @Test
+    void each_call_ends_at_its_own_deadline() throws IOException {
+        try (RawHttp2Client client = new RawHttp2Client(server.address())) {
+            client.beginBatch();
+            client.send(HEADERS, END_HEADERS, 1, putHeaders("99999999H"));
+            client.send(HEADERS, END_HEADERS, 3, putHeaders("40m"));
+            client.send(HEADERS, END_HEADERS, 5, putHeaders("1m"));
+            client.sendBatch();
+
+            assertThat(List.of(
+                            client.next(RST_STREAM).streamId(),
+                            client.next(RST_STREAM).streamId()))
+                    .containsExactlyInAnyOrder(3, 5);
+            client.send(DATA, END_STREAM, 1, new byte[] {0, 0, 0, 0, 3, 0x0a, 1, 'k'});
+            assertThat(client.next(DATA).streamId()).isEqualTo(1);
         }
     }
 

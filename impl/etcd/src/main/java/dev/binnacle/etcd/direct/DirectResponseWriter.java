@@ -1,4 +1,4 @@
-package dev.binnacle.etcd.http;
+package dev.binnacle.etcd.direct;
 
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
@@ -24,13 +24,16 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes the responses of the {@link DirectCall}s of one connection, and flushes those of a batch together. Owned by the event loop. */
+/**
+ * Writes the responses of the {@link DirectCall}s of one connection, and flushes those of a batch together. Owned by
+ * the event loop.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the stream, which its call observes
-final class DirectResponseWriter {
+public final class DirectResponseWriter {
     static final AsciiString CONTENT_TYPE = AsciiString.of("application/grpc");
 
     /** Before each message: whether it is compressed (1 byte) and its size (4). */
-    static final int PREFIX_BYTES = 5;
+    public static final int PREFIX_BYTES = 5;
 
     private static final Http2Headers HEADERS = newHeaders();
     private static final Http2Headers SUCCESS = addStatus(new DefaultHttp2Headers(), Status.OK);
@@ -59,7 +62,7 @@ final class DirectResponseWriter {
     }
 
     /** The only headers of a call without a response. */
-    static Http2Headers failure(Status status) {
+    public static Http2Headers failure(Status status) {
         return addStatus(newHeaders(), status);
     }
 
@@ -133,8 +136,8 @@ final class DirectResponseWriter {
     }
 
     /**
-     * The first response always passes Netty's encoder. It announces a new size of the HPACK table there, and gRPC allows the client its next ping.
-     * Data that already waits for the connection's window gets it first.
+     * The first response always passes Netty's encoder. It announces a new size of the HPACK table there, and gRPC
+     * allows the client its next ping. Data that already waits for the connection's window gets it first.
      */
     private void writeWaiting() throws Http2Exception {
         PackedResponses packed = new PackedResponses(connection, context);

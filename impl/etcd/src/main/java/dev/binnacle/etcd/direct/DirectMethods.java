@@ -1,4 +1,4 @@
-package dev.binnacle.etcd.http;
+package dev.binnacle.etcd.direct;
 
 import io.grpc.ServerMethodDefinition;
 import io.grpc.StreamTracer;

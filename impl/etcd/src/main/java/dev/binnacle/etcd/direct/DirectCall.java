@@ -1,4 +1,4 @@
-package dev.binnacle.etcd.http;
+package dev.binnacle.etcd.direct;
 
 import com.google.protobuf.MessageLite;
 import io.grpc.Attributes;
@@ -12,12 +12,16 @@ import io.netty.handler.codec.http2.Http2Error;
 import java.io.ByteArrayInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** A call of {@link DirectCallHandler}. The handler of its method sees no difference to one of gRPC. Owned by the event loop. */
+/**
+ * A call of {@link DirectCallHandler}. The handler of its method sees no difference to one of gRPC. Owned by the event
+ * loop.
+ */
 final class DirectCall<Q, R> extends ServerCall<Q, R> implements CallReset {
     private final ServerMethodDefinition<Q, R> method;
     private final Attributes attributes;
     private final DirectResponseWriter writer;
     private final int streamId;
+    private final long deadlineNs;
     private @Nullable Listener<Q> listener;
     private @Nullable MessageLite response;
     private boolean isClosed;
@@ -29,11 +33,29 @@ final class DirectCall<Q, R> extends ServerCall<Q, R> implements CallReset {
         }
     }
 
-    DirectCall(ServerMethodDefinition<Q, R> method, Attributes attributes, DirectResponseWriter writer, int streamId) {
+    DirectCall(
+            ServerMethodDefinition<Q, R> method,
+            Attributes attributes,
+            DirectResponseWriter writer,
+            int streamId,
+            long deadlineNs) {
         this.method = method;
         this.attributes = attributes;
         this.writer = writer;
         this.streamId = streamId;
+        this.deadlineNs = deadlineNs;
+    }
+
+    long deadlineNs() {
+        return deadlineNs;
+    }
+
+    /** Ends the call unless it has ended. Its handler learns of that when the stream closes. */
+    void onDeadline() {
+        if (!isClosed && !isCancelled) {
+            isCancelled = true;
+            writer.fail(streamId, Status.DEADLINE_EXCEEDED.withDescription("context deadline exceeded"));
+        }
     }
 
     void start(Metadata headers, byte[] request) {
@@ -45,7 +67,7 @@ final class DirectCall<Q, R> extends ServerCall<Q, R> implements CallReset {
 
     /** The response is written, or the client has reset the stream or disconnected. */
     void onStreamClosed() {
-        isCancelled = !isClosed;
+        isCancelled |= !isClosed;
         if (listener != null && isCancelled) {
             listener.onCancel();
         } else if (listener != null) {

@@ -1,4 +1,4 @@
-package dev.binnacle.etcd.http;
+package dev.binnacle.etcd.direct;
 
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  * Resets single streams of gRPC's HTTP/2 connection. gRPC has no function for that, and does not give a call the id of
  * its stream. But it starts a call while it handles the headers of the stream, so the id is that of the newest headers.
  */
-final class Http2CallReset extends Http2FrameListenerDecorator implements CallReset {
+public final class Http2CallReset extends Http2FrameListenerDecorator implements CallReset {
     private final GrpcHttp2ConnectionHandler connection;
     private @Nullable ChannelHandlerContext context;
     private int newestStreamId;
 
-    Http2CallReset(GrpcHttp2ConnectionHandler connection, Http2FrameListener grpcListener) {
+    public Http2CallReset(GrpcHttp2ConnectionHandler connection, Http2FrameListener grpcListener) {
         super(grpcListener);
         this.connection = connection;
     }
@@ -63,7 +63,7 @@ final class Http2CallReset extends Http2FrameListenerDecorator implements CallRe
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the connection, which the handlers observe
-    static void reset(
+    public static void reset(
             GrpcHttp2ConnectionHandler connection, ChannelHandlerContext ctx, int streamId, Http2Error error) {
         if (connection.connection().stream(streamId) != null) {
             connection.resetStream(ctx, streamId, error.code(), ctx.newPromise());
