@@ -6,6 +6,7 @@ import dev.binnacle.backend.bolt.BucketSource;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.store.storage.StorageBackend.Table;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -31,9 +32,9 @@ public final class DataFileReader implements BucketSource {
     public static final String STATE = "state";
 
     private final LmdbPages pages;
-    private final @Nullable FileChannel lock;
+    private final Closeable lock;
 
-    private DataFileReader(LmdbPages pages, @Nullable FileChannel lock) {
+    private DataFileReader(LmdbPages pages, Closeable lock) {
         this.pages = pages;
         this.lock = lock;
     }
@@ -45,21 +46,23 @@ public final class DataFileReader implements BucketSource {
 
     /** @throws IOException if the file is damaged, or the member that it belongs to is running */
     public static DataFileReader open(Path path) throws IOException {
-        FileChannel lock = lockMember(path.resolveSibling(LOCK_FILE));
+        if (Files.isDirectory(path)) {
+            return open(path.resolve("data.mdb"));
+        }
+        Closeable lock = lockMember(path.resolveSibling(""));
         try {
             return new DataFileReader(new LmdbPages(path), lock);
         } catch (IOException | RuntimeException e) {
-            if (lock != null) {
-                lock.close();
-            }
+            lock.close();
             throw e;
         }
     }
 
-    /** Keeps the member from starting while its file is read. Returns null for a file outside a data dir. */
-    private static @Nullable FileChannel lockMember(Path file) throws IOException {
+    /** Keeps the member from starting while its file is read. */
+    public static Closeable lockMember(Path directory) throws IOException {
+        Path file = directory.resolve(LOCK_FILE);
         if (!Files.isWritable(file)) {
-            return null;
+            return () -> {};
         }
         FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
         if (!isFree(channel)) {
@@ -173,8 +176,6 @@ public final class DataFileReader implements BucketSource {
     @Override
     public void close() throws IOException {
         pages.close();
-        if (lock != null) {
-            lock.close();
-        }
+        lock.close();
     }
 }

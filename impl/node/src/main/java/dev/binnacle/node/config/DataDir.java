@@ -55,6 +55,16 @@ public record DataDir(Path root, Path wal) {
         return member().resolve("snap-before-move");
     }
 
+    /** Becomes {@link #etcdSnap} at the end of a return to etcd. */
+    public Path etcdSnapForReturn() {
+        return member().resolve("snap-for-etcd");
+    }
+
+    /** Where a return to etcd leaves Binnacle's files of {@link #member} or {@link #wal}. */
+    public static Path setAsideByReturn(Path directory) {
+        return directory.resolve("before-return-to-etcd");
+    }
+
     public Path migrationRecord() {
         return member().resolve("migrated-from-etcd");
     }

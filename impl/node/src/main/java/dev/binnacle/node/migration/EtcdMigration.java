@@ -84,6 +84,10 @@ public final class EtcdMigration {
     private Path prepare() throws IOException, StartException {
         Path log = dataDir.walAfterMove();
         Path etcdDatabase = etcdDatabase();
+        if (new EtcdReturn(dataDir).isUnfinished()) {
+            throw new StartException("the return of " + dataDir.root() + " to etcd was interrupted; finish it with"
+                    + " 'binnacle export --to-etcd', after which etcd or Binnacle can start on it");
+        }
         if (!Files.exists(dataDir.database())) {
             // With the guard, etcd's log is outdated, also if the member has lost its own database.
             List<Path> walFiles = EtcdGuard.isInstalled(dataDir) ? List.of() : EtcdWalFiles.list(dataDir.wal());

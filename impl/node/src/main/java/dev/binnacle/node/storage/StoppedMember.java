@@ -4,6 +4,7 @@ import dev.binnacle.backend.CopyStream;
 import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.config.StartException;
 import dev.binnacle.node.consensus.ProposalHeader;
+import dev.binnacle.node.migration.EtcdReturn;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.command.CommandCodec;
@@ -75,6 +76,25 @@ public final class StoppedMember implements AutoCloseable {
 
     public View view() {
         return keySpace.view();
+    }
+
+    /** @throws StartException if the log has commands of which this member does not know whether they are committed */
+    public EtcdReturn.RaftState raftStateForEtcd() throws StartException {
+        List<Entry> undecided = storage.recovered().entries().stream()
+                .filter(entry -> entry.index() > keySpace.appliedIndex())
+                .toList();
+        if (keySpace.appliedIndex() == 0 || undecided.stream().anyMatch(entry -> entry.payload().length > 0)) {
+            throw new StartException("this member does not know whether the last writes in its log are committed;"
+                    + " start the cluster again, stop its clients, then stop the members and repeat this command");
+        }
+        return new EtcdReturn.RaftState(
+                identity().clusterId(),
+                identity().memberId(),
+                Math.max(storage.recovered().hardState().term(), keySpace.appliedTerm()),
+                keySpace.appliedIndex(),
+                keySpace.appliedTerm(),
+                undecided.stream().map(Entry::term).toList(),
+                view().members());
     }
 
     /** The state as a database file of etcd. */

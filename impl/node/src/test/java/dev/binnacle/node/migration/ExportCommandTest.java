@@ -1,10 +1,14 @@
 package dev.binnacle.node.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.backend.BackendConfig;
 import dev.binnacle.backend.LmdbBackend;
 import dev.binnacle.cli.Main;
+import dev.binnacle.node.storage.StoppedMember;
+import dev.binnacle.store.ClusterMember;
+import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
@@ -53,6 +57,87 @@ class ExportCommandTest {
             assertThat(view.leases()).hasSize(2);
             assertThat(view.authState().isEnabled()).isTrue();
         }
+    }
+
+    /** Moves a recorded member of etcd to Binnacle, which then adds one revision. */
+    private EtcdDataDir movedWithOneLaterWrite() throws Exception {
+        EtcdDataDir etcd = EtcdDataDir.unpack("etcd-3.7", directory);
+        StoppedMember.open(etcd.config()).close();
+        try (LmdbBackend backend =
+                LmdbBackend.open(directory.resolve("member/kv"), BackendConfig.forQuota(64L << 20))) {
+            long revision = etcd.expectedNumber("revision") + 1;
+            backend.append(revision, 0, new MvccKeyValue(new byte[] {'x'}, revision, revision, 1, new byte[0], 0));
+            backend.markApplied(backend.appliedIndex(), backend.appliedTerm());
+        }
+        return etcd;
+    }
+
+    /** Reads the data dir as one of etcd, by taking it over again. */
+    private void assertIsDataDirOfEtcd(EtcdDataDir etcd, int laterWriteCount) throws Exception {
+        assertThat(directory.resolve("member").toFile().list())
+                .containsExactlyInAnyOrder("snap", "wal", "before-return-to-etcd");
+        assertThat(etcd.database()).isRegularFile();
+        try (StoppedMember member = StoppedMember.open(etcd.config())) {
+            assertThat(member.identity().clusterId()).isEqualTo(etcd.expectedNumber("cluster"));
+            assertThat(member.identity().memberId()).isEqualTo(etcd.expectedNumber("member"));
+            assertThat(member.view().members()).extracting(ClusterMember::name).containsExactly("m1");
+            assertThat(member.view().revision()).isEqualTo(etcd.expectedNumber("revision") + laterWriteCount);
+            assertThat(member.view().hashKv(25).hash()).isEqualTo((int) etcd.expectedNumber("hashAt25"));
+        }
+    }
+
+    @Test
+    void a_data_dir_returns_to_etcd_with_the_later_writes() throws Exception {
+        EtcdDataDir etcd = movedWithOneLaterWrite();
+
+        assertThat(run("export", "--to-etcd", "--data-dir=" + directory))
+                .as(output)
+                .isZero();
+
+        assertIsDataDirOfEtcd(etcd, 1);
+    }
+
+    @Test
+    void a_data_dir_returns_to_etcd_without_the_later_writes() throws Exception {
+        EtcdDataDir etcd = movedWithOneLaterWrite();
+
+        assertThat(run("export", "--to-etcd", "--without-later-writes", "--data-dir=" + directory))
+                .as(output)
+                .isZero();
+
+        assertIsDataDirOfEtcd(etcd, 0);
+    }
+
+    @Test
+    void an_interrupted_return_keeps_both_from_starting_until_it_is_repeated() throws Exception {
+        EtcdDataDir etcd = movedWithOneLaterWrite();
+        Files.move(directory.resolve("member/snap-before-move"), directory.resolve("member/snap-for-etcd"));
+
+        assertThatThrownBy(() -> StoppedMember.open(etcd.config())).hasMessageContaining("was interrupted");
+        assertThat(directory.resolve("member/snap")).isRegularFile();
+        assertThat(run("export", "--to-etcd", "--data-dir=" + directory))
+                .as(output)
+                .isZero();
+
+        assertIsDataDirOfEtcd(etcd, 0);
+    }
+
+    @Test
+    void a_running_member_does_not_return_to_etcd() throws Exception {
+        EtcdDataDir etcd = movedWithOneLaterWrite();
+
+        try (StoppedMember running = StoppedMember.open(etcd.config())) {
+            assertThat(run("export", "--to-etcd", "--without-later-writes", "--data-dir=" + directory))
+                    .isEqualTo(1);
+            assertThat(output).contains("member is running");
+            assertThat(running.view().revision()).isEqualTo(etcd.expectedNumber("revision") + 1);
+        }
+    }
+
+    @Test
+    void a_file_and_a_return_to_etcd_exclude_each_other() {
+        assertThat(run("export", "back.db", "--to-etcd")).isNotZero();
+        assertThat(output).contains("either FILE or --to-etcd");
     }
 
     @Test
