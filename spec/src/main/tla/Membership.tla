@@ -58,11 +58,16 @@ LastTerm(l) == TermAt(l, Len(l))
 NoChange == [kind |-> "none", servers |-> {}]
 Change(kind, s) == [kind |-> kind, servers |-> {s}]
 
+Members(c) == c.voters \cup c.learners
+
 IsAllowed(c, change) ==
   CASE change.kind \in {"add-voter", "add-learner"} -> change.servers \cap (c.voters \cup c.learners) = {}
     [] change.kind = "promote" -> change.servers \subseteq c.learners
     [] change.kind = "remove" -> \/ change.servers \subseteq c.learners
                                  \/ change.servers \subseteq c.voters /\ change.servers # c.voters
+    \* One server leaves and another joins as a learner; LostDisk.tla proposes this.
+    [] change.kind = "replace" -> /\ Cardinality(change.servers \cap Members(c)) = 1
+                                  /\ c.voters \ change.servers # {}
     [] OTHER -> FALSE
 
 Changed(c, change) ==
@@ -71,6 +76,8 @@ Changed(c, change) ==
     [] change.kind = "add-learner" -> [c EXCEPT !.learners = @ \cup change.servers]
     [] change.kind = "promote" -> [voters |-> c.voters \cup change.servers, learners |-> c.learners \ change.servers]
     [] change.kind = "remove" -> [voters |-> c.voters \ change.servers, learners |-> c.learners \ change.servers]
+    [] change.kind = "replace" -> [voters |-> c.voters \ change.servers,
+                                   learners |-> (c.learners \ change.servers) \cup (change.servers \ Members(c))]
 
 RECURSIVE ConfigAt(_, _)
 ConfigAt(l, n) ==

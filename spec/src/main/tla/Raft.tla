@@ -26,6 +26,7 @@
 (* - Membership changes: Membership.tla has them at the level of           *)
 (*   majorities. With messages, every model is too large for a small       *)
 (*   machine.                                                              *)
+(* - Lost disks: LostDisk.tla has them, on top of Membership.tla.          *)
 (* - Clocks.  A member may time out at any time.  Leases that reject       *)
 (*   votes, and check-quorum (thesis 6.2, 6.4.1), only remove behaviours.  *)
 (* - Rejections, probing, flow control, chunks of snapshots, forwarding to *)

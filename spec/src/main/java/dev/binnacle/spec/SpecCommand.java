@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "spec",
         description = {
-            "Checks the TLA+ specification with TLC. Without an option it checks the small models, as every build does.",
+            "Checks the TLA+ specification with TLC. Without an option it checks the small models.",
             "Exits with 0 if every result is as expected, 1 if not, 2 for invalid arguments."
         },
         footer = {

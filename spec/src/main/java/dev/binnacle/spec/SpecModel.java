@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * A finite instance of a module with the expected result of TLC.
  *
  * @param purpose short description
- * @param isSmall whether every build checks it
+ * @param isSmall whether {@code binnacle spec} checks it without {@code --all}
  * @param behaviour the definition of its states
  * @param constants values of the module's constants
  * @param claim the properties that hold, and the number of states

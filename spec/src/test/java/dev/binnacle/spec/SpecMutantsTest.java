@@ -17,7 +17,6 @@ import org.junit.jupiter.api.TestFactory;
  * Mutants of the specification. If a property or bound does not detect a mutant, it would not detect the same mistake
  * in the specification either.
  */
-@Tag("jdk-independent")
 @Tag("exhaustive")
 class SpecMutantsTest {
     private static final int MUTANT_COUNT_MIN = 15;

@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -101,31 +100,10 @@ public final class ProofModel {
                 default -> updates.add(update(part));
             }
         }
-        checkReadsNoHistory(declaration, guards);
         var parameters = rest.get(1).items().stream().map(vocabulary::variable).toList();
-        actions.put(name, new Action(name, parameters, meaning, guards, lemmas, updates));
-    }
-
-    /** Relations and columns that only help the proof must not decide whether a step is possible. */
-    private void checkReadsNoHistory(SExpression action, List<Formula> guards) {
-        List<Term.Variable> occurrences = new ArrayList<>();
-        List<Term> ghosts = new ArrayList<>();
-        guards.stream().flatMap(Formula::all).forEach(formula -> {
-            formula.terms().forEach(term -> term.addVariables(occurrences));
-            if (formula instanceof Formula.Fact fact) {
-                Vocabulary.Relation relation = vocabulary.relation(fact.relation());
-                if (relation.isGhost()) {
-                    throw action.error("a guard reads " + relation.name() + ", which only records history");
-                }
-                ghosts.addAll(fact.arguments()
-                        .subList(relation.visibleCount(), relation.sorts().size()));
-            }
-        });
-        for (Term ghost : ghosts) {
-            if (!(ghost instanceof Term.Variable) || Collections.frequency(occurrences, ghost) > 1) {
-                throw action.error("a guard compares " + ghost + ", which only helps the proof");
-            }
-        }
+        Action action = new Action(name, parameters, meaning, guards, lemmas, updates);
+        new GhostRules(vocabulary, declaration, action).check();
+        actions.put(name, action);
     }
 
     /** {@code (add (relation column...) condition...)} or {@code (delete ...)}; the column {@code _} is any value. */

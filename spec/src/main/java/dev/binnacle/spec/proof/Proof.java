@@ -1,7 +1,6 @@
 package dev.binnacle.spec.proof;
 
 import dev.binnacle.spec.logic.ProofModel;
-import dev.binnacle.spec.replay.RunPlayer;
 import java.util.List;
 
 /**
@@ -35,15 +34,17 @@ public final class Proof {
         return ProofModel.load(name);
     }
 
-    /** Proves every check. */
+    /** Proves every check, and plays the runs that show that the model allows what it should. */
     public ProofReport prove() {
-        return Prover.prove(model(), KnownPremises.parse(read(".premises")));
+        return prove(read(".proof"));
     }
 
-    /** Plays the runs that must be possible. The invariant and the safety properties must hold after each step. */
-    public List<RunPlayer.RunResult> play() {
-        ProofModel model = ProofModel.parse(read(".proof") + read("-runs.proof"));
-        return model.runs().stream().map(run -> RunPlayer.play(model, run)).toList();
+    /** As {@link #prove()}, with another text of the model. */
+    ProofReport prove(String text) {
+        ProofModel model = ProofModel.parse(text + read("-runs.proof"));
+        List<String> runProblems = VacuityCheck.problemsOf(model);
+        ProofReport report = Prover.prove(model, KnownPremises.parse(read(".premises")));
+        return new ProofReport(report.checks(), report.trivialCount(), runProblems, report.durationMs());
     }
 
     public List<ProofMutant> mutants() {

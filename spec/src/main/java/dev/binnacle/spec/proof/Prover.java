@@ -45,7 +45,7 @@ final class Prover {
                 checks.addAll(result.get().checks());
                 trivialCount += result.get().trivialCount();
             }
-            return new ProofReport(checks, trivialCount, (System.nanoTime() - startNs) / 1_000_000);
+            return new ProofReport(checks, trivialCount, List.of(), (System.nanoTime() - startNs) / 1_000_000);
         } catch (ExecutionException e) {
             throw new IllegalStateException("a check failed to run", e.getCause());
         } catch (InterruptedException e) {

@@ -36,6 +36,7 @@ public final class InvariantMonitor {
             Rules rules = new Rules(model);
             Set<String> known = new HashSet<>(relations);
             known.addAll(model.vocabulary().fixed().keySet());
+            known.add("newDataDir"); // without facts, unless the caller runs a server on a second data dir
             for (Conjunct conjunct : model.invariant()) {
                 boolean hasQuantifier = conjunct.formula()
                         .all()

@@ -181,6 +181,16 @@ public final class ModelInterpreter {
         added.forEach((relation, facts) -> facts.forEach(state.facts(relation)::add));
     }
 
+    /** The names of the formulas that have no premise, or whose premise holds now for some values. */
+    List<String> applying(List<Conjunct> conjuncts) {
+        return conjuncts.stream()
+                .filter(conjunct -> !(conjunct.formula() instanceof Formula.Implies implies)
+                        || Query.violations(model.vocabulary(), new Formula.Not(implies.premise()))
+                                .find(state, found -> true))
+                .map(Conjunct::name)
+                .toList();
+    }
+
     /** The names of the formulas that do not hold now. */
     List<String> violated(List<Conjunct> conjuncts) {
         return conjuncts.stream()

@@ -12,9 +12,10 @@ public final class RunPlayer {
      * How a run ended.
      *
      * @param steps what happened, in words
+     * @param applying the safety properties whose premise holds at the end, so that they say something about the run
      * @param problem why the run stopped; empty if all steps were as expected
      */
-    public record RunResult(String name, List<String> steps, String problem) {
+    public record RunResult(String name, List<String> steps, List<String> applying, String problem) {
         public boolean isAsExpected() {
             return problem.isEmpty();
         }
@@ -27,7 +28,7 @@ public final class RunPlayer {
         Interpretation interpretation = Interpretation.parse(model.vocabulary(), run.world());
         for (Conjunct axiom : model.axioms()) {
             if (Query.violations(model.vocabulary(), axiom.formula()).find(interpretation, found -> true)) {
-                throw new IllegalArgumentException("the values of " + run.name() + " violate " + axiom.name());
+                return new RunResult(run.name(), List.of(), List.of(), "its values contradict axiom " + axiom.name());
             }
         }
         ModelInterpreter interpreter = new ModelInterpreter(model, interpretation);
@@ -36,7 +37,7 @@ public final class RunPlayer {
         for (ProofRun.Step step : run.steps()) {
             if (interpreter.take(step.action().name(), step.arguments()) == step.isRefused()) {
                 String problem = step.isRefused() ? " is possible" : " is not possible";
-                return new RunResult(run.name(), steps, step.text() + problem);
+                return new RunResult(run.name(), steps, List.of(), step.text() + problem);
             }
             if (step.isRefused()) {
                 continue;
@@ -44,10 +45,10 @@ public final class RunPlayer {
             steps.add(names.describe(step.action(), interpreter.parametersOfLastStep()));
             List<String> violated = interpreter.violated(properties);
             if (!violated.isEmpty()) {
-                return new RunResult(run.name(), steps, "violates " + String.join(", ", violated));
+                return new RunResult(run.name(), steps, List.of(), "violates " + String.join(", ", violated));
             }
         }
-        return new RunResult(run.name(), steps, "");
+        return new RunResult(run.name(), steps, interpreter.applying(model.safety()), "");
     }
 
     /** Plays a run with the whole invariant and all safety properties. */

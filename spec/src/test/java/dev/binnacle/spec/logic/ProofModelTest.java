@@ -25,6 +25,8 @@ class ProofModelTest {
                 "(invariant a (term s t) | line 4: '(' without ')'",
                 "(action A (s t) (require (elected t s))) | line 4: a guard reads elected, which only records history",
                 "(action A (s t c) (require (commit s t c) (= c s))) | line 4: a guard compares c, which only helps the proof",
+                "(action A (s) (add (term s t) (elected t s))) | line 4: an update of term reads elected, which records history",
+                "(action A (s t c) (require (commit s t c)) (add (term c t))) | line 4: an update of term depends on c, which only helps the proof",
                 "(theorem a (term s t)) | line 4: unknown declaration theorem"
             })
     void a_mistake_is_reported(String declaration, String message) {

@@ -3,7 +3,6 @@ package dev.binnacle.spec.proof;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.spec.logic.ProofModel;
-import dev.binnacle.spec.replay.RunPlayer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,10 +13,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The proofs hold, and their models allow what they should. */
-@Tag("jdk-independent")
 class ProofTest {
     private static final Path RESOURCES = Path.of("src", "main", "resources", "dev", "binnacle", "spec", "proof");
 
@@ -40,14 +39,33 @@ class ProofTest {
         }
     }
 
-    @TestFactory
-    Stream<DynamicTest> every_run_is_possible_and_keeps_the_invariant() {
-        List<RunPlayer.RunResult> results =
-                Proof.all().stream().flatMap(proof -> proof.play().stream()).toList();
+    /** The solver proves each of these models, since they exclude what could go wrong. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "(init | (axiom impossible (< firstIndex firstIndex)) (init | contradict axiom impossible",
+                "(require (snapshot i x)) | (require (snapshot i x) (< i i)) | (RestoreSnapshot s 1 i 1) is not possible",
+                "(init | (action Unused (s) (require (applied s firstIndex))) (init | no run takes the action Unused",
+                "(add (before a o) (exists (j x) (answered a j x))) | '' | no run ends in a state that RealTimeOrder"
+            })
+    void a_vacuous_proof_fails(String replaced, String replacement, String problem) {
+        Proof proof = Proof.all().get(1);
 
-        return results.stream()
-                .map(result -> DynamicTest.dynamicTest(
-                        result.name(), () -> assertThat(result.problem()).isEmpty()));
+        ProofReport report = proof.prove(ProofModel.read("keyspace.proof").replace(replaced, replacement));
+
+        assertThat(report.checks()).allMatch(ProofCheck::isProved);
+        assertThat(report.summary()).startsWith("FAILED");
+        assertThat(report.failures()).singleElement().asString().contains(problem);
+    }
+
+    @Test
+    void a_model_in_which_nobody_can_be_elected_is_vacuous() {
+        String model = ProofModel.read("raft.proof")
+                .replace("(require (candidate s t) (applied", "(require (candidate s zero) (candidate s t) (applied");
+
+        assertThat(VacuityCheck.problemsOf(ProofModel.parse(model + ProofModel.read("raft-runs.proof"))))
+                .contains("run two-leaders: (BecomeLeader s 0) is not possible");
     }
 
     /** Each mistake matters: with it, a run from the initial state violates a safety property. */

@@ -1,0 +1,90 @@
+----------------------------- MODULE LostDisk ------------------------------
+(***************************************************************************)
+(* Servers that lose their disks.  Raft is safe only if a server keeps its *)
+(* votes and entries, so one that lost them must never take part again.    *)
+(*                                                                         *)
+(* Each data dir has a random id.  At their first contact, a server durably *)
+(* binds the id of the other server to the id of its data dir.  It never   *)
+(* exchanges a message with that server on another data dir.  The member   *)
+(* that lost its disk returns as a fresh server: one change removes the old *)
+(* server and adds the fresh one as a learner, and the next promotes it.   *)
+(*                                                                         *)
+(* Assumption: the other members had contact with the former data dir.  A  *)
+(* peer that had none cannot tell the new one from it.                     *)
+(*                                                                         *)
+(* Left out, and why.                                                      *)
+(* - Single messages: as in Membership.tla.  An acknowledgement that is on *)
+(*   its way when the disk is lost stays in the leader's `match`.  The     *)
+(*   proof (raft.proof) has lost disks with all messages.                  *)
+(* - Other changes, and restarts: Membership.tla has them.                 *)
+(***************************************************************************)
+EXTENDS Membership
+
+CONSTANT MaxLostDisks
+
+VARIABLES
+  dataDir,     \* the id of the data dir on which a server runs
+  remembered   \* on disk, by peer: the id of its data dir at the first contact
+
+dataDirs == <<dataDir, remembered>>
+Unknown == 0
+FirstDataDir == 1
+Lost == {i \in Server : dataDir[i] # FirstDataDir}
+
+LostDiskInit ==
+  /\ Init
+  /\ dataDir = [i \in Server |-> FirstDataDir]
+  /\ remembered = [i \in Server |-> [j \in Server |-> Unknown]]
+
+Accepts(i, j) == remembered[i][j] \in {Unknown, dataDir[j]}
+
+\* i exchanges messages with the servers in S.  Either side may drop them.
+Exchange(i, S) ==
+  /\ \A j \in S : Accepts(i, j) /\ Accepts(j, i)
+  /\ remembered' = [a \in Server |-> [b \in Server |->
+       IF \E j \in S \ {i} : {a, b} = {i, j} THEN dataDir[b] ELSE remembered[a][b]]]
+  /\ UNCHANGED dataDir
+
+\* Members connect to each other, whatever their roles.
+Connect(i, j) == i # j /\ {i, j} \subseteq FirstVoters /\ Exchange(i, {j}) /\ UNCHANGED vars
+
+HadContact(i) == \A j \in FirstVoters \ {i} : remembered[j][i] # Unknown
+
+\* The server starts again as at first, with the same id and a new data dir.
+LoseDisk(i) ==
+  /\ i \in FirstVoters \ Lost /\ Cardinality(Lost) < MaxLostDisks
+  /\ HadContact(i)
+  /\ dataDir' = [dataDir EXCEPT ![i] = @ + 1]
+  /\ remembered' = [remembered EXCEPT ![i] = [j \in Server |-> Unknown]]
+  /\ term' = [term EXCEPT ![i] = 0]
+  /\ log' = [log EXCEPT ![i] = << >>]
+  /\ leads' = [leads EXCEPT ![i] = FALSE]
+  /\ commit' = [commit EXCEPT ![i] = 0]
+  /\ applied' = [applied EXCEPT ![i] = 0]
+  /\ match' = [match EXCEPT ![i] = [j \in Server |-> 0]]
+  /\ UNCHANGED <<elected, chosen, changes, restarts>>
+
+Replace(i, old, fresh) ==
+  /\ old \in Lost /\ old \in Members(Config(i)) /\ fresh \notin FirstVoters
+  /\ ProposeChange(i, [kind |-> "replace", servers |-> {old, fresh}])
+
+LostDiskNext ==
+  \E i \in Server :
+    \/ LoseDisk(i)
+    \/ \E j \in Server : Connect(i, j)
+    \/ \E Q \in SUBSET Server, t \in 1..MaxTerm : BecomeLeader(i, Q, t) /\ Exchange(i, Q)
+    \/ \E j \in Server, n \in 1..MaxLog : (Replicate(i, j, n) \/ LearnCommit(i, j, n)) /\ Exchange(i, {j})
+    \/ /\ UNCHANGED dataDirs
+       /\ \/ \E n \in 1..MaxLog : AdvanceCommit(i, n) \/ Apply(i, n)
+          \/ \E old, fresh \in Server : Replace(i, old, fresh)
+          \/ \E s \in Server : ProposeChange(i, Change("promote", s))
+
+LostDiskSpec == LostDiskInit /\ [][LostDiskNext]_<<vars, dataDirs>>
+
+-----------------------------------------------------------------------------
+\* While less than a majority of the disks is lost, the others have every chosen entry.
+ChosenSurvives == \E i \in Server \ Lost : IsPrefix(chosen, log[i])
+
+\* A server that lost its disk gets no entry and no vote.
+LostStaysOut == \A i \in Lost : log[i] = << >> /\ ~leads[i]
+=============================================================================
