@@ -39,16 +39,14 @@
       <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-linearizability-checker</artifactId>
     </dependency>
-    <!-- Writes the packages, and is part of them because the checker uses it as well. -->
+    <!-- These write the packages, and are part of them because the checker and the inspector use them as well. -->
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
     </dependency>
-    <!-- Only writes the packages. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
-      <scope>provided</scope>
     </dependency>
   </dependencies>
 

@@ -31,8 +31,7 @@ final class ChangeView {
 
     /** @param since a revision, or a duration such as {@code 90m} before the newest revision; empty for all history */
     void print(String since, String prefix, boolean onlyDeleted, int limit) throws IOException {
-        source.forEachRecord(clock::add);
-        long start = start(since);
+        long start = firstRevision(since);
         ChangeLog log = new ChangeLog(start);
         source.forEachRecord(log::add);
         Predicate<Change> isShown = change -> change.key().startsWith(prefix) && (!onlyDeleted || change.isDeleted());
@@ -48,7 +47,9 @@ final class ChangeView {
         }
     }
 
-    private long start(String since) throws IOException {
+    /** Returns the revision that {@code --since} means, or the first one that is not compacted. */
+    long firstRevision(String since) throws IOException {
+        source.forEachRecord(clock::add);
         long complete = source.compactedRevision() + 1;
         if (since.isEmpty()) {
             return complete;

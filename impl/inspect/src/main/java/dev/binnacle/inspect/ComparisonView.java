@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints the keys in which two sources differ. */
 final class ComparisonView {
-    private final ObjectReader reader;
+    private final ValueFormat format;
     private final PrintStream out;
 
-    ComparisonView(ObjectReader reader, PrintStream out) {
-        this.reader = reader;
+    ComparisonView(ValueFormat format, PrintStream out) {
+        this.format = format;
         this.out = out;
     }
 
@@ -83,13 +83,13 @@ final class ComparisonView {
                         + ")");
                 JsonElement before = content(newest.get(key));
                 JsonElement after = content(otherNewest.get(key));
-                ObjectDiff.lines(reader.visible(before, null), reader.visible(after, before))
+                ObjectDiff.lines(format.visible(before, null), format.visible(after, before))
                         .forEach(line -> out.println("    " + printable(line)));
             }
         });
     }
 
     private JsonElement content(@Nullable StoredRecord record) {
-        return record == null ? JsonNull.INSTANCE : reader.read(record).content();
+        return record == null ? JsonNull.INSTANCE : format.decode(record).content();
     }
 }

@@ -2,6 +2,8 @@ package dev.binnacle.inspect;
 
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.cli.Subcommand;
+import dev.binnacle.inspect.ValueFormat.Secrets;
+import dev.binnacle.inspect.ValueFormat.Syntax;
 import dev.binnacle.inspect.keys.Folder;
 import dev.binnacle.inspect.keys.StateSummary;
 import dev.binnacle.inspect.kubernetes.EncryptionKeys;
@@ -10,6 +12,7 @@ import dev.binnacle.inspect.source.SourceFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +39,7 @@ import picocli.CommandLine.Parameters;
             "  binnacle inspect --endpoints 10.0.0.1:2379             which resource fills the database?",
             "  binnacle inspect backup.db --changes --since 1h        what changed in the last hour?",
             "  binnacle inspect backup.db --manifest deployment/web   a deleted object, for kubectl apply -f -",
+            "  binnacle inspect backup.db --namespace shop --show-secrets   the same for a whole namespace",
             "  binnacle inspect backup.db --page backup.html          a page to browse"
         })
 public final class InspectCommand extends Subcommand {
@@ -68,6 +72,12 @@ public final class InspectCommand extends Subcommand {
                 paramLabel = "KEY",
                 description = "An object as 'kubectl apply' takes it, also if it was deleted.")
         private @Nullable String manifest;
+
+        @Option(
+                names = "--namespace",
+                paramLabel = "NAME",
+                description = "A namespace and all its objects for 'kubectl apply', also if it was deleted.")
+        private @Nullable String namespace;
 
         @Option(
                 names = "--history",
@@ -144,65 +154,80 @@ public final class InspectCommand extends Subcommand {
         if (filters.limit < 1 || filters.depthMax < 1) {
             throw usageError("--limit and --depth must be at least 1");
         }
+        Optional<String> conflict =
+                OptionConflicts.find(commandLine().getParseResult(), isFile(sourceName), isFile(view.compare));
+        if (conflict.isPresent()) {
+            throw usageError(conflict.get());
+        }
         EncryptionKeys keys =
                 filters.encryptionConfig == null ? EncryptionKeys.NONE : EncryptionKeys.read(filters.encryptionConfig);
-        ObjectReader reader = new ObjectReader(keys, filters.showsSecrets, filters.printsJson);
+        ValueFormat format = new ValueFormat(
+                keys,
+                filters.showsSecrets ? Secrets.SHOWN : Secrets.HIDDEN,
+                filters.printsJson ? Syntax.JSON : Syntax.YAML);
         try (Source source = open(sourceName)) {
-            return show(source, reader);
+            return show(source, format);
         }
     }
 
+    private static boolean isFile(@Nullable String name) {
+        return name != null
+                && (Files.exists(Path.of(name)) || !ENDPOINTS.matcher(name).matches());
+    }
+
     private Source open(@Nullable String name) throws IOException {
-        if (name != null
-                && (Files.exists(Path.of(name)) || !ENDPOINTS.matcher(name).matches())) {
+        if (name != null && isFile(name)) {
             return SourceFiles.open(Path.of(name));
         }
         return connection.client(System.getenv(), name).open();
     }
 
-    private int show(Source source, ObjectReader reader) throws IOException {
-        ObjectView objects = new ObjectView(source, reader, out());
+    private int show(Source source, ValueFormat format) throws IOException {
+        ObjectView objects = new ObjectView(source, format, filters.prefix, out());
         if (view.get != null) {
             objects.printObjects(view.get, filters.atRevision);
         } else if (view.manifest != null) {
             objects.printManifests(view.manifest, filters.atRevision);
+        } else if (view.namespace != null) {
+            new NamespaceView(source, format, view.namespace).print(filters.atRevision, out(), err());
         } else if (view.history != null) {
-            showHistory(objects, view.history);
+            showHistory(source, objects, view.history);
         } else if (view.showsChanges || view.showsDeleted) {
             new ChangeView(source, out()).print(filters.since, filters.prefix, view.showsDeleted, filters.limit);
         } else if (view.compare != null) {
             try (Source other = open(view.compare)) {
-                boolean isSame = new ComparisonView(reader, out()).print(source, other, filters.prefix, filters.limit);
+                boolean isSame = new ComparisonView(format, out()).print(source, other, filters.prefix, filters.limit);
                 return isSame ? ExitCodes.SUCCESS : ExitCodes.FAILURE;
             }
         } else if (view.redacted != null) {
             RedactedSnapshot.write(source, view.redacted);
             out().println(view.redacted + " has the keys and sizes of " + source.name() + ", and no values");
         } else {
-            showSummary(source, reader);
+            showSummary(source, format);
         }
         return ExitCodes.SUCCESS;
     }
 
-    private void showHistory(ObjectView objects, String key) throws IOException {
+    private void showHistory(Source source, ObjectView objects, String key) throws IOException {
         Matcher revisions = REVISIONS.matcher(filters.diff);
         if (revisions.matches()) {
             objects.printDifference(key, Long.parseLong(revisions.group(1)), Long.parseLong(revisions.group(2)));
         } else if (!filters.diff.isEmpty()) {
             throw usageError("--diff takes two revisions such as 120..150, not '" + filters.diff + "'");
         } else {
-            objects.printHistory(key, 0, filters.atRevision);
+            long first = filters.since.isEmpty() ? 0 : new ChangeView(source, out()).firstRevision(filters.since);
+            objects.printHistory(key, first, filters.atRevision);
         }
     }
 
-    private void showSummary(Source source, ObjectReader reader) throws IOException {
+    private void showSummary(Source source, ValueFormat format) throws IOException {
         StateSummary summary = StateSummary.of(source, filters.prefix);
         if (view.page != null) {
             InspectPage.write(summary, view.page);
             out().println(view.page + " shows " + source.name() + " at revision " + source.revision());
         } else if (filters.printsJson) {
             Folder.Limits limits = new Folder.Limits(filters.depthMax, filters.limit, 0);
-            out().print(reader.print(new SummaryJson(summary).of(limits, filters.limit)));
+            out().print(format.text(new SummaryJson(summary).of(limits, filters.limit)));
         } else {
             new OverviewView(summary, out()).print(filters.depthMax, filters.limit, filters.prefix.isEmpty());
         }

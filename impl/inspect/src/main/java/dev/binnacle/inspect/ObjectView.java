@@ -4,14 +4,12 @@ import static dev.binnacle.inspect.TextTable.printable;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
-import com.google.gson.JsonObject;
 import dev.binnacle.inspect.keys.KeySearch;
 import dev.binnacle.inspect.keys.KeySearch.Match;
+import dev.binnacle.inspect.kubernetes.FieldManagers;
 import dev.binnacle.inspect.kubernetes.LastWrite;
 import dev.binnacle.inspect.kubernetes.Manifest;
 import dev.binnacle.inspect.kubernetes.ObjectDiff;
-import dev.binnacle.inspect.kubernetes.SecretHider;
-import dev.binnacle.inspect.kubernetes.StoredValue;
 import dev.binnacle.inspect.source.InspectionException;
 import dev.binnacle.inspect.source.Source;
 import dev.binnacle.inspect.source.StoredRecord;
@@ -29,12 +27,14 @@ final class ObjectView {
     private static final int NAMED_MAX = 10;
 
     private final Source source;
-    private final ObjectReader reader;
+    private final ValueFormat format;
+    private final String prefix;
     private final PrintStream out;
 
-    ObjectView(Source source, ObjectReader reader, PrintStream out) {
+    ObjectView(Source source, ValueFormat format, String prefix, PrintStream out) {
+        this.prefix = prefix;
         this.source = source;
-        this.reader = reader;
+        this.format = format;
         this.out = out;
     }
 
@@ -55,17 +55,9 @@ final class ObjectView {
         for (Match match : existing) {
             StoredRecord record = match.value();
             if (record != null) {
-                print(match.key(), record, reader.print(reader.read(record)));
+                out.print(format.document(record, format.text(format.decode(record))));
             }
         }
-    }
-
-    private void print(String key, StoredRecord record, String text) {
-        if (!reader.printsJson()) {
-            out.println("---");
-            out.println("# " + printable(key) + " at revision " + record.main());
-        }
-        out.print(text);
     }
 
     /** Prints manifests that {@code kubectl apply} takes; of deleted objects, the last version. */
@@ -81,25 +73,17 @@ final class ObjectView {
                         + " is compacted: use a backup from before revision "
                         + (match.deletion() == null ? 0 : match.deletion().main()));
             }
-            StoredValue value = reader.read(record);
-            if (!value.isKubernetesObject()) {
-                throw new InspectionException(match.key() + " is not an object of Kubernetes"
-                        + (value.format() == StoredValue.Format.ENCRYPTED
-                                ? ": " + value.content().getAsString()
-                                : ""));
-            }
-            if (SecretHider.isSecret(value.content()) && !reader.showsSecrets()) {
-                throw new InspectionException(
-                        match.key() + " is a Secret: add --show-secrets, the manifest needs its values");
-            }
-            print(match.key(), record, reader.print(Manifest.of((JsonObject) value.content())));
+            out.print(format.document(record, format.text(Manifest.of(format.kubernetesObject(record)))));
         }
     }
 
     private List<Match> find(String text, long atRevision) throws IOException {
-        List<Match> matches = KeySearch.find(source, text, atRevision);
+        List<Match> matches = KeySearch.find(source, text, atRevision).stream()
+                .filter(match -> match.key().startsWith(prefix))
+                .toList();
         if (matches.isEmpty()) {
-            throw new InspectionException("no key matches '" + text + "' in " + source.name()
+            throw new InspectionException("no key matches '" + text + "'" + (prefix.isEmpty() ? "" : " and the prefix")
+                    + " in " + source.name()
                     + ": give a key, a folder that ends with '/', or an object such as deployment/web");
         }
         return matches;
@@ -125,7 +109,7 @@ final class ObjectView {
             }
             JsonElement content = record.isDeletion()
                     ? JsonNull.INSTANCE
-                    : reader.read(record).content();
+                    : format.decode(record).content();
             if (record.main() >= fromRevision) {
                 printVersion(record, previous[0], content);
             }
@@ -139,7 +123,7 @@ final class ObjectView {
             return;
         }
         long time = LastWrite.epochSeconds(record.slice());
-        String manager = LastWrite.manager(content);
+        String manager = FieldManagers.writerOf(before, content);
         out.println("revision " + record.main()
                 + (time > 0 ? "  " + TextTable.time(Optional.of(Instant.ofEpochSecond(time))) : "")
                 + (record.version() == 1 ? "  created" : "  version " + record.version())
@@ -150,7 +134,7 @@ final class ObjectView {
     }
 
     private void printDifference(JsonElement before, JsonElement after) {
-        ObjectDiff.lines(reader.visible(before, null), reader.visible(after, before))
+        ObjectDiff.lines(format.visible(before, null), format.visible(after, before))
                 .forEach(line -> out.println("  " + printable(line)));
     }
 
@@ -165,6 +149,6 @@ final class ObjectView {
     private JsonElement content(Match match) {
         return match.deletion() != null || match.value() == null
                 ? JsonNull.INSTANCE
-                : reader.read(match.value()).content();
+                : format.decode(match.value()).content();
     }
 }

@@ -15,6 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the command on snapshots, and checks what users read. */
 class InspectCommandTest {
@@ -30,7 +32,8 @@ class InspectCommandTest {
     private static String deployment(int replicas, String time, String manager) {
         return """
                 {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"web","namespace":"shop","uid":"u1",\
-                "managedFields":[{"manager":"%s","time":"%s"}]},"spec":{"replicas":%d}}""".formatted(manager, time, replicas);
+                "managedFields":[{"manager":"%s","time":"%s"}]},\
+                "spec":{"replicas":%d}}""".formatted(manager, time, replicas);
     }
 
     private static StateFixture example() {
@@ -104,6 +107,45 @@ class InspectCommandTest {
                         + " --manifest brings back its last version, --history shows its changes\n");
         assertThat(run("--get", WEB, "--at", "3")).isZero();
         assertThat(output()).contains("replicas: 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --at 3                                | --at does not go with the summary, which takes --prefix, --depth
+            --changes --json                      | --json does not go with --changes
+            --get plain --diff 2..4               | --diff does not go with --get
+            --redacted out.db --prefix /registry/ | --prefix does not go with --redacted, which takes no such option
+            --history plain --diff 2..4 --at 3    | --diff names both revisions
+            --endpoints 127.0.0.1:1               | give either SOURCE or --endpoints
+            --user root                           | --user is for a live cluster, and the source is a file
+            """)
+    void an_option_that_would_have_no_effect_is_refused(String options, String message) {
+        assertThat(run(options.split(" ", -1))).isEqualTo(2);
+
+        assertThat(error()).contains(message);
+        assertThat(output()).isEmpty();
+    }
+
+    @Test
+    void the_history_begins_where_since_says() {
+        assertThat(run("--history", "deployment/web", "--since", "3")).isZero();
+
+        assertThat(output()).doesNotContain("revision 2").contains("revision 4", "spec.replicas: 1 -> 3");
+    }
+
+    @Test
+    void a_custom_resource_is_found_by_the_short_name_in_its_definition() throws IOException {
+        snapshot = new StateFixture()
+                .put("/registry/apiextensions.k8s.io/customresourcedefinitions/mice.a.test", """
+                        {"spec": {"group": "a.test", "names": {"plural": "mice", "kind": "Mouse", "shortNames": ["mo"]}}}""")
+                .put("/registry/a.test/mice/shop/jerry", "of a")
+                .put("/registry/b.test/mice/shop/jerry", "of b")
+                .write(directory.resolve("custom.db"));
+
+        for (String name : List.of("mo/jerry", "Mouse/shop/jerry", "mice.v1.a.test/jerry")) {
+            assertThat(run("--get", name)).as(name).isZero();
+            assertThat(output()).endsWith("of a\n");
+        }
     }
 
     @Test

@@ -2,13 +2,19 @@ package dev.binnacle.inspect.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.binnacle.inspect.kubernetes.EncryptionKeys;
 import dev.binnacle.inspect.kubernetes.KubernetesKey;
+import dev.binnacle.inspect.kubernetes.ResourceNames;
+import dev.binnacle.inspect.kubernetes.StoredValue;
 import dev.binnacle.inspect.source.InspectionException;
 import dev.binnacle.inspect.source.Source;
 import dev.binnacle.inspect.source.StoredRecord;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the keys that a user means: a key, a folder that ends with a slash, or an object as kubectl names it. */
@@ -40,6 +46,29 @@ public final class KeySearch {
 
     /** Returns the keys that match most precisely, in order, as they were at revision {@code atRevision}. */
     public static List<Match> find(Source source, String text, long atRevision) throws IOException {
+        List<Match> matches = new ArrayList<>(search(source, text, atRevision));
+        int slash = text.indexOf('/');
+        if (matches.isEmpty() && slash > 0 && !text.endsWith("/")) {
+            for (String resource : customResources(source, text.substring(0, slash))) {
+                matches.addAll(search(source, resource + text.substring(slash), atRevision));
+            }
+        }
+        return matches;
+    }
+
+    /** The short name and the kind of a custom resource are known only to its definition. */
+    private static Set<String> customResources(Source source, String type) throws IOException {
+        Set<String> resources = new TreeSet<>();
+        source.forEachRecord(record -> {
+            if (!record.isDeletion() && new String(record.key(), UTF_8).contains("/customresourcedefinitions/")) {
+                StoredValue definition = StoredValue.of(record.key(), record.value(), EncryptionKeys.NONE);
+                ResourceNames.customResource(type, definition.content()).ifPresent(resources::add);
+            }
+        });
+        return resources;
+    }
+
+    private static List<Match> search(Source source, String text, long atRevision) throws IOException {
         KeySearch search = new KeySearch(text);
         source.forEachRecord(record -> {
             if (record.main() <= atRevision) {

@@ -83,8 +83,8 @@ public final class EncryptionKeys {
         return keys.isEmpty();
     }
 
-    boolean has(EncryptedValue value) {
-        return keys.containsKey(value.provider() + ":" + value.keyName());
+    boolean has(String provider, String keyName) {
+        return keys.containsKey(provider + ":" + keyName);
     }
 
     /** Returns the plain value; empty if no key opens it. */

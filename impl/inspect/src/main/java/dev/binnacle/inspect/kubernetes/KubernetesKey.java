@@ -17,29 +17,20 @@ public record KubernetesKey(String resource, String namespace, String name) {
 
     /** Resources that are stored under another name than the API has. */
     private static final Map<String, String> RENAMED = Map.of(
-            "minions", "nodes", "ingress", "ingresses", "specs", "services", "controllers", "replicationcontrollers");
+            "minions",
+            "nodes",
+            "ingress",
+            "ingresses",
+            "specs",
+            "services",
+            "controllers",
+            "replicationcontrollers",
+            "podsecuritypolicy",
+            "podsecuritypolicies");
 
-    private static final Map<String, String> SHORT_NAMES = Map.ofEntries(
-            Map.entry("po", "pods"),
-            Map.entry("svc", "services"),
-            Map.entry("deploy", "deployments"),
-            Map.entry("ds", "daemonsets"),
-            Map.entry("sts", "statefulsets"),
-            Map.entry("rs", "replicasets"),
-            Map.entry("rc", "replicationcontrollers"),
-            Map.entry("cm", "configmaps"),
-            Map.entry("ns", "namespaces"),
-            Map.entry("no", "nodes"),
-            Map.entry("sa", "serviceaccounts"),
-            Map.entry("pv", "persistentvolumes"),
-            Map.entry("pvc", "persistentvolumeclaims"),
-            Map.entry("ing", "ingresses"),
-            Map.entry("ep", "endpoints"),
-            Map.entry("ev", "events"),
-            Map.entry("cj", "cronjobs"),
-            Map.entry("hpa", "horizontalpodautoscalers"),
-            Map.entry("pdb", "poddisruptionbudgets"),
-            Map.entry("crd", "customresourcedefinitions"));
+    public static boolean isOfKubernetes(String key) {
+        return ROOTS.stream().anyMatch(key::startsWith);
+    }
 
     public static KubernetesKey of(String key) {
         for (String root : ROOTS) {
@@ -78,16 +69,6 @@ public record KubernetesKey(String resource, String namespace, String name) {
         String[] parts = text.split("/", -1);
         return (parts.length == 2 || (parts.length == 3 && parts[1].equals(namespace)))
                 && parts[parts.length - 1].equals(name)
-                && isType(parts[0].toLowerCase(Locale.ROOT));
-    }
-
-    private boolean isType(String type) {
-        String plain = type.contains(".") ? type.substring(0, type.indexOf('.')) : type;
-        String plural = SHORT_NAMES.getOrDefault(plain, plain);
-        String own = resource.contains(".") ? resource.substring(0, resource.indexOf('.')) : resource;
-        return own.equals(plural)
-                || own.equals(plural + "s")
-                || own.equals(plural + "es")
-                || (plural.endsWith("y") && own.equals(plural.substring(0, plural.length() - 1) + "ies"));
+                && ResourceNames.isNameOf(parts[0].toLowerCase(Locale.ROOT), resource);
     }
 }

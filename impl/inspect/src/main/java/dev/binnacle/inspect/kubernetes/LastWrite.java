@@ -2,8 +2,6 @@ package dev.binnacle.inspect.kubernetes;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
@@ -11,8 +9,9 @@ import dev.binnacle.inspect.source.StoredRecord.Slice;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.Arrays;
 
-/** The manager and the time of a version of an object, from its metadata. */
+/** The time of a version of an object, from its metadata. */
 public final class LastWrite {
     private static final int TIME_CHARS = "2026-01-01T00:00:00Z".length();
     private static final int ENVELOPE_BYTES = 4;
@@ -21,33 +20,6 @@ public final class LastWrite {
     private static final int MANAGED_FIELDS_TIME = 4;
 
     private LastWrite() {}
-
-    /** The manager of the latest change, such as {@code kubectl-edit}; empty if the object names none. */
-    public static String manager(JsonElement content) {
-        String latest = "";
-        String manager = "";
-        if (content instanceof JsonObject object
-                && object.get("metadata") instanceof JsonObject metadata
-                && metadata.get("managedFields") instanceof JsonArray entries) {
-            for (JsonElement entry : entries) {
-                String time = text(entry, "time");
-                if (time.compareTo(latest) >= 0) {
-                    latest = time;
-                    String part = text(entry, "subresource");
-                    manager = text(entry, "manager") + (part.isEmpty() ? "" : " (" + part + ")");
-                }
-            }
-        }
-        return manager;
-    }
-
-    private static String text(JsonElement object, String name) {
-        return object instanceof JsonObject fields
-                        && fields.get(name) != null
-                        && !fields.get(name).isJsonNull()
-                ? fields.get(name).getAsString()
-                : "";
-    }
 
     /**
      * The latest time in the metadata of a stored object, in seconds since 1970; 0 if there is none. Reads only what it
@@ -63,6 +35,9 @@ public final class LastWrite {
         if (value[offset] == '{') {
             return latestInJson(value, offset, sizeBytes);
         }
+        if (value[offset] == CborValue.PREFIX[0] || isYaml(slice)) {
+            return latestInDecoded(Arrays.copyOfRange(value, offset, offset + sizeBytes));
+        }
         boolean isProtobuf =
                 value[offset] == 'k' && value[offset + 1] == '8' && value[offset + 2] == 's' && value[offset + 3] == 0;
         if (!isProtobuf) {
@@ -75,6 +50,20 @@ public final class LastWrite {
         } catch (IOException e) {
             return 0; // it only starts like an object
         }
+    }
+
+    private static boolean isYaml(Slice slice) {
+        int end = slice.offset() + Math.min(slice.sizeBytes(), StoredValue.YAML_PREFIX.length);
+        return Arrays.equals(
+                slice.bytes(), slice.offset(), end, StoredValue.YAML_PREFIX, 0, StoredValue.YAML_PREFIX.length);
+    }
+
+    private static long latestInDecoded(byte[] value) {
+        JsonObject metadata = JsonFields.child(
+                StoredValue.of(new byte[0], value, EncryptionKeys.NONE).content(), "metadata");
+        return JsonFields.children(metadata, "managedFields").stream()
+                .mapToLong(entry -> parse(JsonFields.text(entry, "time"), 0))
+                .reduce(parse(JsonFields.text(metadata, "creationTimestamp"), 0), Math::max);
     }
 
     /** Moves into the message in field {@code number}, and limits the stream to it. */

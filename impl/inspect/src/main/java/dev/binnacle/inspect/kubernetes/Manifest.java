@@ -1,5 +1,7 @@
 package dev.binnacle.inspect.kubernetes;
 
+import static dev.binnacle.inspect.kubernetes.JsonFields.child;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -24,6 +26,9 @@ public final class Manifest {
 
     private static final List<String> SERVER_ANNOTATIONS =
             List.of("deployment.kubernetes.io/revision", "kubectl.kubernetes.io/last-applied-configuration");
+    /** With these, a claim counts as lost if its volume is not bound to it already. */
+    private static final List<String> BINDING_ANNOTATIONS =
+            List.of("pv.kubernetes.io/bind-completed", "pv.kubernetes.io/bound-by-controller");
     /** The labels by which a job finds its pods. They contain its id. */
     private static final List<String> JOB_LABELS =
             List.of("batch.kubernetes.io/controller-uid", "batch.kubernetes.io/job-name", "controller-uid", "job-name");
@@ -35,6 +40,7 @@ public final class Manifest {
         JsonObject manifest = object.deepCopy();
         manifest.remove("status");
         MessageDecoder.unknownFields(manifest).forEach(manifest::remove);
+        ServedVersion.convert(manifest);
         JsonObject metadata = child(manifest, "metadata");
         SERVER_METADATA.forEach(metadata::remove);
         removeAll(metadata, "annotations", SERVER_ANNOTATIONS);
@@ -42,11 +48,21 @@ public final class Manifest {
         switch (manifest.get("kind").getAsString()) {
             case "Job" -> forgetPods(metadata, spec);
             case "PersistentVolume" -> List.of("uid", "resourceVersion").forEach(child(spec, "claimRef")::remove);
-            case "Pod" -> spec.remove("nodeName");
+            case "PersistentVolumeClaim" -> removeAll(metadata, "annotations", BINDING_ANNOTATIONS);
+            case "Pod" -> List.of("nodeName", "ephemeralContainers").forEach(spec::remove);
+            case "Secret" -> forgetAccount(manifest, metadata);
             default -> {}
         }
         removeNulls(manifest);
         return manifest;
+    }
+
+    /** The account has a new id. Its old token is invalid, and the controller would delete a Secret with the old id. */
+    private static void forgetAccount(JsonObject secret, JsonObject metadata) {
+        if (JsonFields.text(secret, "type").equals("kubernetes.io/service-account-token")) {
+            removeAll(metadata, "annotations", List.of("kubernetes.io/service-account.uid"));
+            removeAll(secret, "data", List.of("token"));
+        }
     }
 
     private static void forgetPods(JsonObject metadata, JsonObject spec) {
@@ -64,10 +80,6 @@ public final class Manifest {
         if (inner.isEmpty()) {
             object.remove(name);
         }
-    }
-
-    private static JsonObject child(JsonObject object, String name) {
-        return object.get(name) instanceof JsonObject child ? child : new JsonObject();
     }
 
     /** A null in a manifest deletes a field that another manager has set. */

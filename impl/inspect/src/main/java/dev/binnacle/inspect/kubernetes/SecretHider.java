@@ -1,5 +1,7 @@
 package dev.binnacle.inspect.kubernetes;
 
+import static dev.binnacle.inspect.kubernetes.JsonFields.child;
+
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
@@ -38,10 +40,6 @@ public final class SecretHider {
             annotations.addProperty(LAST_APPLIED, "<hidden: it contains the values>");
         }
         return hidden;
-    }
-
-    private static JsonObject child(JsonObject object, String name) {
-        return object.get(name) instanceof JsonObject child ? child : new JsonObject();
     }
 
     private static void hideAll(JsonObject values, JsonObject before) {

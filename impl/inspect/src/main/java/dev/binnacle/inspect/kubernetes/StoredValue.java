@@ -28,12 +28,17 @@ import java.util.Base64;
  */
 public record StoredValue(Format format, JsonElement content) {
     private static final byte[] PROTOBUF_PREFIX = {'k', '8', 's', 0};
+    /** The API server sorts the fields. Other YAML is shown as the text that it is. */
+    static final byte[] YAML_PREFIX = "apiVersion: ".getBytes(UTF_8);
+
     private static final String OBJECT_META = "meta/v1.ObjectMeta";
 
     /** How a value is stored. */
     public enum Format {
         PROTOBUF,
         JSON,
+        CBOR,
+        YAML,
         TEXT,
         BINARY,
         ENCRYPTED
@@ -46,23 +51,29 @@ public record StoredValue(Format format, JsonElement content) {
      */
     public static StoredValue of(byte[] key, byte[] value, EncryptionKeys keys) {
         if (EncryptedValue.isEncrypted(value)) {
-            EncryptedValue encrypted = EncryptedValue.of(value);
+            EncryptedValue encrypted = EncryptedValue.of(value, keys);
             byte[] plain = keys.decrypt(key, encrypted);
             return plain.length == 0
                     ? new StoredValue(Format.ENCRYPTED, new JsonPrimitive(encrypted.describe(keys)))
                     : of(key, plain, keys);
         }
-        if (startsWith(value, PROTOBUF_PREFIX)) {
-            try {
+        try {
+            if (startsWith(value, PROTOBUF_PREFIX)) {
                 return new StoredValue(Format.PROTOBUF, envelope(value));
-            } catch (InvalidProtocolBufferException e) {
-                return binary(value); // it only starts like an object
             }
+            if (startsWith(value, CborValue.PREFIX)) {
+                return new StoredValue(Format.CBOR, CborValue.decode(value));
+            }
+        } catch (IOException e) {
+            return binary(value); // it only starts like an object
         }
         if (!PlainText.isPrintable(value)) {
             return binary(value);
         }
         String text = new String(value, UTF_8);
+        if (startsWith(value, YAML_PREFIX) && YamlText.parse(text) instanceof JsonObject object && object.has("kind")) {
+            return new StoredValue(Format.YAML, object);
+        }
         JsonElement json = parse(text);
         return json.isJsonObject() || json.isJsonArray()
                 ? new StoredValue(Format.JSON, json)

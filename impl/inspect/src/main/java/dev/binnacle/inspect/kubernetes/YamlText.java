@@ -1,8 +1,11 @@
 package dev.binnacle.inspect.kubernetes;
 
+import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
 import com.google.gson.JsonPrimitive;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -12,7 +15,10 @@ import java.util.regex.Pattern;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
+import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
@@ -20,7 +26,7 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** Writes JSON values as YAML, with sorted fields as {@code kubectl} does. */
+/** Writes JSON values as YAML, with sorted fields as {@code kubectl} does, and reads them. */
 public final class YamlText {
     /** Text that YAML 1.1 or Go's parser would read as a number, date or time. */
     private static final Pattern NUMBER_LIKE = Pattern.compile(
@@ -44,6 +50,29 @@ public final class YamlText {
         StringWriter out = new StringWriter();
         new Yaml(options).serialize(node(value), out);
         return out.toString();
+    }
+
+    /** Reads one document; returns null's element if the text is not YAML, or has what JSON cannot express. */
+    static JsonElement parse(String text) {
+        try {
+            return new Gson().toJsonTree(new Yaml(new JsonConstructor()).load(text));
+        } catch (YAMLException | JsonParseException | IllegalArgumentException e) {
+            return JsonNull.INSTANCE;
+        }
+    }
+
+    /** Keeps times as texts, and refuses aliases of collections, which could contain themselves. */
+    private static final class JsonConstructor extends SafeConstructor {
+        JsonConstructor() {
+            super(withoutAliases());
+            yamlConstructors.put(Tag.TIMESTAMP, yamlConstructors.get(Tag.STR));
+        }
+
+        private static LoaderOptions withoutAliases() {
+            LoaderOptions options = new LoaderOptions();
+            options.setMaxAliasesForCollections(0);
+            return options;
+        }
     }
 
     private static Node node(JsonElement value) {

@@ -25,7 +25,8 @@ class ManifestTest {
                    "creationTimestamp": "2026-01-01T00:00:00Z", "deletionTimestamp": "2026-01-02T00:00:00Z",
                    "annotations": {"deployment.kubernetes.io/revision": "3"}, "labels": {"app": "web"},
                    "ownerReferences": [{"uid": "2"}], "finalizers": ["foregroundDeletion"], "managedFields": []},
-                 "spec": {"replicas": 0, "template": {"metadata": {"creationTimestamp": null}}}, "status": {"replicas": 2}}""";
+                 "spec": {"replicas": 0, "template": {"metadata": {"creationTimestamp": null}}},
+                 "status": {"replicas": 2}}""";
 
         assertThat(manifest(stored)).isEqualTo("""
                 apiVersion: apps/v1
@@ -45,9 +46,11 @@ class ManifestTest {
     @Test
     void a_job_gets_a_new_selector() {
         String stored = """
-                {"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "once", "labels": {"controller-uid": "7"}},
+                {"apiVersion": "batch/v1", "kind": "Job",
+                 "metadata": {"name": "once", "labels": {"controller-uid": "7"}},
                  "spec": {"selector": {"matchLabels": {"batch.kubernetes.io/controller-uid": "7"}},
-                   "template": {"metadata": {"labels": {"batch.kubernetes.io/controller-uid": "7", "app": "once"}}}}}""";
+                   "template": {"metadata": {"labels": {"batch.kubernetes.io/controller-uid": "7",
+                 "app": "once"}}}}}""";
 
         assertThat(manifest(stored)).isEqualTo("""
                 apiVersion: batch/v1
@@ -65,7 +68,8 @@ class ManifestTest {
     @Test
     void text_that_looks_like_another_type_is_quoted() {
         JsonObject values = object("""
-                {"a": "1e3", "b": "yes", "c": "010", "d": "12:30", "e": "0x1f", "f": "10.0.0.1", "g": "1.20", "h": "null",
+                {"a": "1e3", "b": "yes", "c": "010", "d": "12:30", "e": "0x1f", "f": "10.0.0.1",
+                 "g": "1.20", "h": "null",
                  "i": "two\\nlines", "j": "", "on": "web-1", "k": "2026-01-01", "l": "~", "m": "1_000", "n": ".5"}""");
 
         assertThat(YamlText.of(values)).isEqualTo("""
@@ -92,9 +96,11 @@ class ManifestTest {
     @Test
     void differences_name_list_elements_and_leave_out_bookkeeping() {
         JsonObject before = object("""
-                {"metadata": {"resourceVersion": "1"}, "spec": {"containers": [{"name": "a", "image": "x:1"}, {"name": "b"}]}}""");
+                {"metadata": {"resourceVersion": "1"},
+                 "spec": {"containers": [{"name": "a", "image": "x:1"}, {"name": "b"}]}}""");
         JsonObject after = object("""
-                {"metadata": {"resourceVersion": "2"}, "spec": {"containers": [{"name": "a", "image": "x:2"}], "paused": true}}""");
+                {"metadata": {"resourceVersion": "2"},
+                 "spec": {"containers": [{"name": "a", "image": "x:2"}], "paused": true}}""");
 
         assertThat(ObjectDiff.lines(before, after))
                 .containsExactly(
@@ -106,7 +112,8 @@ class ManifestTest {
     @Test
     void values_of_secrets_are_hidden_but_their_changes_are_not() {
         String secret = """
-                {"kind": "Secret", "metadata": {"annotations": {"kubectl.kubernetes.io/last-applied-configuration": "password"}},
+                {"kind": "Secret",
+                 "metadata": {"annotations": {"kubectl.kubernetes.io/last-applied-configuration": "password"}},
                  "data": {"token": "%s"}}""";
         JsonObject before = object(secret.formatted(base64("old secret")));
         JsonObject after = object(secret.formatted(base64("new secret")));
@@ -129,6 +136,7 @@ class ManifestTest {
 
         assertThat(StoredValue.of(new byte[0], stored, EncryptionKeys.NONE).content())
                 .isEqualTo(object("""
-                        {"apiVersion": "example.com/v9", "kind": "New", "metadata": {"name": "a"}, "#2": {"#1": "text", "#2": 5}}"""));
+                        {"apiVersion": "example.com/v9", "kind": "New",
+                         "metadata": {"name": "a"}, "#2": {"#1": "text", "#2": 5}}"""));
     }
 }
