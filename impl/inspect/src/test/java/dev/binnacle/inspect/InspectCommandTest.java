@@ -137,7 +137,8 @@ class InspectCommandTest {
     void a_custom_resource_is_found_by_the_short_name_in_its_definition() throws IOException {
         snapshot = new StateFixture()
                 .put("/registry/apiextensions.k8s.io/customresourcedefinitions/mice.a.test", """
-                        {"spec": {"group": "a.test", "names": {"plural": "mice", "kind": "Mouse", "shortNames": ["mo"]}}}""")
+                        {"spec": {"group": "a.test",
+                         "names": {"plural": "mice", "kind": "Mouse", "shortNames": ["mo"]}}}""")
                 .put("/registry/a.test/mice/shop/jerry", "of a")
                 .put("/registry/b.test/mice/shop/jerry", "of b")
                 .write(directory.resolve("custom.db"));

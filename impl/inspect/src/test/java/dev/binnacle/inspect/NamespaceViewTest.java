@@ -34,7 +34,8 @@ class NamespaceViewTest {
     private void put(String key, String kind, String moreMetadata) {
         String name = key.substring(key.lastIndexOf('/') + 1);
         state.put(key, """
-                {"apiVersion":"v1","kind":"%s","metadata":{"name":"%s","uid":"%s"%s}}""".formatted(kind, name, name, moreMetadata));
+                {"apiVersion":"v1","kind":"%s",
+                 "metadata":{"name":"%s","uid":"%s"%s}}""".formatted(kind, name, name, moreMetadata));
     }
 
     /** Its deletion begins at revision 14. */

@@ -77,7 +77,8 @@ class StoredFormsTest {
         return json("""
                 {data: {%s}, metadata: {managedFields: [
                   {manager: controller, time: t, fieldsV1: {'f:data': {%s}}},
-                  {manager: kubectl, time: t, fieldsV1: {'f:data': {%s}}}]}}""".formatted(data, ofController, ofKubectl));
+                  {manager: kubectl, time: t, fieldsV1: {'f:data': {%s}}}]}}
+                """.formatted(data, ofController, ofKubectl));
     }
 
     @Test
