@@ -56,7 +56,7 @@ public final class LincheckRun {
     public static final class SharedPendingProposals {
         private static final int INITIAL_COUNT = 2;
 
-        private final PendingProposals pendingProposals = new PendingProposals(1, 0, Long.MAX_VALUE);
+        private final PendingProposals pendingProposals = new PendingProposals(1, 0, 1 << 16, Long.MAX_VALUE);
 
         public SharedPendingProposals() {
             for (int i = 0; i < INITIAL_COUNT; i++) {

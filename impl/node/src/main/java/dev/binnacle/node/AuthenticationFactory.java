@@ -16,11 +16,11 @@ import java.util.Optional;
  * Creates what authenticates clients from the flags {@code --auth-token}, {@code --auth-token-ttl} and
  * {@code --bcrypt-cost}.
  */
-final class AuthenticationFactory {
+public final class AuthenticationFactory {
     private AuthenticationFactory() {}
 
     /** Reads the key files, so that an invalid one is reported before the member does anything. */
-    static AuthenticationConfig create(MemberConfig config) throws StartException {
+    public static AuthenticationConfig create(MemberConfig config) throws StartException {
         MemberConfig.AuthSettings auth = config.service().security().auth();
         boolean trustsCertificates = config.service().clientTls().trust().requiresClientCert();
         try {

@@ -15,7 +15,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Starts the server of the client port with the settings of the member. */
-final class EtcdServerFactory {
+public final class EtcdServerFactory {
     private static final Duration NEVER = Duration.ofNanos(Long.MAX_VALUE);
 
     private EtcdServerFactory() {}
@@ -46,7 +46,7 @@ final class EtcdServerFactory {
     }
 
     /** Reads the TLS files, so that an invalid one is reported before the member does anything. */
-    static ServerConfig serverConfig(MemberConfig config) throws StartException {
+    public static ServerConfig serverConfig(MemberConfig config) throws StartException {
         try {
             return readServerConfig(config);
         } catch (IOException | IllegalArgumentException e) {

@@ -4,7 +4,7 @@ import dev.binnacle.backend.LmdbBackend;
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.cli.Main;
 import dev.binnacle.etcd.EtcdServer;
-import dev.binnacle.node.background.HeapGrowthLimit;
+import dev.binnacle.node.agent.Clock;
 import dev.binnacle.node.config.ConfigException;
 import dev.binnacle.node.config.ConfigLoader;
 import dev.binnacle.node.config.ConfigLoader.LoadedConfig;
@@ -12,6 +12,7 @@ import dev.binnacle.node.config.EtcdVersion;
 import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.config.PlainFlags;
 import dev.binnacle.node.config.StartException;
+import dev.binnacle.node.jvm.HeapGrowthLimit;
 import dev.binnacle.node.log.LogSetup;
 import dev.binnacle.tls.HostNames;
 import java.io.PrintStream;
@@ -20,17 +21,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs one member in this process, until it stops or gets a signal. {@link ServerCommand} lists the exit codes. */
 public final class MemberProcess {
     private static final Logger LOG = LoggerFactory.getLogger(MemberProcess.class);
-    private static final long PUBLISH_TIMEOUT_S = 5;
-
-    private volatile boolean isStoppedBySignal;
 
     private MemberProcess() {}
 
@@ -59,7 +55,7 @@ public final class MemberProcess {
         }
         LogSetup.apply(loaded.config().service().logging());
         loaded.warnings().forEach(LOG::warn);
-        return new MemberProcess().runMember(loaded.config());
+        return runMember(loaded.config());
     }
 
     static int reportInvalidConfig(ConfigException exception, PrintStream err) {
@@ -75,7 +71,7 @@ public final class MemberProcess {
                 + System.getProperty("os.arch") + "\n";
     }
 
-    private int runMember(MemberConfig config) throws InterruptedException {
+    private static int runMember(MemberConfig config) {
         // Beside the opening of the log. If one of these fails, its first real use reports that.
         CompletableFuture<?> initialized = CompletableFuture.runAsync(
                         () -> {
@@ -84,72 +80,48 @@ public final class MemberProcess {
                         },
                         task -> new Thread(task, "warm-up").start())
                 .exceptionally(failure -> null);
-        Node node;
+        SystemEnvironment environment;
         try {
-            node = Node.start(config);
+            environment = new SystemEnvironment(config, Clock.SYSTEM);
         } catch (StartException e) {
             LOG.error("cannot start: {}", e.getMessage());
             LOG.debug("the cause", e);
             return ExitCodes.FAILURE;
         }
-        CountDownLatch closed = new CountDownLatch(1);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> closeOnSignal(node, closed), "stop"));
-        initialized.join();
-        if (node.isRejoining() && Boolean.getBoolean(HeapGrowthLimit.PROPERTY)) {
-            // Otherwise the next collections copy all objects of the start, when the quorum may need this member.
-            System.gc();
-        }
-        Node.Termination termination = serve(node, () -> reportReady(config));
-        if (isStoppedBySignal) {
-            closed.await(); // the shutdown hook closes the node, and the process ends with the exit code of the signal
-            return ExitCodes.SUCCESS;
-        }
-        if (termination.exitCode() == ExitCodes.SUCCESS) {
-            LOG.info("stopping: {}", termination.reason());
-        } else {
-            LOG.error("stopping: {}", termination.reason());
-        }
-        node.close();
-        return termination.exitCode();
+        CompletableFuture<Void> started = new CompletableFuture<>();
+        Member member = Member.start(config, environment, new Member.Listener() {
+            @Override
+            public void onStarted(boolean isRejoining) {
+                started.complete(null);
+                initialized.join();
+                if (isRejoining && Boolean.getBoolean(HeapGrowthLimit.PROPERTY)) {
+                    // Otherwise the next collections copy all objects of the start, when the quorum may need this
+                    // member.
+                    System.gc();
+                }
+            }
+
+            @Override
+            public void onReady() {
+                reportReady(config);
+            }
+        });
+        // Until then a signal ends the process at once: opening a large store cannot be interrupted.
+        var unused = started.thenRun(
+                () -> Runtime.getRuntime().addShutdownHook(new Thread(() -> stopOnSignal(member), "stop")));
+        // After a signal, System.exit waits for the hook, and the process ends with the exit code of the signal.
+        return member.termination().toCompletableFuture().join().exitCode();
     }
 
-    private void closeOnSignal(Node node, CountDownLatch closed) {
-        if (!node.termination().toCompletableFuture().isDone()) {
-            isStoppedBySignal = true;
-            node.close();
-            closed.countDown();
+    private static void stopOnSignal(Member member) {
+        CompletableFuture<Termination> termination = member.termination().toCompletableFuture();
+        if (!termination.isDone()) {
+            member.stop();
+            termination.join();
             if (ProcessHandle.current().pid() == 1) {
                 Runtime.getRuntime().halt(ExitCodes.SUCCESS);
             }
         }
-    }
-
-    /**
-     * Accepts calls of clients once this member is published, and waits until the node terminates. A member without a
-     * leader accepts them after some seconds, too: serializable reads and snapshots need no quorum. One that has still
-     * to receive the data of its cluster does not.
-     */
-    public static Node.Termination serve(Node node, Runnable onReady) {
-        CompletableFuture<Node.Termination> termination = node.termination().toCompletableFuture();
-        CompletableFuture<Object> published =
-                CompletableFuture.anyOf(node.published().toCompletableFuture(), termination);
-        boolean isPublished = published
-                .thenApply(result -> true)
-                .completeOnTimeout(false, PUBLISH_TIMEOUT_S, TimeUnit.SECONDS)
-                .join();
-        if (!isPublished) {
-            LOG.warn("timed out waiting for the cluster: until it has a leader, this member serves only serializable"
-                    + " reads and snapshots");
-        }
-        if (!node.knowsCluster()) {
-            published.join();
-        }
-        if (!termination.isDone()) {
-            node.acceptCalls();
-            LOG.info("ready to serve client requests");
-            onReady.run();
-        }
-        return termination.join();
     }
 
     private static void reportReady(MemberConfig config) {

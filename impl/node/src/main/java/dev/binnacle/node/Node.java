@@ -1,26 +1,20 @@
 package dev.binnacle.node;
 
-import dev.binnacle.backend.BackendException;
-import dev.binnacle.etcd.EtcdServer;
-import dev.binnacle.etcd.ServerConfig;
 import dev.binnacle.etcd.rpc.MetricFactory;
-import dev.binnacle.etcd.token.AuthenticationConfig;
-import dev.binnacle.node.agent.AgentThread;
+import dev.binnacle.node.agent.AgentRunner;
+import dev.binnacle.node.agent.Clock;
 import dev.binnacle.node.agent.EventLoopAgentRunner;
 import dev.binnacle.node.agent.WakeupSignal;
+import dev.binnacle.node.agent.Worker;
 import dev.binnacle.node.background.AutoCompaction;
 import dev.binnacle.node.background.ClusterVersionProposer;
 import dev.binnacle.node.background.FirstElection;
-import dev.binnacle.node.background.HeapGrowthLimit;
-import dev.binnacle.node.background.HeapMonitor;
 import dev.binnacle.node.background.LeaderLeases;
-import dev.binnacle.node.background.ManyKeysMark;
 import dev.binnacle.node.background.MemberPublisher;
 import dev.binnacle.node.background.MembershipMonitor;
 import dev.binnacle.node.background.RequestTimeouts;
 import dev.binnacle.node.background.RevisionCompactor;
 import dev.binnacle.node.background.WatchProgressTimer;
-import dev.binnacle.node.config.DataDir;
 import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.config.StartException;
 import dev.binnacle.node.consensus.ConsensusClient;
@@ -29,14 +23,13 @@ import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.consensus.LeaderRequests;
 import dev.binnacle.node.consensus.MemoryLimits;
 import dev.binnacle.node.consensus.PendingProposals;
+import dev.binnacle.node.consensus.RequestDeadlines;
 import dev.binnacle.node.consensus.TransferWaiters;
 import dev.binnacle.node.consensus.agent.CommitIndexCoalescer;
 import dev.binnacle.node.consensus.agent.ConsensusAgent;
 import dev.binnacle.node.consensus.agent.CoreDriver;
-import dev.binnacle.node.consensus.agent.LogLostException;
 import dev.binnacle.node.consensus.agent.OutputDispatcher;
 import dev.binnacle.node.consensus.agent.RequestQueues;
-import dev.binnacle.node.consensus.agent.TraceFile;
 import dev.binnacle.node.corruption.CorruptionChecks;
 import dev.binnacle.node.corruption.MemberHash;
 import dev.binnacle.node.member.LeadershipRelease;
@@ -68,39 +61,32 @@ import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.storage.StorageBackend;
 import dev.binnacle.transport.PeerStats;
-import dev.binnacle.transport.TransportConfig;
-import dev.binnacle.wal.format.WalException;
 import dev.binnacle.wal.log.RecoveredLog;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One member of a cluster. This class creates its parts and connects them; it starts and stops them in the right order.
- */
-public final class Node implements AutoCloseable {
+/** A running member. This class creates its parts and connects them; it starts and stops them in the right order. */
+final class Node {
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
     private static final int TICKS_PER_HEARTBEAT = 2;
-    private static final int EXIT_FAILED = 2;
-    private static final long MANY_KEYS = 1_000_000;
-    private static final long STOP_TIMEOUT_MS = 7_000;
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(7);
     private static final long NS_PER_MS = 1_000_000L;
 
     private final MemberConfig config;
     private final MemberStorage storage;
-    private final MemoryLimits memoryLimits =
-            MemoryLimits.ofHeap(Runtime.getRuntime().maxMemory());
-    private final CompletableFuture<Termination> termination = new CompletableFuture<>();
+    private final MemberEnvironment environment;
+    private final Clock clock;
+    private final MemoryLimits memoryLimits;
+    private final RequestDeadlines deadlines;
+    private final CompletableFuture<Termination> failure = new CompletableFuture<>();
     private final PrometheusRegistry registry = new PrometheusRegistry();
 
     private final WakeupSignal walSignal = new WakeupSignal();
@@ -113,7 +99,7 @@ public final class Node implements AutoCloseable {
     private final PeerNetwork peers;
     private final WalAgent wal;
     private final StoreAgent store;
-    private final ConsensusInbox inbox = new ConsensusInbox(consensusSignal);
+    private final ConsensusInbox inbox;
     private final ConsensusState consensusState;
     private final ConsensusClient consensus;
     private final SnapshotWorker snapshotWorker;
@@ -122,21 +108,26 @@ public final class Node implements AutoCloseable {
     private final CorruptionChecks corruptionChecks;
     private final MemberPublisher publisher;
 
-    private List<AgentThread> threads = List.of();
-    private @Nullable EventLoopAgentRunner consensusRunner;
-    private @Nullable EtcdServer etcdServer;
+    private List<AgentRunner> diskAgents = List.of();
+    private @Nullable AgentRunner consensusRunner;
+    private Network.@Nullable ClientPort clientPort;
 
-    /** Why a member stopped, and the exit code for its process. */
-    public record Termination(int exitCode, String reason) {}
-
-    private Node(MemberConfig config, MemberStorage storage, TraceFile trace, LongSupplier leaseClockNs) {
+    private Node(MemberConfig config, MemberEnvironment environment, MemberStorage storage) {
         this.config = config;
+        this.environment = environment;
+        this.clock = environment.clock();
+        this.memoryLimits = environment.memoryLimits();
+        this.deadlines = new RequestDeadlines(clock, requestTimeoutNs());
+        this.inbox = new ConsensusInbox(memoryLimits.queuedCountMax(), consensusSignal);
         this.storage = storage.withoutEntries();
         long memberId = storage.identity().memberId();
         // Sequence numbers start above those of the time before a restart: a member handles less than 2^20 proposals
         // per ms.
-        this.pendingProposals =
-                new PendingProposals(memberId, System.currentTimeMillis() << 20, memoryLimits.pendingSizeBytesMax());
+        this.pendingProposals = new PendingProposals(
+                memberId,
+                clock.wallTimeMs() << 20,
+                2 * memoryLimits.queuedCountMax(),
+                memoryLimits.pendingSizeBytesMax());
         this.peers = new PeerNetwork(memberId, Duration.ofNanos(requestTimeoutNs()));
         this.wal = new WalAgent(
                 storage.wal(),
@@ -150,22 +141,28 @@ public final class Node implements AutoCloseable {
                 new StoreConfig(config.cluster().learnersMax(), memoryLimits.responseSizeBytesMax()),
                 pendingProposals,
                 storeSignal,
-                new SlowApplyMonitor(registry, config.timing().slowApplyMs()));
-        Consensus core = trace.startCore(raftConfig(memberId), storage.recovered(), store.appliedIndex());
-        this.consensusState = new ConsensusState(core.status());
-        this.leaderRequests = new LeaderRequests(consensusState, requestTimeoutNs());
+                new SlowApplyMonitor(registry, config.timing().slowApplyMs()),
+                clock);
+        Consensus core =
+                environment.coreFactory().startCore(raftConfig(memberId), storage.recovered(), store.appliedIndex());
+        this.consensusState = new ConsensusState(core.status(), clock);
+        this.leaderRequests = new LeaderRequests(consensusState, deadlines);
         this.consensus = new ConsensusClient(
                 pendingProposals,
                 transferWaiters,
                 inbox,
                 () -> consensusState.commitIndex() - store.appliedIndex(),
-                requestTimeoutNs());
+                deadlines);
         this.snapshotWorker = new SnapshotWorker(
-                DataDir.of(config).member(), store, wal, inbox, consensusState, new SnapshotMetrics(registry));
+                newWorker("snapshot"), store, wal, inbox, consensusState, new SnapshotMetrics(registry));
         this.consensusAgent = createConsensusAgent(core);
-        this.localMember = createLocalMember(leaseClockNs);
-        this.corruptionChecks =
-                new CorruptionChecks(localMember, peers, config.storage().corruptionChecks(), this::proposeAsRoot);
+        this.localMember = createLocalMember();
+        this.corruptionChecks = new CorruptionChecks(
+                localMember,
+                peers,
+                config.storage().corruptionChecks(),
+                this::proposeAsRoot,
+                newWorker("corruption-check"));
         this.publisher = new MemberPublisher(
                 new Command.PublishMember(
                         memberId,
@@ -178,41 +175,21 @@ public final class Node implements AutoCloseable {
         addBackgroundWork();
     }
 
-    /**
-     * Opens the files, joins the cluster and opens the ports. Clients are served after {@link #acceptCalls}; the next
-     * step is {@link #published}. Whatever can be wrong in the configuration is reported before the member joins.
-     */
-    public static Node start(MemberConfig config) throws StartException {
-        return start(config, System::nanoTime);
-    }
-
-    /** Like {@link #start(MemberConfig)}, with the monotonic clock by which leases expire. */
-    public static Node start(MemberConfig config, LongSupplier leaseClockNs) throws StartException {
-        TransportConfig transportConfig = TlsConfigMapper.transportConfig(config, 0, 0);
-        AuthenticationConfig authentication = AuthenticationFactory.create(config);
-        ServerConfig serverConfig = EtcdServerFactory.serverConfig(config);
-        PortCheck.requireFree(config);
-        TraceFile trace = TraceFile.open();
-        MemberStorage storage = MemberStorage.open(config, transportConfig);
-        Node node = new Node(config, storage, trace, leaseClockNs);
+    /** Takes over {@code storage}, and closes it if this fails. The next steps are {@link #connect} and {@link #start}. */
+    static Node assemble(MemberConfig config, MemberEnvironment environment, MemberStorage storage) {
         try {
-            node.defragmentIfWorthIt();
-            node.startPeerNetwork();
-            boolean hasData = storage.initialMembers().isEmpty();
-            if (hasData && config.storage().corruptionChecks().atStart()) {
-                node.corruptionChecks.checkAtStart();
-            }
-            node.startAgents();
-            node.etcdServer =
-                    EtcdServerFactory.start(config, serverConfig, authentication, node.localMember, node.registry);
-            return node;
-        } catch (StartException | RuntimeException e) {
-            node.close();
+            return new Node(config, environment, storage);
+        } catch (RuntimeException e) {
+            storage.close();
             throw e;
         }
     }
 
-    private void defragmentIfWorthIt() {
+    private Worker newWorker(String name) {
+        return new Worker(environment.scheduler().newExecutor(name), this::onFailure);
+    }
+
+    CompletionStage<Void> defragmentIfWorthIt() {
         StorageBackend.Size size = storage.backend().size();
         long freeBytes = size.fileBytes() - size.usedBytes();
         long minBytes = config.storage().backend().defragmentBytesMin();
@@ -223,9 +200,10 @@ public final class Node implements AutoCloseable {
                     .addKeyValue("bootstrap-defrag-threshold-bytes", minBytes)
                     .log(isWorthIt ? "defragmenting the database" : "skipping defragmentation");
             if (isWorthIt) {
-                storage.backend().defragment().join();
+                return storage.backend().defragment();
             }
         }
+        return CompletableFuture.completedFuture(null);
     }
 
     private int electionTicks() {
@@ -238,7 +216,7 @@ public final class Node implements AutoCloseable {
                 new RaftConfig.Timing(TICKS_PER_HEARTBEAT, electionTicks, Math.max(1, electionTicks / 2));
         return new RaftConfig(
                 memberId,
-                System.nanoTime() ^ memberId,
+                environment.random().nextLong(),
                 timing,
                 memoryLimits.raftLimits(),
                 config.timing().usesPreVote(),
@@ -260,22 +238,22 @@ public final class Node implements AutoCloseable {
                 pendingProposals,
                 new ReconfigurationRules(config.cluster().learnersMax()),
                 peers::refuseProposals,
-                requestTimeoutNs());
-        CommitIndexCoalescer transport = new CommitIndexCoalescer(peers::send, System::nanoTime, task -> {
+                deadlines);
+        CommitIndexCoalescer transport = new CommitIndexCoalescer(peers::send, clock::nowNs, task -> {
             var unused = peers.eventLoop().schedule(task, CommitIndexCoalescer.DELAY_NS, TimeUnit.NANOSECONDS);
         });
         HeartbeatMonitor heartbeats = new HeartbeatMonitor(
-                new MetricFactory(registry), config.timing().heartbeatMs(), System::nanoTime, transport);
+                new MetricFactory(registry), config.timing().heartbeatMs(), clock::nowNs, transport);
         OutputDispatcher outputs =
                 new OutputDispatcher(wal, store, snapshotWorker, heartbeats, consensusState, requests);
         CoreDriver driver =
                 new CoreDriver(core, outputs, consensusState, wal, store, memoryLimits.unappliedSizeBytesMax());
-        return new ConsensusAgent(driver, requests, inbox, consensusState, tickNs());
+        return new ConsensusAgent(driver, requests, inbox, consensusState, clock, tickNs());
     }
 
-    private LocalMember createLocalMember(LongSupplier leaseClockNs) {
+    private LocalMember createLocalMember() {
         LeaderLeases leases = new LeaderLeases(
-                leaseClockNs,
+                clock::leaseTimeNs,
                 config.timing().electionMs(),
                 (term, revoke) -> consensus.proposeOnceInTerm(
                         term, store.view().authState().asRoot(revoke)));
@@ -316,10 +294,13 @@ public final class Node implements AutoCloseable {
                 storage.identity().memberId(),
                 config.storage().quotaBytes(),
                 () -> store.backend().size(),
-                this::proposeAsRoot);
-        List<Path> directories =
-                List.of(config.directories().dataDir(), config.directories().walDir());
-        return new StoreRequests(store, compactor, quota, DiskSpaceLimit.of(directories, this::isNeededForQuorum));
+                this::proposeAsRoot,
+                clock);
+        return new StoreRequests(
+                store,
+                compactor,
+                quota,
+                new DiskSpaceLimit(environment.files()::hasFreeSpace, this::isNeededForQuorum, clock));
     }
 
     private boolean isNeededForQuorum() {
@@ -359,11 +340,7 @@ public final class Node implements AutoCloseable {
         store.addObserver(firstElection());
         store.addObserver(new PeerMetrics(registry, storage.identity().memberId(), peers::stats));
         store.addObserver(publisher);
-        store.addObserver(new HeapMonitor());
-        if (Boolean.getBoolean(HeapGrowthLimit.PROPERTY)) {
-            store.addObserver(new HeapGrowthLimit(Runtime.getRuntime()::totalMemory, System::gc));
-        }
-        store.addObserver(new ManyKeysMark(DataDir.of(config).manyKeysMark(), MANY_KEYS));
+        environment.newMonitors().forEach(store::addObserver);
         consensusState.addListener(transferWaiters);
         consensusState.addListener((before, now) -> store.execute(agent -> leaderRequests.onLeaderChange()));
         store.addObserver(corruptionChecks);
@@ -379,16 +356,15 @@ public final class Node implements AutoCloseable {
                 requestTimeoutNs()));
         store.addObserver(new ClusterVersionProposer(consensusState, this::proposeAsRoot));
         store.addObserver(new MembershipMonitor(
-                storage.identity().memberId(), consensusState, peers::setMembers, this::onRemoval));
+                storage.identity().memberId(), consensusState, clock, peers::setMembers, this::onRemoval));
     }
 
     private void proposeAsRoot(Command command) {
         consensus.proposeOnce(store.view().authState().asRoot(command));
     }
 
-    private void startPeerNetwork() throws StartException {
-        TransportConfig transportConfig = TlsConfigMapper.transportConfig(
-                config, storage.identity().memberId(), storage.identity().clusterId());
+    /** Opens the peer port. Completes when the data was compared with that of the other members, if the flags ask for it. */
+    CompletionStage<Void> connect() throws StartException {
         PeerRequestHandler handler = new PeerRequestHandler(
                 localMember,
                 localMember,
@@ -396,33 +372,34 @@ public final class Node implements AutoCloseable {
                 this::onRemoval,
                 corruptionChecks.hasher(),
                 (view, revision) -> MemberHash.of(view, revision).encode());
-        try {
-            peers.start(transportConfig, handler);
-        } catch (IOException e) {
-            throw StartException.of("peer port: ", e);
-        }
+        peers.start(environment.network().openPeerPort(storage.identity(), handler));
         List<ClusterMember> members = store.view().members();
         peers.setMembers(members.isEmpty() ? storage.initialMembers() : members);
+        boolean checksData = storage.initialMembers().isEmpty()
+                && config.storage().corruptionChecks().atStart();
+        return checksData ? corruptionChecks.checkAtStart() : CompletableFuture.completedFuture(null);
     }
 
-    private void startAgents() {
-        storage.backend().failure().thenAccept(this::onDatabaseFailure);
-        threads = List.of(
-                new AgentThread("wal", walSignal, this::onAgentFailure, wal),
-                new AgentThread("store", storeSignal, this::onAgentFailure, store));
-        threads.forEach(AgentThread::start);
+    /** Starts the agents and opens the client port. Clients are served after {@link #acceptCalls}. */
+    void start() throws StartException {
+        var unused = storage.backend().failure().thenAccept(this::onFailure);
+        diskAgents = List.of(
+                environment.scheduler().newRunner("store", storeSignal, this::onFailure, store),
+                environment.scheduler().newRunner("wal", walSignal, this::onFailure, wal));
+        diskAgents.forEach(AgentRunner::start);
         consensusRunner =
-                new EventLoopAgentRunner(peers.eventLoop(), consensusSignal, this::onAgentFailure, consensusAgent);
+                new EventLoopAgentRunner(peers.eventLoop(), clock, consensusSignal, this::onFailure, consensusAgent);
         consensusRunner.start();
+        clientPort = environment.network().openClientPort(localMember, registry);
     }
 
     /** Completes when the name and client URLs of this member are replicated. */
-    public CompletionStage<Boolean> published() {
+    CompletionStage<Boolean> published() {
         return publisher.published();
     }
 
     /** Whether this member knows its cluster, from its data or as one of the initial members. */
-    public boolean knowsCluster() {
+    boolean knowsCluster() {
         return !store.view().members().isEmpty();
     }
 
@@ -432,93 +409,55 @@ public final class Node implements AutoCloseable {
     }
 
     /** Serves gRPC and JSON calls from now on. Until then the client port has only health checks and metrics. */
-    public void acceptCalls() {
-        if (etcdServer != null) {
-            etcdServer.acceptCalls();
+    void acceptCalls() {
+        if (clientPort != null) {
+            clientPort.acceptCalls();
         }
     }
 
-    /** Completes when the member has stopped by itself or {@link #close} is called. */
-    public CompletionStage<Termination> termination() {
-        return termination;
+    /** Completes when this member cannot or must not go on. It still has to be stopped. */
+    CompletionStage<Termination> failure() {
+        return failure;
     }
 
-    private void onAgentFailure(Throwable failure) {
-        // The command that runs the member logs the reason. Only failures that are bugs need a stack trace.
-        if (!(failure instanceof WalException || failure instanceof LogLostException)) {
-            LOG.error("an agent has failed and the member stops: {}", messageOf(failure), failure);
-        }
-        termination.complete(new Termination(EXIT_FAILED, messageOf(failure)));
-    }
-
-    private void onDatabaseFailure(BackendException failure) {
-        LOG.error("cannot write the database any more and the member stops: {}", failure.getMessage());
-        termination.complete(new Termination(EXIT_FAILED, messageOf(failure)));
-    }
-
-    private static String messageOf(Throwable failure) {
-        return failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
-    }
-
-    private void stopConsensus() {
-        try {
-            if (consensusRunner != null) {
-                consensusRunner.stop(STOP_TIMEOUT_MS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    private void onFailure(Throwable cause) {
+        failure.complete(Termination.ofFailure(cause));
     }
 
     private void onRemoval() {
-        termination.complete(new Termination(0, "this member was removed from the cluster"));
-    }
-
-    private void releaseLeadership() {
-        try {
-            new LeadershipRelease(consensusState, consensus, peers)
-                    .run(config.timing().electionMs());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        failure.complete(Termination.REMOVED);
     }
 
     /**
-     * Transfers leadership while all clients are still served. Then stops serving clients and peers, and then the agents
-     * in the reverse order of their start.
+     * Stops serving clients, then peers, then the state machine and the log. Runs and completes on {@code worker}.
+     *
+     * @param isGraceful whether leadership is transferred first, and calls in progress may end
      */
-    @Override
-    public void close() {
-        termination.complete(new Termination(0, "asked to stop"));
-        releaseLeadership();
-        stop(Duration.ofNanos(requestTimeoutNs())); // as in etcd
-    }
-
-    /** Stops without transferring leadership, and cancels the calls in progress. */
-    public void closeNow() {
-        termination.complete(new Termination(0, "asked to stop"));
-        stop(Duration.ZERO);
-    }
-
-    private void stop(Duration gracePeriod) {
-        if (etcdServer != null) {
-            etcdServer.stop(gracePeriod);
+    CompletionStage<Void> stop(Worker worker, boolean isGraceful) {
+        CompletableFuture<Boolean> released = isGraceful
+                ? new LeadershipRelease(consensusState, consensus, peers)
+                        .run(worker, Duration.ofMillis(config.timing().electionMs()))
+                : CompletableFuture.completedFuture(false);
+        Duration gracePeriod = isGraceful ? Duration.ofNanos(requestTimeoutNs()) : Duration.ZERO; // as in etcd
+        CompletableFuture<?> stopped = released.thenCompose(done ->
+                        clientPort == null ? CompletableFuture.completedFuture(null) : clientPort.stop(gracePeriod))
+                .thenComposeAsync(done -> stop(consensusRunner, worker), worker)
+                .thenRun(peers::close);
+        for (AgentRunner agent : diskAgents) {
+            stopped = stopped.thenCompose(done -> stop(agent, worker));
         }
-        corruptionChecks.close();
-        stopConsensus();
-        peers.close();
-        try {
-            for (int i = threads.size() - 1; i >= 0; i--) {
-                threads.get(i).stop(STOP_TIMEOUT_MS);
+        return stopped.thenRun(() -> {
+            pendingProposals.failAll(RequestFailure.STOPPED);
+            corruptionChecks.close();
+            snapshotWorker.close();
+            if (diskAgents.isEmpty()) {
+                storage.close();
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        pendingProposals.failAll(RequestFailure.STOPPED);
-        snapshotWorker.close();
-        if (threads.isEmpty()) {
-            storage.backend().close();
-            storage.wal().close();
-        }
+        });
+    }
+
+    /** An agent whose disk hangs does not keep the process alive. */
+    private static CompletableFuture<Boolean> stop(@Nullable AgentRunner agent, Worker worker) {
+        return agent == null ? CompletableFuture.completedFuture(true) : worker.await(agent.stop(), STOP_TIMEOUT);
     }
 }

@@ -1,12 +1,10 @@
 package dev.binnacle.etcd.auth;
 
+import dev.binnacle.etcd.service.ServiceEnvironment;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ExecutorService;
+import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 
@@ -29,21 +27,15 @@ public final class PasswordHasher implements Executor, AutoCloseable {
     private static final int QUEUED_MAX = 1_000;
 
     private final int cost;
-    private final SecureRandom random = new SecureRandom();
-    private final ThreadPoolExecutor pool;
+    private final RandomGenerator random;
+    private final ExecutorService pool;
 
     /** @param cost binary logarithm of the number of rounds */
-    public PasswordHasher(int cost) {
+    public PasswordHasher(int cost, ServiceEnvironment environment) {
         this.cost = cost;
-        AtomicInteger number = new AtomicInteger();
-        int threads = Math.min(Runtime.getRuntime().availableProcessors(), THREADS_MAX);
-        pool = new ThreadPoolExecutor(
-                threads, threads, 10, TimeUnit.SECONDS, new ArrayBlockingQueue<>(QUEUED_MAX), task -> {
-                    Thread thread = new Thread(task, "etcd-password-" + number.incrementAndGet());
-                    thread.setDaemon(true);
-                    return thread;
-                });
-        pool.allowCoreThreadTimeOut(true);
+        this.random = environment.random();
+        int threadCount = Math.min(Runtime.getRuntime().availableProcessors(), THREADS_MAX);
+        this.pool = environment.pools().create("etcd-password", threadCount, QUEUED_MAX);
     }
 
     /** Runs {@code task}, which hashes or checks a password, on the thread pool. */

@@ -16,9 +16,10 @@ import dev.binnacle.store.StoreError;
 import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.mvcc.View;
 import io.grpc.Status;
-import java.security.SecureRandom;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Exchanges a user name and a password for a token. */
 public final class PasswordLogin {
@@ -32,10 +33,11 @@ public final class PasswordLogin {
     private final CommandRunner commandRunner;
     private final TokenProvider tokenProvider;
     private final PasswordHasher passwordHasher;
-    private final SecureRandom random = new SecureRandom();
+    private final RandomGenerator random;
 
     public PasswordLogin(ServiceContext context, TokenProvider tokenProvider, PasswordHasher passwordHasher) {
         this.member = context.member();
+        this.random = context.random();
         this.responseMapper = context.responseMapper();
         this.commandRunner = context.commandRunner();
         this.tokenProvider = tokenProvider;
@@ -114,7 +116,8 @@ public final class PasswordLogin {
     }
 
     private String randomTokenPrefix() {
-        return random.ints(TOKEN_PREFIX_LENGTH, 0, LETTERS.length())
+        return IntStream.generate(() -> random.nextInt(LETTERS.length()))
+                .limit(TOKEN_PREFIX_LENGTH)
                 .mapToObj(LETTERS::charAt)
                 .map(String::valueOf)
                 .collect(Collectors.joining());

@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,12 +57,14 @@ public final class KeyQueue {
     private final MemberApi member;
     private final CommandRunner commandRunner;
     private final ReadExecutor readExecutor;
+    private final RandomGenerator random;
     private final ScheduledExecutorService scheduler;
 
     public KeyQueue(ServiceContext context, ReadExecutor readExecutor, ScheduledExecutorService scheduler) {
         this.member = context.member();
         this.commandRunner = context.commandRunner();
         this.readExecutor = readExecutor;
+        this.random = context.random();
         this.scheduler = scheduler;
     }
 
@@ -163,7 +166,7 @@ public final class KeyQueue {
                 putKey(request.leaseId);
                 return;
             }
-            long leaseId = LeaseService.randomId();
+            long leaseId = LeaseService.randomId(random);
             runCommand(new Command.LeaseGrant(leaseId, SESSION_TTL_SECONDS), (revision, granted) -> {
                 cleanup = new Command.LeaseRevoke(leaseId);
                 if (call.isClosed()) {

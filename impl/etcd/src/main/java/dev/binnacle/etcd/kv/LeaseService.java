@@ -35,18 +35,17 @@ import dev.binnacle.store.mvcc.View.LeaseInfo;
 import dev.binnacle.store.request.LeaseTimes;
 import dev.binnacle.store.request.RequestFailure;
 import io.grpc.ServerServiceDefinition;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 
 /** etcd's Lease service. */
 public final class LeaseService {
     /** Size of a lease in etcd's quota check. */
     private static final long GRANT_COST_BYTES = 64;
 
-    private static final SecureRandom RANDOM = new SecureRandom();
-
     private final MemberApi member;
+    private final RandomGenerator random;
     private final ResponseMapper responseMapper;
     private final CommandRunner commandRunner;
     private final RequestValidator rules;
@@ -54,6 +53,7 @@ public final class LeaseService {
 
     public LeaseService(ServiceContext context, RequestValidator rules, long ttlSecondsMin) {
         this.member = context.member();
+        this.random = context.random();
         this.responseMapper = context.responseMapper();
         this.commandRunner = context.commandRunner();
         this.rules = rules;
@@ -79,7 +79,7 @@ public final class LeaseService {
         if (error.isPresent()) {
             throw RequestMapper.invalidRequest(error.get());
         }
-        long leaseId = request.getID() == 0 ? randomId() : request.getID();
+        long leaseId = request.getID() == 0 ? randomId(random) : request.getID();
         commandRunner.run(
                 call.withPrincipal(new Command.LeaseGrant(leaseId, Math.max(request.getTTL(), ttlSecondsMin))),
                 request.getSerializedSize(),
@@ -93,10 +93,10 @@ public final class LeaseService {
     }
 
     /** An ID for a lease whose request has none. */
-    public static long randomId() {
+    public static long randomId(RandomGenerator random) {
         long id;
         do {
-            id = RANDOM.nextLong() & Long.MAX_VALUE;
+            id = random.nextLong() & Long.MAX_VALUE;
         } while (id == 0);
         return id;
     }

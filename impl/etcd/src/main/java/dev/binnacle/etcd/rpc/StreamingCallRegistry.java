@@ -1,16 +1,20 @@
 package dev.binnacle.etcd.rpc;
 
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** All open streaming calls, so that they can be ended when the leader is lost or the server stops. */
 public final class StreamingCallRegistry {
-    private final Set<StreamingCall<?>> streams = ConcurrentHashMap.newKeySet();
+    private final AtomicLong nextNumber = new AtomicLong();
+    // By number, so that their order does not depend on addresses in memory.
+    private final Map<Long, StreamingCall<?>> streams = new ConcurrentHashMap<>();
     private volatile boolean isStopped;
 
     void add(StreamingCall<?> stream) {
-        streams.add(stream);
-        stream.onClose(() -> streams.remove(stream));
+        long number = nextNumber.getAndIncrement();
+        streams.put(number, stream);
+        stream.onClose(() -> streams.remove(number));
         if (isStopped) {
             stream.closeAsync(EtcdErrors.STOPPED);
         }
@@ -18,7 +22,7 @@ public final class StreamingCallRegistry {
 
     /** Ends the streams whose clients require a leader. */
     void closeRequiringLeader() {
-        for (StreamingCall<?> stream : streams) {
+        for (StreamingCall<?> stream : streams.values()) {
             if (stream.requiresLeader()) {
                 stream.closeAsync(EtcdErrors.NO_LEADER);
             }
@@ -28,6 +32,6 @@ public final class StreamingCallRegistry {
     /** Ends all streams, including those that are opened later. */
     public void closeAll() {
         isStopped = true;
-        streams.forEach(stream -> stream.closeAsync(EtcdErrors.STOPPED));
+        streams.values().forEach(stream -> stream.closeAsync(EtcdErrors.STOPPED));
     }
 }

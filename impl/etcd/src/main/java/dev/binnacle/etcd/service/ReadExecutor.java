@@ -8,11 +8,8 @@ import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.mvcc.View;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -25,26 +22,19 @@ public final class ReadExecutor implements AutoCloseable, Executor {
     private static final int WAITING_MAX = 10_000;
     private static final long SMALL_LIMIT_MAX = 100;
 
-    private final ThreadPoolExecutor pool = newPool("etcd-read-", THREADS);
-    private final ThreadPoolExecutor largeReads = newPool("etcd-large-read-", 1);
+    private final ExecutorService pool;
+    private final ExecutorService largeReads;
+
+    public ReadExecutor(ServiceEnvironment.ThreadPools pools) {
+        this.pool = pools.create("etcd-read", THREADS, WAITING_MAX);
+        this.largeReads = pools.create("etcd-large-read", 1, WAITING_MAX);
+    }
 
     /** A read that can be repeated. */
     @FunctionalInterface
     public interface ViewReader {
         /** @param limit must be applied to the view that is read */
         StoreResponse read(UnaryOperator<View> limit);
-    }
-
-    private static ThreadPoolExecutor newPool(String name, int threadCount) {
-        AtomicInteger number = new AtomicInteger();
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                threadCount, threadCount, 10, TimeUnit.SECONDS, new ArrayBlockingQueue<>(WAITING_MAX), task -> {
-                    Thread thread = new Thread(task, name + number.incrementAndGet());
-                    thread.setDaemon(true);
-                    return thread;
-                });
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
     }
 
     public void run(RangeQuery query, UnaryCall<?> call, ViewReader reader, Consumer<StoreResponse> next) {
@@ -89,7 +79,7 @@ public final class ReadExecutor implements AutoCloseable, Executor {
         runIn(pool, call, read);
     }
 
-    private static void runIn(ThreadPoolExecutor threads, UnaryCall<?> call, Runnable read) {
+    private static void runIn(ExecutorService threads, UnaryCall<?> call, Runnable read) {
         if (threads.isShutdown()) {
             call.fail(EtcdErrors.STOPPED);
         } else {

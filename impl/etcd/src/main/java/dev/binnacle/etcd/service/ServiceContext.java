@@ -2,6 +2,7 @@ package dev.binnacle.etcd.service;
 
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.MetricFactory;
+import java.util.random.RandomGenerator;
 
 /** The member and the helpers that every service uses. */
 public record ServiceContext(
@@ -10,4 +11,5 @@ public record ServiceContext(
         ResponseMapper responseMapper,
         CommandRunner commandRunner,
         RequestMetrics requestMetrics,
-        MetricFactory metricFactory) {}
+        MetricFactory metricFactory,
+        RandomGenerator random) {}

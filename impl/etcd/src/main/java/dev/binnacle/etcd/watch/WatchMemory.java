@@ -3,7 +3,7 @@ package dev.binnacle.etcd.watch;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,12 +23,15 @@ public final class WatchMemory {
 
     private static final Logger LOG = LoggerFactory.getLogger(WatchMemory.class);
 
+    private static final Comparator<StreamMemory> IN_ORDER_OF_OPENING =
+            Comparator.comparingLong(stream -> stream.number);
+
     private final long bytesMax;
     private final Executor nextSweep;
     private final AtomicLong heldBytes = new AtomicLong();
     private final AtomicLong progressCount = new AtomicLong();
-    private final Set<StreamMemory> streams = ConcurrentHashMap.newKeySet();
-    private final Set<StreamMemory> waiting = ConcurrentHashMap.newKeySet();
+    private final Set<StreamMemory> streams = new ConcurrentSkipListSet<>(IN_ORDER_OF_OPENING);
+    private final Set<StreamMemory> waiting = new ConcurrentSkipListSet<>(IN_ORDER_OF_OPENING);
     private final AtomicBoolean isSweepScheduled = new AtomicBoolean();
 
     /**
@@ -127,7 +130,8 @@ public final class WatchMemory {
         private final Runnable onSpace;
         private final Runnable endStream;
         private final AtomicLong bytes = new AtomicLong();
-        private volatile long lastProgress = progressCount.incrementAndGet();
+        private final long number = progressCount.incrementAndGet();
+        private volatile long lastProgress = number;
         private volatile boolean isStalled;
         private volatile boolean isClosed;
         private volatile long progressAtSweep;

@@ -1,5 +1,6 @@
 package dev.binnacle.node.consensus;
 
+import dev.binnacle.node.agent.Clock;
 import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Membership;
@@ -29,7 +30,7 @@ public class ConsensusStateStress {
             HardState.NONE,
             new RaftStatus.Positions(1, 0, 0, 0),
             Membership.EMPTY,
-            Map.of()));
+            Map.of()), Clock.SYSTEM);
 
     @Actor
     public void consensus() {

@@ -1,25 +1,28 @@
 package dev.binnacle.node.agent;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The thread that runs an {@link Agent}. */
-public final class AgentThread {
+final class AgentThread implements AgentRunner {
     private static final Logger LOG = LoggerFactory.getLogger(AgentThread.class);
 
     private final Thread thread;
     private final WakeupSignal wakeupSignal;
     private final Agent agent;
     private final Consumer<Throwable> onFailure;
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile boolean isStopping;
 
     /**
      * @param wakeupSignal the signal of all queues that the agent drains
      * @param onFailure called when the agent throws; the thread ends then, and the member must stop
      */
-    public AgentThread(String name, WakeupSignal wakeupSignal, Consumer<Throwable> onFailure, Agent agent) {
+    AgentThread(String name, WakeupSignal wakeupSignal, Consumer<Throwable> onFailure, Agent agent) {
         this.wakeupSignal = wakeupSignal;
         this.agent = agent;
         this.onFailure = onFailure;
@@ -27,30 +30,32 @@ public final class AgentThread {
         this.thread.setDaemon(true);
     }
 
+    @Override
     public void start() {
         wakeupSignal.setWakeup(() -> LockSupport.unpark(thread));
         thread.start();
     }
 
-    /** Closes the agent and waits up to {@code timeoutMs} for its thread to end. */
-    public void stop(long timeoutMs) throws InterruptedException {
+    @Override
+    public CompletionStage<Void> stop() {
         isStopping = true;
         wakeupSignal.prepareToPark();
         wakeupSignal.wake();
-        thread.join(timeoutMs);
+        return ended;
     }
 
     private void run() {
-        try {
+        try (agent) {
             while (!isStopping) {
                 if (agent.doWork() == 0) {
                     idle();
                 }
             }
-            agent.close();
         } catch (Throwable failure) { // the top loop of an agent: the member stops
             LOG.debug("agent thread {} failed", thread.getName(), failure);
             onFailure.accept(failure);
+        } finally {
+            ended.complete(null);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.binnacle.node.agent;
 
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -12,45 +13,52 @@ import org.slf4j.LoggerFactory;
  * Runs an {@link Agent} on the thread of an event loop, in turns with the loop's own work. Items between the two then need no
  * wake-up of another thread, which takes longer than most steps of an agent.
  */
-public final class EventLoopAgentRunner {
+public final class EventLoopAgentRunner implements AgentRunner {
     private static final Logger LOG = LoggerFactory.getLogger(EventLoopAgentRunner.class);
+
+    private static final long IDLE_NS_MAX = TimeUnit.HOURS.toNanos(1);
 
     private final ScheduledExecutorService loop;
     private final WakeupSignal wakeupSignal;
     private final Consumer<Throwable> onFailure;
     private final Agent agent;
-    private final CountDownLatch ended = new CountDownLatch(1);
+    private final Clock clock;
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile boolean isStopping;
 
     // owned by the event loop
     private boolean isContinuationScheduled;
     private boolean isTimerScheduled;
+    private long timerDueNs;
 
     /**
      * @param loop has one thread
      * @param onFailure called when the agent throws; it does not run again, and the member must stop
-     * @param agent must not shorten an idle time that it has returned
      */
     public EventLoopAgentRunner(
-            ScheduledExecutorService loop, WakeupSignal wakeupSignal, Consumer<Throwable> onFailure, Agent agent) {
+            ScheduledExecutorService loop,
+            Clock clock,
+            WakeupSignal wakeupSignal,
+            Consumer<Throwable> onFailure,
+            Agent agent) {
         this.loop = loop;
+        this.clock = clock;
         this.wakeupSignal = wakeupSignal;
         this.onFailure = onFailure;
         this.agent = agent;
     }
 
+    @Override
     public void start() {
         wakeupSignal.setWakeup(this::runSoon);
         runSoon();
     }
 
-    /** Closes the agent and waits up to {@code timeoutMs} for that. */
-    public void stop(long timeoutMs) throws InterruptedException {
+    @Override
+    public CompletionStage<Void> stop() {
         isStopping = true;
         runSoon();
-        if (!ended.await(timeoutMs, TimeUnit.MILLISECONDS)) {
-            LOG.warn("an agent did not stop within {} ms", timeoutMs);
-        }
+        return ended;
     }
 
     private void runSoon() {
@@ -62,19 +70,28 @@ public final class EventLoopAgentRunner {
     }
 
     private void run() {
-        if (ended.getCount() == 0) {
+        if (ended.isDone()) {
+            return;
+        }
+        if (isStopping) {
+            closeAgent();
             return;
         }
         try {
-            if (isStopping) {
-                agent.close();
-                ended.countDown();
-            } else {
-                doWork();
-            }
+            doWork();
         } catch (Throwable failure) { // the top loop of an agent: the member stops
-            ended.countDown();
             onFailure.accept(failure);
+            closeAgent();
+        }
+    }
+
+    private void closeAgent() {
+        try {
+            agent.close();
+        } catch (Throwable failure) { // the top loop of an agent
+            onFailure.accept(failure);
+        } finally {
+            ended.complete(null);
         }
     }
 
@@ -100,9 +117,13 @@ public final class EventLoopAgentRunner {
     }
 
     private void scheduleTimer() {
-        if (!isTimerScheduled) {
+        long nowNs = clock.nowNs();
+        long idleNs = Math.min(agent.idleNs(nowNs), IDLE_NS_MAX);
+        long dueNs = nowNs + idleNs;
+        if (!isTimerScheduled || dueNs - timerDueNs < 0) {
             isTimerScheduled = true;
-            runAfter(agent.idleNs(System.nanoTime()), () -> isTimerScheduled = false);
+            timerDueNs = dueNs;
+            runAfter(idleNs, () -> isTimerScheduled &= timerDueNs != dueNs);
         }
     }
 

@@ -38,12 +38,16 @@ public final class AutoCompaction implements StoreObserver {
         this.proposer = proposer;
         long periodMs = config.isPeriodic() ? Math.min(config.retentionMs(), HOUR_MS) : REVISION_PERIOD_MS;
         this.intervalNs = periodMs * NS_PER_MS / (config.isPeriodic() ? SAMPLES_PER_PERIOD : 1);
-        this.lastCompactNs = System.nanoTime();
-        this.nextNs = lastCompactNs + intervalNs;
     }
 
     private boolean isEnabled() {
         return config.isPeriodic() ? config.retentionMs() > 0 : config.retentionRevisions() > 0;
+    }
+
+    @Override
+    public void started(long nowNs) {
+        lastCompactNs = nowNs;
+        nextNs = nowNs + intervalNs;
     }
 
     @Override

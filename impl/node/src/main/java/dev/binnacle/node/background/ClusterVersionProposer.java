@@ -13,12 +13,17 @@ public final class ClusterVersionProposer implements StoreObserver {
 
     private final ConsensusState state;
     private final Consumer<Command> proposer;
-    private long nextNs = System.nanoTime();
+    private long nextNs;
     private boolean isSet;
 
     public ClusterVersionProposer(ConsensusState state, Consumer<Command> proposer) {
         this.state = state;
         this.proposer = proposer;
+    }
+
+    @Override
+    public void started(long nowNs) {
+        nextNs = nowNs;
     }
 
     @Override

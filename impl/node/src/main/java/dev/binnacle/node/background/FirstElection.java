@@ -22,8 +22,8 @@ public final class FirstElection implements StoreObserver {
     private final ConsensusState state;
     private final IntSupplier connectedPeerCount;
     private final TickCounts ticks;
-    private final long startNs = System.nanoTime();
-    private long nextNs = startNs;
+    private long startNs;
+    private long nextNs;
 
     /**
      * @param alone ticks after which a member without others has become leader
@@ -36,6 +36,12 @@ public final class FirstElection implements StoreObserver {
         this.state = state;
         this.connectedPeerCount = connectedPeerCount;
         this.ticks = ticks;
+    }
+
+    @Override
+    public void started(long nowNs) {
+        startNs = nowNs;
+        nextNs = nowNs;
     }
 
     @Override

@@ -32,7 +32,7 @@ public final class LeaderLeases implements StoreObserver {
     private boolean awaitsFirstEntry;
     private long term;
     private volatile long leadershipEpoch; // written on the store thread, read by any
-    private long nextScanNs = System.nanoTime();
+    private long nextScanNs;
     private final LongAdder renewals = new LongAdder();
     private final LongAdder expirations = new LongAdder();
 
@@ -147,6 +147,11 @@ public final class LeaderLeases implements StoreObserver {
     /** A revoke is rejected if its user may not write the keys of the lease; the lease continues then. */
     private static boolean isLeaseRemoved(Result revokeResult) {
         return !(revokeResult instanceof Result.Refused refused) || refused.error() == StoreError.LEASE_NOT_FOUND;
+    }
+
+    @Override
+    public void started(long nowNs) {
+        nextScanNs = nowNs;
     }
 
     @Override

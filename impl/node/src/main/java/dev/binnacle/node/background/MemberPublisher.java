@@ -22,7 +22,7 @@ public final class MemberPublisher implements StoreObserver {
     private final CommandReplicator replicator;
     private final CompletableFuture<Boolean> published = new CompletableFuture<>();
     private volatile boolean isPending;
-    private long nextNs = System.nanoTime();
+    private long nextNs;
 
     public MemberPublisher(Command.PublishMember command, CommandReplicator replicator) {
         this.command = CommandCodec.encode(command);
@@ -32,6 +32,11 @@ public final class MemberPublisher implements StoreObserver {
     /** Completes when the cluster knows this member. */
     public CompletionStage<Boolean> published() {
         return published;
+    }
+
+    @Override
+    public void started(long nowNs) {
+        nextNs = nowNs;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.binnacle.node.background;
 
+import dev.binnacle.node.agent.Clock;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.membership.ReconfigurationRules;
 import dev.binnacle.node.storage.StoreObserver;
@@ -21,6 +22,7 @@ public final class MembershipMonitor implements StoreObserver {
 
     private final long memberId;
     private final ConsensusState state;
+    private final Clock clock;
     private final Consumer<List<ClusterMember>> onChange;
     private final Runnable onRemoval;
 
@@ -31,9 +33,14 @@ public final class MembershipMonitor implements StoreObserver {
 
     /** @param onRemoval runs when this member may stop; a removed leader first transfers its leadership */
     public MembershipMonitor(
-            long memberId, ConsensusState state, Consumer<List<ClusterMember>> onChange, Runnable onRemoval) {
+            long memberId,
+            ConsensusState state,
+            Clock clock,
+            Consumer<List<ClusterMember>> onChange,
+            Runnable onRemoval) {
         this.memberId = memberId;
         this.state = state;
+        this.clock = clock;
         this.onChange = onChange;
         this.onRemoval = onRemoval;
     }
@@ -51,7 +58,7 @@ public final class MembershipMonitor implements StoreObserver {
         if (wasMember && !isMember) {
             LOG.info("this member was removed from the cluster and will stop");
             isRemoved = true;
-            stopNs = System.nanoTime() + STOP_DELAY_NS;
+            stopNs = clock.nowNs() + STOP_DELAY_NS;
         }
     }
 

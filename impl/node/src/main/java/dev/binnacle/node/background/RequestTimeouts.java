@@ -26,7 +26,7 @@ public final class RequestTimeouts implements StoreObserver {
     private final ConsensusState state;
     private final BooleanSupplier isIsolated;
     private final long requestTimeoutNs;
-    private long nextNs = System.nanoTime();
+    private long nextNs;
     private long appliedTerm;
     private long observedTerm;
     private long failOlderTermsNs = Long.MAX_VALUE;
@@ -53,6 +53,11 @@ public final class RequestTimeouts implements StoreObserver {
     @Override
     public void published(View view, long newAppliedTerm) {
         appliedTerm = newAppliedTerm;
+    }
+
+    @Override
+    public void started(long nowNs) {
+        nextNs = nowNs;
     }
 
     @Override

@@ -25,7 +25,7 @@ public final class RevisionCompactor implements StoreObserver {
     private final long pauseNs;
     private final CompactionMetrics metrics;
     private final List<CompactionWaiter> waiters = new ArrayList<>();
-    private long nextSliceNs = System.nanoTime();
+    private long nextSliceNs;
     private long startNs; // of the compaction that is running
     private boolean isRunning;
     private boolean hasAppliedSinceSlice;
@@ -53,6 +53,11 @@ public final class RevisionCompactor implements StoreObserver {
     }
 
     @Override
+    public void started(long nowNs) {
+        nextSliceNs = nowNs;
+    }
+
+    @Override
     public void runPeriodic(long nowNs, View view) {
         KeySpace keySpace = store.keySpace();
         long finishedBefore = keySpace.finishedCompactRevision();
@@ -64,11 +69,11 @@ public final class RevisionCompactor implements StoreObserver {
         hasWork = keySpace.compactStep(recordsPerSlice);
         boolean isFinished = keySpace.finishedCompactRevision() != finishedBefore;
         if (hasWork || isFinished) {
-            metrics.recordSlice(System.nanoTime() - nowNs, keySpace.removedRecordCount() - removedBefore);
+            metrics.recordSlice(store.clock().nowNs() - nowNs, keySpace.removedRecordCount() - removedBefore);
         }
         isRunning = hasWork && !isFinished;
         if (isFinished) {
-            metrics.recordEnd(System.nanoTime() - startNs);
+            metrics.recordEnd(store.clock().nowNs() - startNs);
             store.publishView(); // etcd's HashKV returns the hash of a finished compaction
         }
         nextSliceNs = hasAppliedSinceSlice ? nowNs + pauseNs : nowNs;

@@ -13,7 +13,11 @@ public final class WatchProgressTimer implements StoreObserver {
     public WatchProgressTimer(WatchHub hub, long intervalNs) {
         this.hub = hub;
         this.intervalNs = intervalNs;
-        this.nextNs = System.nanoTime() + intervalNs;
+    }
+
+    @Override
+    public void started(long nowNs) {
+        nextNs = nowNs + intervalNs;
     }
 
     @Override

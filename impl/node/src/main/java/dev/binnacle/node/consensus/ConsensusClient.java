@@ -23,23 +23,23 @@ public final class ConsensusClient implements CommandReplicator {
     private final TransferWaiters transferWaiters;
     private final ConsensusInbox inbox;
     private final LongSupplier unappliedCount;
-    private final long requestTimeoutNs;
+    private final RequestDeadlines deadlines;
 
     /**
      * @param unappliedCount number of entries that are committed and not applied here
-     * @param requestTimeoutNs time after which a callback gets a timeout
+     * @param deadlines when a callback gets a timeout
      */
     public ConsensusClient(
             PendingProposals pendingProposals,
             TransferWaiters transferWaiters,
             ConsensusInbox inbox,
             LongSupplier unappliedCount,
-            long requestTimeoutNs) {
+            RequestDeadlines deadlines) {
         this.pendingProposals = pendingProposals;
         this.transferWaiters = transferWaiters;
         this.inbox = inbox;
         this.unappliedCount = unappliedCount;
-        this.requestTimeoutNs = requestTimeoutNs;
+        this.deadlines = deadlines;
     }
 
     /** The id of this member. */
@@ -87,14 +87,14 @@ public final class ConsensusClient implements CommandReplicator {
 
     /** Calls back with a view that includes every write acknowledged before this call (ReadIndex, Raft thesis §6.4). */
     public void read(ResponseCallback<View> callback) {
-        if (!inbox.offerRead(new ReadRequest(callback, System.nanoTime() + requestTimeoutNs))) {
+        if (!inbox.offerRead(new ReadRequest(callback, deadlines.nextNs()))) {
             callback.fail(RequestFailure.TOO_MANY_REQUESTS);
         }
     }
 
     /** Transfers leadership from this member; succeeds once the transferee is the leader. */
     public void transferLeadership(long transfereeId, ResponseCallback<Boolean> callback) {
-        transferWaiters.await(transfereeId, System.nanoTime() + requestTimeoutNs, callback);
+        transferWaiters.await(transfereeId, deadlines.nextNs(), callback);
         inbox.offerInput(new Input.TransferRequested(transfereeId));
     }
 
@@ -109,7 +109,7 @@ public final class ConsensusClient implements CommandReplicator {
     private long register(ResponseCallback<StoreResponse> callback, int sizeBytes) {
         long sequence = unappliedCount.getAsLong() > UNAPPLIED_COUNT_MAX
                 ? PendingProposals.FULL
-                : pendingProposals.register(callback, System.nanoTime() + requestTimeoutNs, sizeBytes);
+                : pendingProposals.register(callback, deadlines.nextNs(), sizeBytes);
         if (sequence == PendingProposals.FULL) {
             callback.fail(RequestFailure.TOO_MANY_REQUESTS);
         }

@@ -10,12 +10,11 @@ import dev.binnacle.raft.Input;
  * is full.
  */
 public final class ConsensusInbox {
-    private static final int CAPACITY = 1 << 15;
 
     private final AgentQueue<Item> queue;
 
-    public ConsensusInbox(WakeupSignal consumerSignal) {
-        this.queue = new AgentQueue<>(CAPACITY, consumerSignal);
+    public ConsensusInbox(int capacity, WakeupSignal consumerSignal) {
+        this.queue = new AgentQueue<>(capacity, consumerSignal);
     }
 
     /** Receives the items on the thread of the consensus agent. */

@@ -1,5 +1,6 @@
 package dev.binnacle.node.consensus;
 
+import dev.binnacle.node.agent.Clock;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.Output;
@@ -14,7 +15,7 @@ public final class ConsensusState {
      * Role, term and leader of one moment.
      *
      * @param leaderId {@link HardState#NONE} when no leader is known
-     * @param sinceNs on the clock of {@link System#nanoTime}
+     * @param sinceNs on the {@link Clock}
      */
     public record LeadershipStatus(RoleName role, long term, long leaderId, long sinceNs) {
         public boolean isLeaderKnown() {
@@ -22,6 +23,7 @@ public final class ConsensusState {
         }
     }
 
+    private final Clock clock;
     private final List<LeadershipListener> listeners = new CopyOnWriteArrayList<>();
     private volatile LeadershipStatus leadership;
     private volatile long commitIndex;
@@ -29,10 +31,11 @@ public final class ConsensusState {
     private volatile RaftStatus raftStatus;
 
     /** @param initialStatus of the core before its first step */
-    public ConsensusState(RaftStatus initialStatus) {
+    public ConsensusState(RaftStatus initialStatus, Clock clock) {
+        this.clock = clock;
         this.raftStatus = initialStatus;
         this.leadership = new LeadershipStatus(
-                initialStatus.role(), initialStatus.hardState().term(), HardState.NONE, System.nanoTime());
+                initialStatus.role(), initialStatus.hardState().term(), HardState.NONE, clock.nowNs());
         this.commitIndex = initialStatus.positions().appliedIndex();
     }
 
@@ -48,7 +51,7 @@ public final class ConsensusState {
     public void setLeadership(Output.Transition transition) {
         LeadershipStatus before = leadership;
         LeadershipStatus now =
-                new LeadershipStatus(transition.to(), transition.term(), transition.leaderId(), System.nanoTime());
+                new LeadershipStatus(transition.to(), transition.term(), transition.leaderId(), clock.nowNs());
         leadership = now;
         for (LeadershipListener listener : listeners) {
             listener.leadershipChanged(before, now);

@@ -4,9 +4,11 @@ import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
 import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.request.ResponseCallback;
 import java.util.EnumSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +25,14 @@ public final class LeaderRequests {
             RequestFailure.TOO_MANY_REQUESTS);
 
     private final ConsensusState state;
-    private final long requestTimeoutNs;
-    private final Set<LeaderRequest<?>> pending = ConcurrentHashMap.newKeySet();
+    private final RequestDeadlines deadlines;
+    private final AtomicLong nextNumber = new AtomicLong();
+    // By number, so that their order does not depend on addresses in memory.
+    private final Map<Long, LeaderRequest<?>> pending = new ConcurrentHashMap<>();
 
-    public LeaderRequests(ConsensusState state, long requestTimeoutNs) {
+    public LeaderRequests(ConsensusState state, RequestDeadlines deadlines) {
         this.state = state;
-        this.requestTimeoutNs = requestTimeoutNs;
+        this.deadlines = deadlines;
     }
 
     /** Executes a request if this member is the leader, and sends it to the leader otherwise. */
@@ -39,19 +43,19 @@ public final class LeaderRequests {
 
     /** Any thread. */
     public <T> void run(Attempt<T> attempt, ResponseCallback<T> callback) {
-        LeaderRequest<T> request = new LeaderRequest<>(attempt, callback, System.nanoTime() + requestTimeoutNs);
-        pending.add(request);
+        LeaderRequest<T> request = new LeaderRequest<>(attempt, callback, deadlines.nextNs());
+        pending.put(request.id, request);
         request.start();
     }
 
     /** Starts all requests again: the answers of the old leader may never come. */
     public void onLeaderChange() {
-        pending.forEach(LeaderRequest::start);
+        pending.values().forEach(LeaderRequest::start);
     }
 
     /** Starts requests again whose last attempt failed, and fails those whose deadline has passed. */
     public void retryAndExpire(long nowNs) {
-        for (LeaderRequest<?> request : pending) {
+        for (LeaderRequest<?> request : pending.values()) {
             if (request.deadlineNs - nowNs <= 0) {
                 request.complete(
                         null, state.leadership().isLeaderKnown() ? RequestFailure.TIMEOUT : RequestFailure.NO_LEADER);
@@ -62,6 +66,7 @@ public final class LeaderRequests {
     }
 
     private final class LeaderRequest<T> {
+        private final long id = nextNumber.getAndIncrement();
         private final Attempt<T> attempt;
         private final ResponseCallback<T> callback;
         private final long deadlineNs;
@@ -92,7 +97,7 @@ public final class LeaderRequests {
         }
 
         void complete(@Nullable T value, @Nullable RequestFailure failure) {
-            if (pending.remove(this)) {
+            if (pending.remove(id) != null) {
                 callback.accept(value, failure);
             }
         }

@@ -12,6 +12,7 @@ import dev.binnacle.raft.RaftConfig;
  * @param inflightSizeBytesMax entries on their way to one follower
  * @param writeBufferSizeBytesMax applied writes that the database has not committed yet
  * @param responseSizeBytesMax keys and values in one response
+ * @param queuedCountMax requests and messages that wait for the core, a power of two; twice as many proposals may be pending
  */
 public record MemoryLimits(
         long pendingSizeBytesMax,
@@ -19,14 +20,17 @@ public record MemoryLimits(
         long logSizeBytesMax,
         long inflightSizeBytesMax,
         long writeBufferSizeBytesMax,
-        long responseSizeBytesMax) {
+        long responseSizeBytesMax,
+        int queuedCountMax) {
+    private static final int QUEUED_COUNT_MAX = 1 << 15;
     private static final long UNIT_BYTES_MIN = 4L << 20;
     private static final long UNIT_BYTES_MAX = 64L << 20;
 
     /** The limits are 2, 4, 2, 1 and 1 sixteenths of the heap, and at most those of a heap of 1 GiB. A response may take a quarter. */
     public static MemoryLimits ofHeap(long heapBytes) {
         long unitBytes = Math.max(UNIT_BYTES_MIN, Math.min(heapBytes / 16, UNIT_BYTES_MAX));
-        return new MemoryLimits(2 * unitBytes, 4 * unitBytes, 2 * unitBytes, unitBytes, unitBytes, heapBytes / 4);
+        return new MemoryLimits(
+                2 * unitBytes, 4 * unitBytes, 2 * unitBytes, unitBytes, unitBytes, heapBytes / 4, QUEUED_COUNT_MAX);
     }
 
     /** Entries between two compactions of the log. A start loads those after the last one. */

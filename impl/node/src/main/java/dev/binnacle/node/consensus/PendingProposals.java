@@ -1,5 +1,6 @@
 package dev.binnacle.node.consensus;
 
+import dev.binnacle.raft.Invariant;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.request.ResponseCallback;
@@ -21,10 +22,8 @@ public final class PendingProposals {
     /** Term of a proposal that waits for a leader. */
     public static final long NOT_PROPOSED = Long.MAX_VALUE;
 
-    private static final int SLOT_COUNT = 1 << 16;
-    private static final int MASK = SLOT_COUNT - 1;
-
-    private final AtomicReferenceArray<@Nullable PendingProposal> slots = new AtomicReferenceArray<>(SLOT_COUNT);
+    private final AtomicReferenceArray<@Nullable PendingProposal> slots;
+    private final int mask;
     private final long memberId;
     private final long firstSequence;
     private final AtomicLong nextSequence;
@@ -36,9 +35,13 @@ public final class PendingProposals {
      * @param memberId of this member, for the header of its proposals
      * @param firstSequence higher than any sequence number of this member before its last restart, so that an entry of
      *     that time is not taken for a newer proposal
+     * @param slotCount a power of two
      * @param sizeBytesMax limit for the size of all pending proposals; a single one may be larger
      */
-    public PendingProposals(long memberId, long firstSequence, long sizeBytesMax) {
+    public PendingProposals(long memberId, long firstSequence, int slotCount, long sizeBytesMax) {
+        Invariant.check(Integer.bitCount(slotCount) == 1, "the number of slots is a power of two: %d", slotCount);
+        this.slots = new AtomicReferenceArray<>(slotCount);
+        this.mask = slotCount - 1;
         this.sizeBytesMax = sizeBytesMax;
         this.memberId = memberId;
         this.firstSequence = firstSequence;
@@ -52,7 +55,7 @@ public final class PendingProposals {
         }
         long sequence = nextSequence.getAndIncrement();
         PendingProposal proposal = new PendingProposal(sequence, callback, deadlineNs, proposalSizeBytes);
-        if (!slots.compareAndSet((int) sequence & MASK, null, proposal)) {
+        if (!slots.compareAndSet((int) sequence & mask, null, proposal)) {
             removedCount.incrementAndGet();
             sizeBytes.addAndGet(-proposalSizeBytes);
             return FULL;
@@ -74,7 +77,7 @@ public final class PendingProposals {
 
     /** Any thread. Returns the callback to the first caller only; null if the proposal is not or no longer pending. */
     public @Nullable ResponseCallback<StoreResponse> remove(long sequence) {
-        int slot = (int) sequence & MASK;
+        int slot = (int) sequence & mask;
         PendingProposal proposal = slots.get(slot);
         if (proposal == null || proposal.sequence != sequence || !slots.compareAndSet(slot, proposal, null)) {
             return null;
@@ -115,7 +118,7 @@ public final class PendingProposals {
     }
 
     private @Nullable PendingProposal find(long sequence) {
-        PendingProposal proposal = slots.get((int) sequence & MASK);
+        PendingProposal proposal = slots.get((int) sequence & mask);
         return proposal != null && proposal.sequence == sequence ? proposal : null;
     }
 
@@ -161,7 +164,7 @@ public final class PendingProposals {
     }
 
     private void failWhere(Predicate<PendingProposal> condition, Function<PendingProposal, RequestFailure> failure) {
-        for (int slot = 0; slot < SLOT_COUNT; slot++) {
+        for (int slot = 0; slot <= mask; slot++) {
             PendingProposal proposal = slots.get(slot);
             if (proposal != null && condition.test(proposal)) {
                 fail(proposal.sequence, failure.apply(proposal));

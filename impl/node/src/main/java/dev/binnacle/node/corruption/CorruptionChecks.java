@@ -1,6 +1,7 @@
 package dev.binnacle.node.corruption;
 
 import dev.binnacle.etcd.rpc.MemberApi;
+import dev.binnacle.node.agent.Worker;
 import dev.binnacle.node.config.MemberConfig.CorruptionCheckSettings;
 import dev.binnacle.node.config.StartException;
 import dev.binnacle.node.peer.PeerNetwork;
@@ -10,16 +11,19 @@ import dev.binnacle.store.Alarm;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.View;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +40,9 @@ public final class CorruptionChecks implements StoreObserver, AutoCloseable {
     private final PeerNetwork peers;
     private final CorruptionCheckSettings settings;
     private final Consumer<Command> proposer;
-    private final ThreadPoolExecutor hasher;
+    private final Worker hasher;
+    private final AtomicInteger waitingCount = new AtomicInteger();
+    private volatile boolean isComparing;
 
     // owned by the store thread
     private long nextComparisonNs;
@@ -46,19 +52,20 @@ public final class CorruptionChecks implements StoreObserver, AutoCloseable {
 
     /** @param proposer of the alarm */
     public CorruptionChecks(
-            MemberApi member, PeerNetwork peers, CorruptionCheckSettings settings, Consumer<Command> proposer) {
+            MemberApi member,
+            PeerNetwork peers,
+            CorruptionCheckSettings settings,
+            Consumer<Command> proposer,
+            Worker hasher) {
         this.member = member;
         this.peers = peers;
         this.settings = settings;
         this.proposer = proposer;
-        this.hasher =
-                new ThreadPoolExecutor(1, 1, 10, TimeUnit.SECONDS, new ArrayBlockingQueue<>(WAITING_MAX), task -> {
-                    Thread thread = new Thread(task, "corruption-check");
-                    thread.setDaemon(true);
-                    return thread;
-                });
-        hasher.allowCoreThreadTimeOut(true);
-        long nowNs = System.nanoTime();
+        this.hasher = hasher;
+    }
+
+    @Override
+    public void started(long nowNs) {
         nextComparisonNs = next(nowNs, settings.intervalMs());
         nextCompactionCheckNs = next(nowNs, settings.compactionIntervalMs());
     }
@@ -69,42 +76,63 @@ public final class CorruptionChecks implements StoreObserver, AutoCloseable {
 
     /** Runs requests of other members for a hash. Rejects them while too many wait. */
     public Executor hasher() {
-        return hasher;
+        return task -> {
+            if (waitingCount.incrementAndGet() > WAITING_MAX) {
+                waitingCount.decrementAndGet();
+                throw new RejectedExecutionException("too many requests for a hash are waiting");
+            }
+            hasher.execute(() -> {
+                waitingCount.decrementAndGet();
+                task.run();
+            });
+        };
     }
 
-    /** The check of the feature gate InitialCorruptCheck. Members that cannot respond are left out. */
-    public void checkAtStart() throws StartException {
+    /**
+     * The check of the feature gate InitialCorruptCheck. Members that cannot respond are left out. Fails with a {@link
+     * StartException} if the data differs.
+     */
+    public CompletableFuture<Void> checkAtStart() {
         LOG.info("starting initial corruption check");
         MemberHash own = MemberHash.of(member.view(), 0);
-        for (Map.Entry<Long, MemberHash> peer :
-                hashesOfPeers(own.hashRevision()).entrySet()) {
-            if (peer.getValue().contradicts(own)) {
-                throw new StartException(Long.toHexString(member.memberId())
-                        + " found data inconsistency with peers: at revision " + own.hashRevision()
-                        + " the data of member " + Long.toHexString(peer.getKey())
-                        + " differs; remove the corrupt member from the cluster, delete its data dir and add it again");
-            }
-        }
-        LOG.info("initial corruption checking passed; no corruption");
+        return hashesOfPeers(own.hashRevision()).thenAccept(hashes -> {
+            hashes.forEach((peerId, hash) -> requireSame(own, peerId, hash));
+            LOG.info("initial corruption checking passed; no corruption");
+        });
     }
 
-    private Map<Long, MemberHash> hashesOfPeers(long revision) {
-        Map<Long, CompletableFuture<Optional<MemberHash>>> replies = new HashMap<>();
+    private void requireSame(MemberHash own, long peerId, MemberHash hash) {
+        if (hash.contradicts(own)) {
+            throw new CompletionException(new StartException(Long.toHexString(member.memberId())
+                    + " found data inconsistency with peers: at revision " + own.hashRevision() + " the data of member "
+                    + Long.toHexString(peerId)
+                    + " differs; remove the corrupt member from the cluster, delete its data dir and add it again"));
+        }
+    }
+
+    /** Completes on the thread of the hasher. */
+    private CompletableFuture<Map<Long, MemberHash>> hashesOfPeers(long revision) {
+        Map<Long, MemberHash> hashes = new ConcurrentHashMap<>();
+        List<CompletableFuture<Void>> replies = new ArrayList<>();
         for (ClusterMember each : member.view().members()) {
             if (each.memberId() != member.memberId()) {
-                CompletableFuture<Optional<MemberHash>> reply = new CompletableFuture<>();
-                replies.put(each.memberId(), reply);
+                CompletableFuture<Void> reply = new CompletableFuture<>();
+                replies.add(reply);
                 peers.request(
                         each.memberId(),
                         PeerRpcCodec.HASH_KV,
                         PeerRpcCodec.encodeLong(revision),
                         MemberHash::decode,
-                        (hash, failure) -> reply.complete(Optional.ofNullable(hash)));
+                        (hash, failure) -> {
+                            if (hash != null) {
+                                hashes.put(each.memberId(), hash);
+                            }
+                            reply.complete(null);
+                        });
             }
         }
-        Map<Long, MemberHash> hashes = new HashMap<>();
-        replies.forEach((id, reply) -> reply.join().ifPresent(hash -> hashes.put(id, hash)));
-        return hashes;
+        return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
+                .thenApplyAsync(done -> hashes, hasher);
     }
 
     @Override
@@ -112,14 +140,14 @@ public final class CorruptionChecks implements StoreObserver, AutoCloseable {
         boolean isLeader = member.leaderId() == member.memberId();
         if (nextComparisonNs - nowNs <= 0) {
             nextComparisonNs = next(nowNs, settings.intervalMs());
-            if (isLeader && hasher.getQueue().isEmpty()) {
-                hasher.execute(this::compareWithPeers);
+            if (isLeader) {
+                startComparison(this::compareWithPeers);
             }
         }
         if (nextCompactionCheckNs - nowNs <= 0) {
             nextCompactionCheckNs = next(nowNs, settings.compactionIntervalMs());
-            if (isLeader && hasher.getQueue().isEmpty()) {
-                hasher.execute(() -> checkCompactions(view));
+            if (isLeader) {
+                startComparison(() -> checkCompactions(view, view.compactionHashes()));
             }
         }
     }
@@ -129,43 +157,65 @@ public final class CorruptionChecks implements StoreObserver, AutoCloseable {
         return nowNs + Math.min(nextComparisonNs - nowNs, nextCompactionCheckNs - nowNs);
     }
 
-    private void compareWithPeers() {
+    /** One comparison runs at a time. */
+    private void startComparison(Supplier<CompletableFuture<Void>> comparison) {
+        if (!isComparing) {
+            isComparing = true;
+            var unused = CompletableFuture.supplyAsync(comparison, hasher)
+                    .thenCompose(Function.identity())
+                    .whenComplete((done, failure) -> {
+                        isComparing = false;
+                        if (failure != null) {
+                            LOG.warn(
+                                    "cannot compare the data with that of the other members: {}", failure.getMessage());
+                        }
+                    });
+        }
+    }
+
+    private CompletableFuture<Void> compareWithPeers() {
         MemberHash before = MemberHash.of(member.view(), 0);
-        Map<Long, MemberHash> hashes = hashesOfPeers(before.hashRevision());
-        CompletableFuture<Optional<View>> newest = new CompletableFuture<>();
-        member.linearizableView((view, failure) -> newest.complete(Optional.ofNullable(view)));
-        newest.join().ifPresent(view -> {
-            MemberHash after = MemberHash.of(view, 0);
-            HashComparison.findCorrupt(member.memberId(), before, after, hashes)
-                    .ifPresent(id -> raiseAlarm(id, before.hashRevision()));
-            LOG.atInfo().addKeyValue("number-of-peers-checked", hashes.size()).log("finished peer corruption check");
+        return hashesOfPeers(before.hashRevision()).thenCompose(hashes -> {
+            CompletableFuture<Optional<View>> newest = new CompletableFuture<>();
+            member.linearizableView((view, failure) -> newest.complete(Optional.ofNullable(view)));
+            return newest.thenAcceptAsync(view -> view.ifPresent(after -> compare(before, after, hashes)), hasher);
         });
     }
 
+    private void compare(MemberHash before, View after, Map<Long, MemberHash> hashes) {
+        HashComparison.findCorrupt(member.memberId(), before, MemberHash.of(after, 0), hashes)
+                .ifPresent(id -> raiseAlarm(id, before.hashRevision()));
+        LOG.atInfo().addKeyValue("number-of-peers-checked", hashes.size()).log("finished peer corruption check");
+    }
+
     /** Starts with the newest compaction, and takes older ones while not all members can respond. */
-    private void checkCompactions(View view) {
+    private CompletableFuture<Void> checkCompactions(View view, List<View.HashKv> compactions) {
         int peerCount = view.members().size() - 1;
-        for (View.HashKv compaction : view.compactionHashes()) {
-            if (peerCount == 0 || compaction.hashRevision() <= checkedCompaction) {
-                return;
-            }
-            MemberHash own = MemberHash.of(compaction, view.revision());
-            Map<Long, MemberHash> hashes = hashesOfPeers(compaction.hashRevision());
-            List<Long> corrupt = HashComparison.findCorruptAfterCompaction(member.memberId(), own, hashes);
-            corrupt.forEach(id -> raiseAlarm(id, compaction.hashRevision()));
-            boolean isComplete = hashes.values().stream()
-                            .filter(hash -> hash.compactRevision() == own.compactRevision())
-                            .count()
-                    == peerCount;
-            if (isComplete || !corrupt.isEmpty()) {
-                checkedCompaction = compaction.hashRevision();
-                LOG.atInfo()
-                        .addKeyValue("revision", compaction.hashRevision())
-                        .addKeyValue("number-of-peers-checked", hashes.size())
-                        .log("finished compaction hash check");
-                return;
-            }
+        if (peerCount == 0 || compactions.isEmpty() || compactions.get(0).hashRevision() <= checkedCompaction) {
+            return CompletableFuture.completedFuture(null);
         }
+        MemberHash own = MemberHash.of(compactions.get(0), view.revision());
+        return hashesOfPeers(own.hashRevision())
+                .thenCompose(hashes -> isDecided(own, hashes, peerCount)
+                        ? CompletableFuture.completedFuture(null)
+                        : checkCompactions(view, compactions.subList(1, compactions.size())));
+    }
+
+    private boolean isDecided(MemberHash own, Map<Long, MemberHash> hashes, int peerCount) {
+        List<Long> corrupt = HashComparison.findCorruptAfterCompaction(member.memberId(), own, hashes);
+        corrupt.forEach(id -> raiseAlarm(id, own.hashRevision()));
+        long comparedCount = hashes.values().stream()
+                .filter(hash -> hash.compactRevision() == own.compactRevision())
+                .count();
+        if (comparedCount < peerCount && corrupt.isEmpty()) {
+            return false;
+        }
+        checkedCompaction = own.hashRevision();
+        LOG.atInfo()
+                .addKeyValue("revision", own.hashRevision())
+                .addKeyValue("number-of-peers-checked", hashes.size())
+                .log("finished compaction hash check");
+        return true;
     }
 
     private void raiseAlarm(long memberId, long revision) {
@@ -178,6 +228,6 @@ public final class CorruptionChecks implements StoreObserver, AutoCloseable {
 
     @Override
     public void close() {
-        hasher.shutdownNow();
+        hasher.shutDown();
     }
 }

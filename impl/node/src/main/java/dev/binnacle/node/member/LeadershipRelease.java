@@ -1,15 +1,16 @@
 package dev.binnacle.node.member;
 
+import dev.binnacle.node.agent.Worker;
 import dev.binnacle.node.consensus.ConsensusClient;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.peer.PeerNetwork;
 import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.transport.PeerStats;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,28 +34,30 @@ public final class LeadershipRelease {
     }
 
     /**
-     * Waits up to {@code timeoutMs} until another member leads, and then for a quarter of that time: followers that do
-     * not know the new leader yet still send their proposals here, and this member passes them on.
+     * Waits up to {@code timeout} until another member leads, and then for a quarter of that time: followers that do not
+     * know the new leader yet still send their proposals here, and this member passes them on.
      */
-    public void run(long timeoutMs) throws InterruptedException {
+    public CompletableFuture<Boolean> run(Worker worker, Duration timeout) {
         Optional<Long> successor = state.isLeader() ? successor(state.raftStatus(), peers.stats()) : Optional.empty();
         if (successor.isEmpty()) {
-            return;
+            return CompletableFuture.completedFuture(false);
         }
-        CountDownLatch isReleased = new CountDownLatch(1);
+        CompletableFuture<Void> released = new CompletableFuture<>();
         state.addListener((before, now) -> {
             if (now.isLeaderKnown() && !state.isLeader()) {
-                isReleased.countDown();
+                released.complete(null);
             }
         });
         consensus.transferLeadership(successor.get(), (done, failure) -> {});
-        boolean isDone = isReleased.await(timeoutMs, TimeUnit.MILLISECONDS);
-        LOG.atInfo()
-                .addKeyValue("to", Long.toHexString(successor.get()))
-                .log(isDone ? "transferred leadership before stopping" : "stopping without a transfer of leadership");
-        if (isDone) {
-            Thread.sleep(timeoutMs / FORWARDING_FRACTION);
-        }
+        return worker.await(released, timeout).thenCompose(isDone -> {
+            LOG.atInfo()
+                    .addKeyValue("to", Long.toHexString(successor.get()))
+                    .log(
+                            isDone
+                                    ? "transferred leadership before stopping"
+                                    : "stopping without a transfer of leadership");
+            return worker.sleep(isDone ? timeout.dividedBy(FORWARDING_FRACTION) : Duration.ZERO);
+        });
     }
 
     /** The connected voter with the longest log. */

@@ -65,7 +65,7 @@ public final class MembershipRequests {
             callback.fail(risk.get());
             return;
         }
-        long addedId = ClusterIds.ofAddedMember(peerUrls, System.currentTimeMillis() / 1000);
+        long addedId = ClusterIds.ofAddedMember(peerUrls, store.clock().wallTimeMs() / 1000);
         ClusterMember added = new ClusterMember(addedId, "", peerUrls, List.of(), isLearner);
         ConfigurationChange.Kind kind =
                 isLearner ? ConfigurationChange.Kind.ADD_LEARNER : ConfigurationChange.Kind.ADD_VOTER;

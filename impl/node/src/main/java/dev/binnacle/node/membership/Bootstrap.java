@@ -5,9 +5,8 @@ import dev.binnacle.node.config.StartException;
 import dev.binnacle.node.consensus.ProposalHeader;
 import dev.binnacle.node.discovery.ClusterDiscovery;
 import dev.binnacle.node.discovery.PeerAddresses;
-import dev.binnacle.node.peer.PeerRpcCodec;
+import dev.binnacle.node.peer.PeerClient;
 import dev.binnacle.node.peer.PeerRpcCodec.ClusterMembers;
-import dev.binnacle.node.peer.RejectingHandler;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
@@ -15,10 +14,7 @@ import dev.binnacle.raft.HardState;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
-import dev.binnacle.transport.TransportConfig;
-import dev.binnacle.transport.netty.PeerTransport;
 import dev.binnacle.wal.format.WalIdentity;
-import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,18 +23,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /**
  * The identity and first log entries of a member without data: from its flags in a new cluster, from the other members
  * in an existing one.
  */
 public final class Bootstrap {
-    private static final Logger LOG = LoggerFactory.getLogger(Bootstrap.class);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
     private Bootstrap() {}
@@ -57,11 +49,35 @@ public final class Bootstrap {
         }
     }
 
-    public static InitialState initialState(MemberConfig config, TransportConfig transportConfig)
+    /**
+     * Fails with a {@link StartException}, at once or later.
+     *
+     * @param client sends requests to the other members
+     */
+    public static CompletableFuture<InitialState> initialState(MemberConfig config, PeerClient client)
             throws StartException {
         MemberConfig found = ClusterDiscovery.resolve(
                 config, token -> ClusterIds.ofInitialMember(sorted(config.urls().initialAdvertisePeer()), token));
-        return found.cluster().joinsExisting() ? joinCluster(found, transportConfig) : stateOfNewCluster(found);
+        if (!found.cluster().joinsExisting()) {
+            return CompletableFuture.completedFuture(stateOfNewCluster(found));
+        }
+        checkOwnName(found);
+        return client.askForMembers(otherUrls(found), REQUEST_TIMEOUT).thenApply(answers -> {
+            try {
+                return joinCluster(found, answers);
+            } catch (StartException e) {
+                throw new CompletionException(e);
+            }
+        });
+    }
+
+    /** The peer URLs of the other members in {@code --initial-cluster}. */
+    private static List<URI> otherUrls(MemberConfig config) {
+        return config.cluster().initialMembers().entrySet().stream()
+                .filter(member -> !member.getKey().equals(config.cluster().memberName()))
+                .flatMap(member -> member.getValue().stream())
+                .sorted()
+                .toList();
     }
 
     /** Uses the flags only. */
@@ -135,10 +151,14 @@ public final class Bootstrap {
         return entries;
     }
 
-    private static InitialState joinCluster(MemberConfig config, TransportConfig transportConfig)
-            throws StartException {
-        checkOwnName(config);
-        ClusterMembers cluster = fetchMembers(config, transportConfig);
+    private static InitialState joinCluster(MemberConfig config, PeerClient.Answers answers) throws StartException {
+        if (answers.clusters().isEmpty()) {
+            throw new StartException(
+                    "cannot fetch cluster info from peer urls: could not retrieve cluster information from "
+                            + "the given URLs (" + String.join("; ", answers.failures())
+                            + "); check --initial-cluster and that the cluster is running");
+        }
+        ClusterMembers cluster = answers.clusters().values().iterator().next();
         checkSameMembers(config.cluster().initialMembers(), cluster.members());
         List<String> own = sorted(config.urls().initialAdvertisePeer());
         for (ClusterMember member : cluster.members()) {
@@ -170,46 +190,6 @@ public final class Bootstrap {
                                 + String.join(",", peerUrls) + ", which is not a member of the existing cluster");
             }
         }
-    }
-
-    private static ClusterMembers fetchMembers(MemberConfig config, TransportConfig transportConfig)
-            throws StartException {
-        List<String> failures = new ArrayList<>();
-        TransportConfig clientConfig = new TransportConfig(
-                0, 0, List.of(), transportConfig.tls(), transportConfig.limits(), transportConfig.timing());
-        try (PeerTransport transport = PeerTransport.start(clientConfig, new RejectingHandler())) {
-            for (Map.Entry<String, List<URI>> each :
-                    config.cluster().initialMembers().entrySet()) {
-                if (each.getKey().equals(config.cluster().memberName())) {
-                    continue;
-                }
-                for (URI url : each.getValue()) {
-                    try {
-                        return PeerRpcCodec.decodeClusterMembers(transport
-                                .requestUrl(url, PeerRpcCodec.MEMBERS, new byte[0], REQUEST_TIMEOUT)
-                                .toCompletableFuture()
-                                .get(REQUEST_TIMEOUT.toMillis() * 2, TimeUnit.MILLISECONDS));
-                    } catch (ExecutionException | TimeoutException e) {
-                        LOG.debug("cannot get the members from {}", url, e);
-                        failures.add(url + ": " + cause(e));
-                    }
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StartException("interrupted while requesting the members of the existing cluster", e);
-        } catch (IOException | RuntimeException e) {
-            throw new StartException("cannot connect to the existing cluster: " + e.getMessage(), e);
-        }
-        throw new StartException(
-                "cannot fetch cluster info from peer urls: could not retrieve cluster information from "
-                        + "the given URLs (" + String.join("; ", failures)
-                        + "); check --initial-cluster and that the cluster is running");
-    }
-
-    private static String cause(Exception exception) {
-        Throwable cause = exception.getCause() == null ? exception : exception.getCause();
-        return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
     }
 
     private static List<String> sorted(List<URI> urls) {

@@ -24,7 +24,7 @@ public final class PeerMetrics implements StoreObserver {
     private final Histogram roundTrips;
     private final Counter disconnections;
     private Map<Long, PeerStats> last = Map.of();
-    private long nextNs = System.nanoTime();
+    private long nextNs;
 
     /** @param stats by member id */
     public PeerMetrics(PrometheusRegistry registry, long memberId, Supplier<Map<Long, PeerStats>> stats) {
@@ -70,6 +70,11 @@ public final class PeerMetrics implements StoreObserver {
                     stats.get().keySet().forEach(id -> gauge.call(1, localId, Long.toHexString(id)));
                 })
                 .register(registry);
+    }
+
+    @Override
+    public void started(long nowNs) {
+        nextNs = nowNs;
     }
 
     @Override

@@ -27,7 +27,7 @@ public final class StoreMetrics implements StoreObserver {
     private final DistributionDataPoint leaseTtls;
     private final IntSupplier slowWatchers;
     private volatile int slowWatcherCount;
-    private long nextNs = System.nanoTime();
+    private long nextNs;
 
     /** @param slowWatchers counts the watchers that lag behind; called on the thread of the store */
     public StoreMetrics(MetricFactory factory, IntSupplier slowWatchers) {
@@ -88,6 +88,11 @@ public final class StoreMetrics implements StoreObserver {
             ranges.increment();
         }
         return 1;
+    }
+
+    @Override
+    public void started(long nowNs) {
+        nextNs = nowNs;
     }
 
     @Override

@@ -5,11 +5,8 @@ import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.request.ResponseCallback;
 import dev.binnacle.transport.PeerException;
-import dev.binnacle.transport.PeerHandler;
 import dev.binnacle.transport.PeerStats;
-import dev.binnacle.transport.TransportConfig;
-import dev.binnacle.transport.netty.PeerTransport;
-import java.io.IOException;
+import dev.binnacle.transport.Transport;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -29,16 +26,16 @@ import org.jspecify.annotations.Nullable;
 public final class PeerNetwork implements AutoCloseable {
     private final long memberId;
     private final Duration requestTimeout;
-    private volatile @Nullable PeerTransport transport;
+    private volatile @Nullable Transport transport;
 
     public PeerNetwork(long memberId, Duration requestTimeout) {
         this.memberId = memberId;
         this.requestTimeout = requestTimeout;
     }
 
-    /** Opens the peer port. */
-    public void start(TransportConfig config, PeerHandler handler) throws IOException {
-        transport = PeerTransport.start(config, handler);
+    /** Uses {@code opened} from now on, and closes it in the end. */
+    public void start(Transport opened) {
+        transport = opened;
     }
 
     /** The thread that sends and receives messages. */
@@ -48,7 +45,7 @@ public final class PeerNetwork implements AutoCloseable {
 
     /** Sends a message of the core; it may get lost. */
     public void send(Message message) {
-        PeerTransport current = transport;
+        Transport current = transport;
         if (current != null) {
             current.send(message);
         }
@@ -61,7 +58,7 @@ public final class PeerNetwork implements AutoCloseable {
      */
     public <T> void request(
             long peerId, int method, byte[] body, Function<byte[], T> decoder, ResponseCallback<T> callback) {
-        PeerTransport current = transport;
+        Transport current = transport;
         if (current == null) {
             callback.fail(RequestFailure.TIMEOUT_CONNECTION_LOST);
             return;
@@ -104,7 +101,7 @@ public final class PeerNetwork implements AutoCloseable {
                         member.peerUrls().stream().map(URI::create).toList());
             }
         }
-        PeerTransport current = transport;
+        Transport current = transport;
         if (current != null) {
             current.setPeers(peerUrls);
         }
@@ -112,7 +109,7 @@ public final class PeerNetwork implements AutoCloseable {
 
     /** The state of the connection to each other member, by its id. */
     public Map<Long, PeerStats> stats() {
-        PeerTransport current = transport;
+        Transport current = transport;
         return current == null ? Map.of() : current.peerStats();
     }
 
@@ -124,7 +121,7 @@ public final class PeerNetwork implements AutoCloseable {
 
     @Override
     public void close() {
-        PeerTransport current = transport;
+        Transport current = transport;
         if (current != null) {
             current.close();
         }

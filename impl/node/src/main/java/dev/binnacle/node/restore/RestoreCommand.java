@@ -21,7 +21,7 @@ import dev.binnacle.node.migration.EtcdDatabase;
 import dev.binnacle.node.migration.EtcdGuard;
 import dev.binnacle.node.restore.SnapshotRestore.RestoreSummary;
 import dev.binnacle.node.restore.SnapshotRestore.RevisionBump;
-import dev.binnacle.node.storage.MemberStorage;
+import dev.binnacle.node.storage.DiskFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -150,15 +150,11 @@ public final class RestoreCommand extends Subcommand {
             DirectoryTree.delete(unfinished.root()); // of a restore that was killed
             requireEmpty(dataDir.root());
             requireEmpty(dataDir.wal());
-            MemberStorage.createPrivateDirectory(dataDir.root());
-            MemberStorage.createPrivateDirectory(unfinished.member());
+            DiskFiles.createPrivateDirectory(dataDir.root());
+            DiskFiles.createPrivateDirectory(unfinished.member());
             try (EtcdDatabase snapshot = new EtcdDatabase(open())) {
                 RestoreSummary restored = SnapshotRestore.run(
-                        snapshot,
-                        unfinished.database(),
-                        MemberStorage.backendConfig(config),
-                        initialState.members(),
-                        bump);
+                        snapshot, unfinished.database(), DiskFiles.backendConfig(config), initialState.members(), bump);
                 EtcdGuard.install(unfinished);
                 Files.move(unfinished.member(), dataDir.member(), StandardCopyOption.ATOMIC_MOVE);
                 DurableFiles.DISK.forceDirectory(dataDir.root());

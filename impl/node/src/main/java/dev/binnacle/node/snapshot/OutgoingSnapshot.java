@@ -12,14 +12,16 @@ final class OutgoingSnapshot implements AutoCloseable {
     private final CopyStream copy;
     private long position;
     private Chunk last = new Chunk(-1, new byte[0], false);
-    private final long startNs = System.nanoTime();
-    private long lastReadNs = startNs;
+    private final long startNs;
+    private long lastReadNs;
     private boolean isComplete;
 
     /** The follower may request a chunk again, because the chunk or the reply was lost. */
     private record Chunk(long offset, byte[] bytes, boolean isLast) {}
 
-    OutgoingSnapshot(SnapshotMeta meta, CopyStream copy) {
+    OutgoingSnapshot(SnapshotMeta meta, CopyStream copy, long nowNs) {
+        this.startNs = nowNs;
+        this.lastReadNs = nowNs;
         this.meta = meta;
         this.copy = copy;
     }
@@ -28,7 +30,6 @@ final class OutgoingSnapshot implements AutoCloseable {
         return meta.index();
     }
 
-    /** On the clock of {@link System#nanoTime}. */
     long lastReadNs() {
         return lastReadNs;
     }
@@ -44,8 +45,8 @@ final class OutgoingSnapshot implements AutoCloseable {
     }
 
     /** Reads the chunk that {@code request} names, or the first one if it names another snapshot. */
-    Input.SnapshotChunkRead read(Output.ReadSnapshotChunk request) throws IOException {
-        lastReadNs = System.nanoTime();
+    Input.SnapshotChunkRead read(Output.ReadSnapshotChunk request, long nowNs) throws IOException {
+        lastReadNs = nowNs;
         long offset = request.snapshotIndex() == meta.index() ? request.offset() : 0;
         if (offset != last.offset) {
             last = read(offset, request.sizeBytesMax());

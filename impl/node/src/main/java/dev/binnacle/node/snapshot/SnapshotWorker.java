@@ -5,6 +5,8 @@ import dev.binnacle.backend.ReceivedSnapshot;
 import dev.binnacle.backend.SnapshotReceiver;
 import dev.binnacle.backend.snapshot.SnapshotException;
 import dev.binnacle.backend.snapshot.SnapshotHeader;
+import dev.binnacle.node.agent.Clock;
+import dev.binnacle.node.agent.Worker;
 import dev.binnacle.node.consensus.ConsensusInbox;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.membership.MembershipCodec;
@@ -18,16 +20,15 @@ import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.Output;
 import dev.binnacle.raft.SnapshotMeta;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,15 +53,15 @@ public final class SnapshotWorker implements AutoCloseable {
     /** The leader sends a snapshot again every second. */
     private static final long WARNING_INTERVAL_NS = 10_000_000_000L;
 
-    private static final long QUEUE_RETRY_NS = 1_000_000L;
+    private static final Duration QUEUE_RETRY = Duration.ofMillis(1);
 
-    private final Path directory;
+    private final Clock clock;
     private final StoreAgent store;
     private final WalAgent wal;
     private final ConsensusInbox consensus;
     private final ConsensusState state;
     private final SnapshotMetrics metrics;
-    private final ScheduledThreadPoolExecutor executor;
+    private final Worker executor;
 
     // owned by the thread of the executor
     private final Map<Long, OutgoingSnapshot> outgoing = new HashMap<>(); // by follower
@@ -70,44 +71,45 @@ public final class SnapshotWorker implements AutoCloseable {
     private long senderId = HardState.NONE; // while a transfer is running
     private long receivingSinceNs;
     private long lastChunkNs;
-    private long lastWarningNs = System.nanoTime() - WARNING_INTERVAL_NS;
+    private long lastWarningNs;
+    private final Deque<Input> unreported = new ArrayDeque<>();
     private @Nullable ReceivedSnapshot received;
     private boolean isCleanUpScheduled;
 
     private final LogRetention retention = new LogRetention(RETENTION_NS);
 
-    /** @param directory of the database */
     public SnapshotWorker(
-            Path directory,
+            Worker executor,
             StoreAgent store,
             WalAgent wal,
             ConsensusInbox consensus,
             ConsensusState state,
             SnapshotMetrics metrics) {
-        this.directory = directory;
+        this.clock = store.clock();
+        this.lastWarningNs = clock.nowNs() - WARNING_INTERVAL_NS;
         this.store = store;
         this.wal = wal;
         this.consensus = consensus;
         this.state = state;
         this.metrics = metrics;
         this.receiver = store.backend().snapshotReceiver();
-        this.executor = new ScheduledThreadPoolExecutor(
-                1,
-                task -> {
-                    Thread thread = new Thread(task, "snapshot");
-                    thread.setDaemon(true);
-                    return thread;
-                },
-                new ThreadPoolExecutor.DiscardPolicy());
-        executor.setKeepAliveTime(10, TimeUnit.SECONDS);
-        executor.allowCoreThreadTimeOut(true);
-        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        this.executor = executor;
     }
 
-    /** The core repeats no request whose result is lost, so this waits while its queue is full. */
+    /** The core repeats no request whose result is lost, so results wait in their order while its queue is full. */
     private void report(Input result) {
-        while (!consensus.offerInput(result) && !executor.isShutdown()) {
-            LockSupport.parkNanos(QUEUE_RETRY_NS);
+        unreported.add(result);
+        if (unreported.size() == 1) {
+            offerUnreported();
+        }
+    }
+
+    private void offerUnreported() {
+        while (!unreported.isEmpty() && consensus.offerInput(unreported.element())) {
+            unreported.remove();
+        }
+        if (!unreported.isEmpty()) {
+            executor.schedule(QUEUE_RETRY, this::offerUnreported);
         }
     }
 
@@ -144,9 +146,9 @@ public final class SnapshotWorker implements AutoCloseable {
         OutgoingSnapshot snapshot = snapshotFor(request);
         if (snapshot != null) {
             try {
-                retention.onChunkRequested(snapshot.index(), request.offset(), System.nanoTime());
+                retention.onChunkRequested(snapshot.index(), request.offset(), clock.nowNs());
                 boolean wasComplete = snapshot.isComplete();
-                Input.SnapshotChunkRead chunk = snapshot.read(request);
+                Input.SnapshotChunkRead chunk = snapshot.read(request, clock.nowNs());
                 if (!wasComplete && snapshot.isComplete()) {
                     metrics.sent().ended(request.followerId(), true, snapshot.startNs());
                 }
@@ -184,7 +186,7 @@ public final class SnapshotWorker implements AutoCloseable {
     }
 
     private void openSnapshot(StoreAgent agent, long followerId) {
-        retention.onSnapshotOpened(agent.keySpace().appliedIndex(), System.nanoTime());
+        retention.onSnapshotOpened(agent.keySpace().appliedIndex(), clock.nowNs());
         Membership membership =
                 MembershipCodec.membershipOf(agent.keySpace().view().members());
         byte[] header =
@@ -203,7 +205,7 @@ public final class SnapshotWorker implements AutoCloseable {
         } else if (copy.appliedPosition().index() > 0) {
             SnapshotMeta meta = new SnapshotMeta(
                     copy.appliedPosition().index(), copy.appliedPosition().term(), membership);
-            outgoing.put(followerId, new OutgoingSnapshot(meta, copy));
+            outgoing.put(followerId, new OutgoingSnapshot(meta, copy, clock.nowNs()));
             metrics.sent().started(followerId);
         } else {
             copy.close();
@@ -225,7 +227,7 @@ public final class SnapshotWorker implements AutoCloseable {
      * that it receives. Without that, a follower would need one snapshot after the other under steady load. Any thread.
      */
     public long retainedAfterIndex() {
-        return retention.retainedAfterIndex(System.nanoTime());
+        return retention.retainedAfterIndex(clock.nowNs());
     }
 
     // ---- on a follower
@@ -235,7 +237,7 @@ public final class SnapshotWorker implements AutoCloseable {
         executor.execute(() -> {
             scheduleCleanUp();
             isReceiving = true;
-            lastChunkNs = System.nanoTime();
+            lastChunkNs = clock.nowNs();
             if (chunk.offset() == 0 && senderId == HardState.NONE) {
                 senderId = state.leadership().leaderId();
                 receivingSinceNs = lastChunkNs;
@@ -297,7 +299,7 @@ public final class SnapshotWorker implements AutoCloseable {
         try {
             receiver.discard();
         } catch (IOException e) {
-            LOG.warn("cannot delete an unfinished snapshot in {}: {}", directory, e.toString());
+            LOG.warn("cannot delete an unfinished snapshot: {}", e.toString());
         }
     }
 
@@ -326,15 +328,15 @@ public final class SnapshotWorker implements AutoCloseable {
     private void scheduleCleanUp() {
         if (!isCleanUpScheduled) {
             isCleanUpScheduled = true;
-            var unused = executor.schedule(this::cleanUp, RETENTION_NS, TimeUnit.NANOSECONDS);
+            executor.schedule(Duration.ofNanos(RETENTION_NS), this::cleanUp);
         }
     }
 
     /** Ends transfers whose other side is gone. */
     private void cleanUp() {
         isCleanUpScheduled = false;
-        long nowNs = System.nanoTime();
-        for (Map.Entry<Long, OutgoingSnapshot> each : Map.copyOf(outgoing).entrySet()) {
+        long nowNs = clock.nowNs();
+        for (Map.Entry<Long, OutgoingSnapshot> each : new TreeMap<>(outgoing).entrySet()) {
             if (nowNs - each.getValue().lastReadNs() >= RETENTION_NS) {
                 close(each.getKey());
             }
@@ -350,9 +352,9 @@ public final class SnapshotWorker implements AutoCloseable {
     @Override
     public void close() {
         executor.execute(() -> {
-            Set.copyOf(outgoing.keySet()).forEach(this::close);
+            List.copyOf(outgoing.keySet()).forEach(this::close);
             receiver.close();
         });
-        executor.shutdown();
+        executor.shutDown();
     }
 }

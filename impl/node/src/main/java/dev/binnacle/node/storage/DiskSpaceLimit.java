@@ -1,8 +1,8 @@
 package dev.binnacle.node.storage;
 
+import dev.binnacle.node.agent.Clock;
 import java.io.File;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,25 +21,22 @@ public final class DiskSpaceLimit {
 
     private final BooleanSupplier hasFreeSpace;
     private final BooleanSupplier isNeeded;
+    private final Clock clock;
 
     private volatile boolean hasRoom = true;
-    private volatile long checkedNs = System.nanoTime() - CHECK_INTERVAL_NS;
-    private volatile long loggedNs = System.nanoTime() - LOG_INTERVAL_NS;
+    private volatile long checkedNs;
+    private volatile long loggedNs;
 
-    DiskSpaceLimit(BooleanSupplier hasFreeSpace, BooleanSupplier isNeeded) {
+    /** @param isNeeded whether the cluster has no quorum without this member */
+    public DiskSpaceLimit(BooleanSupplier hasFreeSpace, BooleanSupplier isNeeded, Clock clock) {
+        this.clock = clock;
+        this.checkedNs = clock.nowNs() - CHECK_INTERVAL_NS;
+        this.loggedNs = clock.nowNs() - LOG_INTERVAL_NS;
         this.hasFreeSpace = hasFreeSpace;
         this.isNeeded = isNeeded;
     }
 
-    /**
-     * @param directories of the database and the log
-     * @param isNeeded whether the cluster has no quorum without this member
-     */
-    public static DiskSpaceLimit of(List<Path> directories, BooleanSupplier isNeeded) {
-        return new DiskSpaceLimit(() -> directories.stream().allMatch(DiskSpaceLimit::hasFreeSpace), isNeeded);
-    }
-
-    private static boolean hasFreeSpace(Path directory) {
+    static boolean hasFreeSpace(Path directory) {
         File file = directory.toFile();
         return hasFreeSpace(file.getTotalSpace(), file.getUsableSpace());
     }
@@ -51,7 +48,7 @@ public final class DiskSpaceLimit {
 
     /** Any thread. Always true for requests without cost, so that deletes and compactions can make room. */
     public boolean hasRoomFor(long costBytes) {
-        long nowNs = System.nanoTime();
+        long nowNs = clock.nowNs();
         if (costBytes > 0 && nowNs - checkedNs >= CHECK_INTERVAL_NS) {
             checkedNs = nowNs;
             hasRoom = hasFreeSpace.getAsBoolean() || !isNeeded.getAsBoolean();

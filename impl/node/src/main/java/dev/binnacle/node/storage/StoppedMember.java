@@ -1,9 +1,12 @@
 package dev.binnacle.node.storage;
 
+import dev.binnacle.backend.BackendException;
 import dev.binnacle.backend.CopyStream;
+import dev.binnacle.node.config.DataDir;
 import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.config.StartException;
 import dev.binnacle.node.consensus.ProposalHeader;
+import dev.binnacle.node.migration.EtcdMigration;
 import dev.binnacle.node.migration.EtcdReturn;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.store.ClusterMember;
@@ -11,10 +14,12 @@ import dev.binnacle.store.command.CommandCodec;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
+import dev.binnacle.wal.format.WalException;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.RecoveredLog;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
 /**
@@ -31,13 +36,27 @@ public final class StoppedMember implements AutoCloseable {
     }
 
     public static StoppedMember open(MemberConfig config) throws StartException {
-        StoppedMember member = new StoppedMember(MemberStorage.openExisting(config));
+        StoppedMember member = new StoppedMember(openStorage(config));
         try {
             member.applyCommitted();
             return member;
         } catch (RuntimeException e) {
             member.close();
             throw e;
+        }
+    }
+
+    private static MemberStorage openStorage(MemberConfig config) throws StartException {
+        try {
+            Optional<MemberStorage> storage = EtcdMigration.hasStarted(DataDir.of(config))
+                    ? MemberStorage.open(config, new DiskFiles(config))
+                    : Optional.empty();
+            return storage.orElseThrow(() -> new StartException("there is no data of a member in "
+                    + config.directories().dataDir() + "; pass the flags --data-dir and --wal-dir of the member"));
+        } catch (IOException e) {
+            throw MemberStorage.explain(config, e);
+        } catch (WalException | BackendException e) {
+            throw StartException.of("", e);
         }
     }
 
@@ -108,7 +127,6 @@ public final class StoppedMember implements AutoCloseable {
 
     @Override
     public void close() {
-        storage.backend().close();
-        storage.wal().close();
+        storage.close();
     }
 }

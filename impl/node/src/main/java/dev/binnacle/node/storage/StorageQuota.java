@@ -1,6 +1,7 @@
 package dev.binnacle.node.storage;
 
 import dev.binnacle.backend.BackendConfig;
+import dev.binnacle.node.agent.Clock;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.storage.StorageBackend;
@@ -18,6 +19,7 @@ public final class StorageQuota {
     private static final long SIZE_CHECK_INTERVAL_NS = 100_000_000L;
     private static final long ALARM_INTERVAL_NS = 1_000_000_000L;
 
+    private final Clock clock;
     private final long memberId;
     private final long quotaBytes;
     private final long limitBytes;
@@ -30,14 +32,19 @@ public final class StorageQuota {
 
     /** @param quotaBytes negative for no limit */
     public StorageQuota(
-            long memberId, long quotaBytes, Supplier<StorageBackend.Size> size, Consumer<Command> proposer) {
+            long memberId,
+            long quotaBytes,
+            Supplier<StorageBackend.Size> size,
+            Consumer<Command> proposer,
+            Clock clock) {
+        this.clock = clock;
         this.memberId = memberId;
         this.quotaBytes = quotaBytes;
         long fileSizeBytesMax = BackendConfig.forQuota(quotaBytes).fileSizeBytesMax();
         this.limitBytes = quotaBytes < 0 ? fileSizeBytesMax : Math.min(quotaBytes, fileSizeBytesMax);
         this.size = size;
         this.proposer = proposer;
-        this.sizeCheckedNs = System.nanoTime() - SIZE_CHECK_INTERVAL_NS;
+        this.sizeCheckedNs = clock.nowNs() - SIZE_CHECK_INTERVAL_NS;
         this.alarmRaisedNs = sizeCheckedNs - ALARM_INTERVAL_NS;
     }
 
@@ -50,7 +57,7 @@ public final class StorageQuota {
         if (costBytes == 0 || fileBytes(costBytes) + costBytes < limitBytes) {
             return true;
         }
-        long nowNs = System.nanoTime();
+        long nowNs = clock.nowNs();
         if (nowNs - alarmRaisedNs >= ALARM_INTERVAL_NS) {
             alarmRaisedNs = nowNs;
             LOG.atWarn()
@@ -65,7 +72,7 @@ public final class StorageQuota {
 
     /** Reads the size at most ten times a second, and at each request once the file is nearly full. */
     private long fileBytes(long costBytes) {
-        long nowNs = System.nanoTime();
+        long nowNs = clock.nowNs();
         boolean isNearlyFull = fileBytes + costBytes > limitBytes - limitBytes / 16;
         if (isNearlyFull || nowNs - sizeCheckedNs >= SIZE_CHECK_INTERVAL_NS) {
             sizeCheckedNs = nowNs;

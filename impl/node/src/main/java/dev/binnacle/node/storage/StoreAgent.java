@@ -4,6 +4,7 @@ import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.backend.ReceivedSnapshot;
 import dev.binnacle.node.agent.Agent;
 import dev.binnacle.node.agent.AgentQueue;
+import dev.binnacle.node.agent.Clock;
 import dev.binnacle.node.agent.WakeupSignal;
 import dev.binnacle.node.consensus.PendingProposals;
 import dev.binnacle.node.consensus.ProposalHeader;
@@ -35,6 +36,7 @@ public final class StoreAgent implements Agent {
     private static final int CATCH_UP_RECORDS_MAX = 2_000;
 
     private final StoreConfig config;
+    private final Clock clock;
     private final PendingProposals pendingProposals;
     private final AgentQueue<StoreTask> tasks;
     private final SlowApplyMonitor slowApplyMonitor;
@@ -58,7 +60,9 @@ public final class StoreAgent implements Agent {
             StoreConfig config,
             PendingProposals pendingProposals,
             WakeupSignal wakeupSignal,
-            SlowApplyMonitor slowApplyMonitor) {
+            SlowApplyMonitor slowApplyMonitor,
+            Clock clock) {
+        this.clock = clock;
         this.config = config;
         this.pendingProposals = pendingProposals;
         this.tasks = new AgentQueue<>(QUEUE_CAPACITY, wakeupSignal);
@@ -82,10 +86,15 @@ public final class StoreAgent implements Agent {
 
     /** Only before the agent starts. */
     public void addObserver(StoreObserver observer) {
+        observer.started(clock.nowNs());
         observers.add(observer);
     }
 
     // ---- any thread
+
+    public Clock clock() {
+        return clock;
+    }
 
     public View view() {
         return view;
@@ -137,7 +146,7 @@ public final class StoreAgent implements Agent {
             hasLaggingWatches = hub.catchUp(view, CATCH_UP_RECORDS_MAX);
             workCount++;
         }
-        long nowNs = System.nanoTime();
+        long nowNs = clock.nowNs();
         for (StoreObserver observer : observers) {
             if (observer.nextRunNs(nowNs) - nowNs <= 0) {
                 observer.runPeriodic(nowNs, view);
@@ -187,7 +196,7 @@ public final class StoreAgent implements Agent {
         view = keySpace.view();
         appliedIndex = keySpace.appliedIndex();
         completeProposals();
-        waitingReads.serve(appliedIndex, view);
+        waitingReads.serve(appliedIndex, view, clock.nowNs());
         for (AppliedEntry entry : unpublished) {
             if (!entry.result.events().isEmpty()) {
                 hub.publish(entry.result.response().revision(), entry.result.events(), view);
@@ -213,7 +222,7 @@ public final class StoreAgent implements Agent {
 
     private void serveReads(long index, List<ReadRequest> requests) {
         waitingReads.add(index, requests);
-        waitingReads.serve(appliedIndex, view);
+        waitingReads.serve(appliedIndex, view, clock.nowNs());
     }
 
     // ---- for tasks and observers

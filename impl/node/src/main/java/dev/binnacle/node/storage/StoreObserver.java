@@ -9,6 +9,9 @@ public interface StoreObserver {
     /** Added to the current time: no call is needed. */
     long NEVER_NS = Long.MAX_VALUE / 2;
 
+    /** Called once, before all other methods. */
+    default void started(long nowNs) {}
+
     /** A command of any member was applied or rejected; the view does not show it yet. */
     default void applied(Command command, StoreResponse response) {}
 
@@ -21,7 +24,7 @@ public interface StoreObserver {
     /** Called when the time of {@link #nextRunNs} has come. */
     default void runPeriodic(long nowNs, View view) {}
 
-    /** When to call {@link #runPeriodic}, on the clock of {@link System#nanoTime}. */
+    /** When to call {@link #runPeriodic}, on the member's clock. */
     default long nextRunNs(long nowNs) {
         return nowNs + NEVER_NS;
     }

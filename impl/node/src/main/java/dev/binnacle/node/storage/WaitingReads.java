@@ -22,13 +22,13 @@ final class WaitingReads {
      * Completes the reads up to {@code appliedIndex} with {@code view}, and fails the following ones whose deadline has
      * passed.
      */
-    void serve(long appliedIndex, View view) {
+    void serve(long appliedIndex, View view, long nowNs) {
         Round next;
         while ((next = rounds.peek()) != null && next.index <= appliedIndex) {
             rounds.remove();
             next.requests.forEach(request -> request.callback().succeed(view));
         }
-        while (next != null && next.requests.get(0).deadlineNs() - System.nanoTime() <= 0) {
+        while (next != null && next.requests.get(0).deadlineNs() - nowNs <= 0) {
             rounds.remove();
             next.requests.forEach(request -> request.callback().fail(RequestFailure.TIMEOUT));
             next = rounds.peek();

@@ -147,7 +147,8 @@ public final class WalAgent implements Agent {
 
     @Override
     public void close() {
-        doWork();
-        log.close();
+        try (log) {
+            doWork();
+        }
     }
 }

@@ -23,7 +23,7 @@ class EventLoopAgentRunnerTest {
     private final AtomicInteger closeCount = new AtomicInteger();
 
     private EventLoopAgentRunner start(Duration idleTime) {
-        var runner = new EventLoopAgentRunner(loop, signal, failure::complete, new Agent() {
+        var runner = new EventLoopAgentRunner(loop, Clock.SYSTEM, signal, failure::complete, new Agent() {
             @Override
             public int doWork() {
                 return tasks.drain(Runnable::run, 1);
@@ -75,7 +75,7 @@ class EventLoopAgentRunnerTest {
         addWorkForever();
 
         loop.submit(() -> {}).get();
-        runner.stop(30_000);
+        runner.stop().toCompletableFuture().get(30, TimeUnit.SECONDS);
 
         assertThat(closeCount).hasValue(1);
     }
@@ -85,7 +85,7 @@ class EventLoopAgentRunnerTest {
     }
 
     @Test
-    void a_failed_agent_is_reported_and_does_not_run_again() throws Exception {
+    void a_failed_agent_is_reported_and_closed_once() throws Exception {
         EventLoopAgentRunner runner = start(Duration.ofDays(1));
 
         tasks.put(() -> {
@@ -93,7 +93,7 @@ class EventLoopAgentRunnerTest {
         });
 
         assertThat(failure.get()).hasMessage("broken invariant");
-        runner.stop(30_000);
-        assertThat(loop.submit(closeCount::get).get()).isZero();
+        runner.stop().toCompletableFuture().get(30, TimeUnit.SECONDS);
+        assertThat(loop.submit(closeCount::get).get()).isOne();
     }
 }

@@ -2,6 +2,7 @@ package dev.binnacle.node.background;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.node.agent.Clock;
 import dev.binnacle.node.agent.WakeupSignal;
 import dev.binnacle.node.consensus.ConsensusInbox;
 import dev.binnacle.node.consensus.ConsensusState;
@@ -24,14 +25,16 @@ class FirstElectionTest {
     @ParameterizedTest
     @CsvSource({"0, 0", "2, 16"})
     void the_election_timer_advances_only_with_connections_to_the_others(int connectedCount, int tickCount) {
-        ConsensusInbox inbox = new ConsensusInbox(new WakeupSignal());
-        ConsensusState state = new ConsensusState(new RaftStatus(
-                RoleName.FOLLOWER,
-                HardState.INITIAL,
-                HardState.NONE,
-                new RaftStatus.Positions(1, 3, 3, 3),
-                new Membership(List.of(1L, 2L, 3L), List.of()),
-                Map.of()));
+        ConsensusInbox inbox = new ConsensusInbox(1 << 10, new WakeupSignal());
+        ConsensusState state = new ConsensusState(
+                new RaftStatus(
+                        RoleName.FOLLOWER,
+                        HardState.INITIAL,
+                        HardState.NONE,
+                        new RaftStatus.Positions(1, 3, 3, 3),
+                        new Membership(List.of(1L, 2L, 3L), List.of()),
+                        Map.of()),
+                Clock.SYSTEM);
         FirstElection election =
                 new FirstElection(inbox, state, () -> connectedCount, new FirstElection.TickCounts(40, 16));
         TickCounter counter = new TickCounter();

@@ -2,9 +2,11 @@ package dev.binnacle.node.background;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.node.agent.Clock;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.consensus.LeaderRequests;
 import dev.binnacle.node.consensus.PendingProposals;
+import dev.binnacle.node.consensus.RequestDeadlines;
 import dev.binnacle.node.consensus.TransferWaiters;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Membership;
@@ -25,19 +27,21 @@ class RequestTimeoutsTest {
     private static final long SECOND_NS = 1_000_000_000L;
     private static final long TIMEOUT_NS = 7_000_000_000L;
 
-    private final ConsensusState state = new ConsensusState(new RaftStatus(
-            RoleName.FOLLOWER,
-            new HardState(4, HardState.NONE, 0),
-            HardState.NONE,
-            new RaftStatus.Positions(1, 9, 5, 5),
-            Membership.EMPTY,
-            Map.of()));
-    private final PendingProposals proposals = new PendingProposals(1, 0, 1L << 20);
+    private final ConsensusState state = new ConsensusState(
+            new RaftStatus(
+                    RoleName.FOLLOWER,
+                    new HardState(4, HardState.NONE, 0),
+                    HardState.NONE,
+                    new RaftStatus.Positions(1, 9, 5, 5),
+                    Membership.EMPTY,
+                    Map.of()),
+            Clock.SYSTEM);
+    private final PendingProposals proposals = new PendingProposals(1, 0, 1 << 16, 1L << 20);
     private boolean isIsolated;
     private final RequestTimeouts timeouts = new RequestTimeouts(
             proposals,
             new TransferWaiters(),
-            new LeaderRequests(state, TIMEOUT_NS),
+            new LeaderRequests(state, new RequestDeadlines(Clock.SYSTEM, TIMEOUT_NS)),
             state,
             () -> isIsolated,
             TIMEOUT_NS);

@@ -2,6 +2,7 @@ package dev.binnacle.node.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.node.agent.Clock;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.Output;
@@ -13,13 +14,15 @@ import org.junit.jupiter.api.Test;
 class ConsensusStateTest {
     private static final long MEMBER_ID = 7;
 
-    private final ConsensusState state = new ConsensusState(new RaftStatus(
-            RoleName.FOLLOWER,
-            new HardState(4, HardState.NONE, 0),
-            HardState.NONE,
-            new RaftStatus.Positions(1, 9, 5, 5),
-            Membership.EMPTY,
-            Map.of()));
+    private final ConsensusState state = new ConsensusState(
+            new RaftStatus(
+                    RoleName.FOLLOWER,
+                    new HardState(4, HardState.NONE, 0),
+                    HardState.NONE,
+                    new RaftStatus.Positions(1, 9, 5, 5),
+                    Membership.EMPTY,
+                    Map.of()),
+            Clock.SYSTEM);
 
     @Test
     void a_leader_is_not_leader_in_an_earlier_term() {

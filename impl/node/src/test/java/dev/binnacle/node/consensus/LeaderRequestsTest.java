@@ -2,6 +2,7 @@ package dev.binnacle.node.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.node.agent.Clock;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.Output;
@@ -18,14 +19,16 @@ class LeaderRequestsTest {
     private static final long BEFORE_DEADLINE_NS = Long.MIN_VALUE / 2;
     private static final long AFTER_DEADLINE_NS = Long.MAX_VALUE / 2;
 
-    private final ConsensusState state = new ConsensusState(new RaftStatus(
-            RoleName.FOLLOWER,
-            new HardState(4, HardState.NONE, 0),
-            HardState.NONE,
-            new RaftStatus.Positions(1, 9, 5, 5),
-            Membership.EMPTY,
-            Map.of()));
-    private final LeaderRequests requests = new LeaderRequests(state, 0);
+    private final ConsensusState state = new ConsensusState(
+            new RaftStatus(
+                    RoleName.FOLLOWER,
+                    new HardState(4, HardState.NONE, 0),
+                    HardState.NONE,
+                    new RaftStatus.Positions(1, 9, 5, 5),
+                    Membership.EMPTY,
+                    Map.of()),
+            Clock.SYSTEM);
+    private final LeaderRequests requests = new LeaderRequests(state, new RequestDeadlines(Clock.SYSTEM, 0));
     private final List<Long> requestedLeaders = new ArrayList<>();
     private final List<ResponseCallback<String>> attemptCallbacks = new ArrayList<>();
     private final List<Object> results = new ArrayList<>();

@@ -14,7 +14,7 @@ class PendingProposalsTest {
     private static final long FIRST_SEQUENCE = 1L << 40;
     private static final int SLOT_COUNT = 1 << 16;
 
-    private final PendingProposals pendingProposals = new PendingProposals(7, FIRST_SEQUENCE, 1 << 20);
+    private final PendingProposals pendingProposals = new PendingProposals(7, FIRST_SEQUENCE, 1 << 16, 1 << 20);
     private final List<RequestFailure> failures = new ArrayList<>();
     private final ResponseCallback<StoreResponse> callback = this::recordFailure;
 

@@ -2,6 +2,7 @@ package dev.binnacle.node.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.node.agent.Clock;
 import org.junit.jupiter.api.Test;
 
 class DiskSpaceLimitTest {
@@ -16,13 +17,17 @@ class DiskSpaceLimitTest {
 
     @Test
     void a_member_with_a_full_disk_refuses_writes_if_the_cluster_needs_it() {
-        assertThat(new DiskSpaceLimit(() -> false, () -> true).hasRoomFor(1)).isFalse();
-        assertThat(new DiskSpaceLimit(() -> false, () -> false).hasRoomFor(1)).isTrue();
-        assertThat(new DiskSpaceLimit(() -> true, () -> true).hasRoomFor(1)).isTrue();
+        assertThat(new DiskSpaceLimit(() -> false, () -> true, Clock.SYSTEM).hasRoomFor(1))
+                .isFalse();
+        assertThat(new DiskSpaceLimit(() -> false, () -> false, Clock.SYSTEM).hasRoomFor(1))
+                .isTrue();
+        assertThat(new DiskSpaceLimit(() -> true, () -> true, Clock.SYSTEM).hasRoomFor(1))
+                .isTrue();
     }
 
     @Test
     void deletes_are_always_accepted() {
-        assertThat(new DiskSpaceLimit(() -> false, () -> true).hasRoomFor(0)).isTrue();
+        assertThat(new DiskSpaceLimit(() -> false, () -> true, Clock.SYSTEM).hasRoomFor(0))
+                .isTrue();
     }
 }

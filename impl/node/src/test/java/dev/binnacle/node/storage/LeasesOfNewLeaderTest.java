@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.backend.BackendConfig;
 import dev.binnacle.backend.LmdbBackend;
+import dev.binnacle.node.agent.Clock;
 import dev.binnacle.node.agent.WakeupSignal;
 import dev.binnacle.node.background.LeaderLeases;
 import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
@@ -35,9 +36,10 @@ class LeasesOfNewLeaderTest {
         store = new StoreAgent(
                 LmdbBackend.open(directory, BackendConfig.forQuota(1L << 26)),
                 new StoreConfig(1),
-                new PendingProposals(MEMBER, 0, 1 << 20),
+                new PendingProposals(MEMBER, 0, 1 << 16, 1 << 20),
                 new WakeupSignal(),
-                new SlowApplyMonitor(new PrometheusRegistry(), 1_000));
+                new SlowApplyMonitor(new PrometheusRegistry(), 1_000),
+                Clock.SYSTEM);
         store.addObserver(leases);
     }
 

@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.config.TestConfig;
-import dev.binnacle.transport.TransportConfig;
+import dev.binnacle.node.membership.Bootstrap;
 import dev.binnacle.wal.chronicle.ChronicleLog;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.WalConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,9 +25,10 @@ class MemberStorageTest {
         Path log = Files.createDirectories(folder.resolve("member/wal"));
         ChronicleLog.open(WalConfig.of(log, new WalIdentity(7, 8))).close();
 
-        MemberStorage storage = MemberStorage.open(config, TransportConfig.withoutTls(0, 0, List.of()));
-        storage.wal().close();
-        storage.backend().close();
+        MemberFiles files = new DiskFiles(config);
+        assertThat(MemberStorage.open(config, files)).isEmpty();
+        MemberStorage storage = MemberStorage.create(config, files, Bootstrap.stateOfNewCluster(config));
+        storage.close();
 
         assertThat(storage.identity()).isEqualTo(new WalIdentity(7, 8));
         assertThat(storage.initialMembers()).hasSize(2);

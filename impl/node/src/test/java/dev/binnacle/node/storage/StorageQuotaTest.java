@@ -2,6 +2,7 @@ package dev.binnacle.node.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.node.agent.Clock;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.storage.StorageBackend.Size;
@@ -15,7 +16,8 @@ class StorageQuotaTest {
     private final List<Command> proposed = new ArrayList<>();
 
     private StorageQuota quota(long quotaBytes, long fileBytes) {
-        return new StorageQuota(MEMBER_ID, quotaBytes, () -> new Size(fileBytes, fileBytes), proposed::add);
+        return new StorageQuota(
+                MEMBER_ID, quotaBytes, () -> new Size(fileBytes, fileBytes), proposed::add, Clock.SYSTEM);
     }
 
     @Test

@@ -1,8 +1,10 @@
 package dev.binnacle.testing.server;
 
 import dev.binnacle.cli.ExitCodes;
-import dev.binnacle.node.MemberProcess;
-import dev.binnacle.node.Node;
+import dev.binnacle.node.Member;
+import dev.binnacle.node.SystemEnvironment;
+import dev.binnacle.node.Termination;
+import dev.binnacle.node.agent.Clock;
 import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.config.StartException;
 import java.util.OptionalLong;
@@ -41,25 +43,23 @@ final class EmbeddedServer extends RunningServer {
 
     private int run(MemberConfig config, LongSupplier leaseClockNs) {
         MemberLogAppender.setOwner(this);
-        Node node;
+        Member member;
         try {
-            node = Node.start(config, leaseClockNs);
+            member = Member.start(
+                    config, new SystemEnvironment(config, Clock.withLeaseTime(leaseClockNs)), new Member.Listener() {});
         } catch (StartException e) {
             LOG.error("cannot start: {}", e.getMessage());
             return ExitCodes.FAILURE;
         }
-        startThread("serve", () -> {
-            Node.Termination termination = MemberProcess.serve(node, () -> {});
-            (termination.exitCode() == ExitCodes.SUCCESS ? LOG.atInfo() : LOG.atError())
-                    .log("stopping: {}", termination.reason());
-            end.complete(termination.exitCode());
-        });
+        CompletableFuture<Termination> termination = member.termination().toCompletableFuture();
+        var unused = termination.thenAccept(reason -> end.complete(reason.exitCode()));
         int exitCode = end.join();
         if (exitCode == EXIT_KILLED) {
-            node.closeNow();
+            member.stopNow();
         } else {
-            node.close();
+            member.stop();
         }
+        termination.join();
         return exitCode;
     }
 

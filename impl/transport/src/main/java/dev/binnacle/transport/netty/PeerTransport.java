@@ -2,10 +2,10 @@ package dev.binnacle.transport.netty;
 
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.Message.SnapshotChunk;
-import dev.binnacle.transport.PeerException;
 import dev.binnacle.transport.PeerHandler;
 import dev.binnacle.transport.PeerStats;
 import dev.binnacle.transport.PeerUrl;
+import dev.binnacle.transport.Transport;
 import dev.binnacle.transport.TransportConfig;
 import dev.binnacle.transport.TransportStats;
 import io.netty.channel.EventLoop;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Every frame has a checksum; an invalid frame closes only its own connection. All methods are thread-safe and,
  * except for {@link #start} and {@link #close}, do not block.
  */
-public final class PeerTransport implements AutoCloseable {
+public final class PeerTransport implements Transport {
     private final TransportContext transportContext;
     private final EventLoopGroup group;
     private final DnsResolver dnsResolver;
@@ -77,10 +77,7 @@ public final class PeerTransport implements AutoCloseable {
         return server.addresses();
     }
 
-    /**
-     * Sends {@code message} to its receiver, after earlier messages. The message is dropped and counted if the receiver
-     * is not connected, if its queue is full, or if the connection breaks.
-     */
+    @Override
     public void send(Message message) {
         PeerChannels peer = peers.get(message.to());
         if (peer == null) {
@@ -91,12 +88,7 @@ public final class PeerTransport implements AutoCloseable {
         channel.offer(new OutboundFrame.MessageFrame(message));
     }
 
-    /**
-     * Sets the other members and their URLs. Connects to new members at once, so that {@link #peerStats} shows whether
-     * they are reachable, and closes all connections to and from removed members.
-     *
-     * @param addresses URLs by member id, tried in order; an entry for this member itself is ignored
-     */
+    @Override
     public synchronized void setPeers(Map<Long, List<URI>> addresses) {
         if (isClosed) {
             return;
@@ -140,13 +132,7 @@ public final class PeerTransport implements AutoCloseable {
         });
     }
 
-    /**
-     * Sends a request to another member. The result completes with the response or a {@link PeerException}, on a thread
-     * of the transport that must not be blocked.
-     *
-     * @param method number of the requested method, defined by the callers of this module; not negative
-     * @param timeout total time for the request and its response
-     */
+    @Override
     public CompletionStage<byte[]> request(long memberId, int method, byte[] body, Duration timeout) {
         PendingRequest pending = new PendingRequest("member " + TransportContext.hex(memberId), method, body);
         @Nullable PeerChannels peer = peers.get(memberId);
@@ -167,10 +153,7 @@ public final class PeerTransport implements AutoCloseable {
         }
     }
 
-    /**
-     * Like {@link #request}, but for the member that listens at {@code url}, on a connection of its own. A joining
-     * member uses this before it knows any member ids.
-     */
+    @Override
     public CompletionStage<byte[]> requestUrl(URI url, int method, byte[] body, Duration timeout) {
         PeerUrl.requireValid(url);
         EventLoop loop = group.next();
@@ -179,7 +162,7 @@ public final class PeerTransport implements AutoCloseable {
         return pending.response();
     }
 
-    /** Returns the statistics of each other member by its id. */
+    @Override
     public Map<Long, PeerStats> peerStats() {
         Map<Long, PeerStats> stats = new TreeMap<>(Long::compareUnsigned);
         peers.keySet()
@@ -188,7 +171,7 @@ public final class PeerTransport implements AutoCloseable {
         return stats;
     }
 
-    /** A thread of this transport, until it is closed. Messages wait while a task runs there. */
+    @Override
     public ScheduledExecutorService eventLoop() {
         return group.next();
     }
@@ -197,7 +180,6 @@ public final class PeerTransport implements AutoCloseable {
         return transportContext.stats(server.connectionCount());
     }
 
-    /** Closes all connections and stops all threads of the transport. Pending requests fail. */
     @Override
     public void close() {
         Map<Long, PeerChannels> closedPeers;

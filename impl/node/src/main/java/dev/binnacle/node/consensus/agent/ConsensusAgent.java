@@ -1,6 +1,7 @@
 package dev.binnacle.node.consensus.agent;
 
 import dev.binnacle.node.agent.Agent;
+import dev.binnacle.node.agent.Clock;
 import dev.binnacle.node.consensus.ConsensusInbox;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.consensus.ReadRequest;
@@ -10,10 +11,7 @@ import dev.binnacle.raft.Message;
 import dev.binnacle.store.request.RequestFailure;
 import java.util.List;
 
-/**
- * Turns the items of its inbox into inputs of the core, and time into ticks. Only this class of the member's consensus
- * reads a clock.
- */
+/** Turns the items of its inbox into inputs of the core, and time into ticks. */
 public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
     private static final int DRAIN_COUNT_MAX = 2048;
 
@@ -21,22 +19,29 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
     private final RequestQueues requests;
     private final ConsensusInbox inbox;
     private final ConsensusState state;
+    private final Clock clock;
     private final long tickNs;
     private long nextTickNs;
 
     public ConsensusAgent(
-            CoreDriver core, RequestQueues requests, ConsensusInbox inbox, ConsensusState state, long tickNs) {
+            CoreDriver core,
+            RequestQueues requests,
+            ConsensusInbox inbox,
+            ConsensusState state,
+            Clock clock,
+            long tickNs) {
+        this.clock = clock;
         this.core = core;
         this.requests = requests;
         this.inbox = inbox;
         this.state = state;
         this.tickNs = tickNs;
-        this.nextTickNs = System.nanoTime() + tickNs;
+        this.nextTickNs = clock.nowNs() + tickNs;
     }
 
     @Override
     public int doWork() {
-        int workCount = tickIfDue(System.nanoTime()) + core.reportProgress();
+        int workCount = tickIfDue(clock.nowNs()) + core.reportProgress();
         workCount += inbox.drain(this, DRAIN_COUNT_MAX);
         requests.flush(core);
         return workCount;

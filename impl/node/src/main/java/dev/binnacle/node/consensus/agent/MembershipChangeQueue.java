@@ -4,6 +4,7 @@ import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
 import dev.binnacle.node.consensus.PendingProposals;
 import dev.binnacle.node.consensus.ProposalHeader;
+import dev.binnacle.node.consensus.RequestDeadlines;
 import dev.binnacle.node.membership.ReconfigurationRules;
 import dev.binnacle.node.storage.StoreAgent;
 import dev.binnacle.raft.ConfigurationChange;
@@ -23,7 +24,7 @@ final class MembershipChangeQueue {
     private final StoreAgent store;
     private final PendingProposals pendingProposals;
     private final ReconfigurationRules rules;
-    private final long requestTimeoutNs;
+    private final RequestDeadlines deadlines;
     private long lastChangeIndex;
 
     private record ChangeRequest(ConfigurationChange change, long deadlineNs) {}
@@ -33,16 +34,16 @@ final class MembershipChangeQueue {
             StoreAgent store,
             PendingProposals pendingProposals,
             ReconfigurationRules rules,
-            long requestTimeoutNs) {
+            RequestDeadlines deadlines) {
         this.state = state;
         this.store = store;
         this.pendingProposals = pendingProposals;
         this.rules = rules;
-        this.requestTimeoutNs = requestTimeoutNs;
+        this.deadlines = deadlines;
     }
 
     void add(ConfigurationChange change) {
-        requests.add(new ChangeRequest(change, System.nanoTime() + requestTimeoutNs));
+        requests.add(new ChangeRequest(change, deadlines.nextNs()));
     }
 
     /** Adds a change that the core rejected for now, unless its client has got a timeout. */

@@ -2,6 +2,7 @@ package dev.binnacle.node.consensus.agent;
 
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.consensus.PendingProposals;
+import dev.binnacle.node.consensus.RequestDeadlines;
 import dev.binnacle.node.membership.ReconfigurationRules;
 import dev.binnacle.node.storage.StoreAgent;
 import dev.binnacle.raft.ConfigurationChange;
@@ -11,6 +12,7 @@ import java.util.List;
 /** The requests that wait for the core. Consensus thread only. */
 public final class RequestQueues {
     private final ConsensusState state;
+    private final RequestDeadlines deadlines;
     private final ProposalQueue proposals;
     private final ReadQueue reads = new ReadQueue();
     private final MembershipChangeQueue changes;
@@ -20,17 +22,17 @@ public final class RequestQueues {
         void send(long proposerId, List<Long> sequences);
     }
 
-    /** @param requestTimeoutNs how long a request may wait */
     public RequestQueues(
             ConsensusState state,
             StoreAgent store,
             PendingProposals pendingProposals,
             ReconfigurationRules rules,
             RefusalSender refusals,
-            long requestTimeoutNs) {
+            RequestDeadlines deadlines) {
+        this.deadlines = deadlines;
         this.state = state;
-        this.proposals = new ProposalQueue(pendingProposals, refusals, requestTimeoutNs);
-        this.changes = new MembershipChangeQueue(state, store, pendingProposals, rules, requestTimeoutNs);
+        this.proposals = new ProposalQueue(pendingProposals, refusals, deadlines.timeoutNs());
+        this.changes = new MembershipChangeQueue(state, store, pendingProposals, rules, deadlines);
     }
 
     ProposalQueue proposals() {
@@ -47,7 +49,7 @@ public final class RequestQueues {
 
     /** Passes to the core all proposals as one batch, one round for all reads, and one membership change. */
     void flush(CoreDriver core) {
-        long nowNs = System.nanoTime();
+        long nowNs = deadlines.nowNs();
         List<byte[]> batch = proposals.removeBatch(state.leadership().term());
         if (!batch.isEmpty()) {
             core.step(new Input.Proposed(batch));
@@ -65,6 +67,6 @@ public final class RequestQueues {
     /** Requests that waited for a leader are passed to the core with the next {@link #flush}. */
     void onLeaderKnown() {
         proposals.retry();
-        reads.onLeaderKnown(System.nanoTime());
+        reads.onLeaderKnown(deadlines.nowNs());
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A line is written to the operating system before the outputs of its step are executed. So the trace of a killed
  * member has every step that can have affected other members. A restarted member appends to its file.
  */
-public final class TraceFile {
+public final class TraceFile implements CoreFactory {
     static final String PROPERTY = "binnacle.trace";
 
     private final @Nullable OutputStream stream;
@@ -39,6 +39,7 @@ public final class TraceFile {
         }
     }
 
+    @Override
     public Consensus startCore(RaftConfig config, RecoveredLog recovered, long appliedIndex) {
         return stream == null
                 ? RaftCore.start(config, recovered.hardState(), recovered.snapshot(), recovered.entries(), appliedIndex)

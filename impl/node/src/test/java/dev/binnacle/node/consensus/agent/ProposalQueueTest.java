@@ -14,7 +14,7 @@ class ProposalQueueTest {
     private static final long MEMBER_ID = 1;
     private static final long TIMEOUT_NS = 100;
 
-    private final PendingProposals pending = new PendingProposals(MEMBER_ID, 1, 1_000);
+    private final PendingProposals pending = new PendingProposals(MEMBER_ID, 1, 1 << 16, 1_000);
     private final Map<Long, List<Long>> refusals = new HashMap<>();
     private final ProposalQueue queue = new ProposalQueue(pending, refusals::put, TIMEOUT_NS);
 

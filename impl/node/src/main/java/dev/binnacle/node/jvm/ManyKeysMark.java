@@ -1,4 +1,4 @@
-package dev.binnacle.node.background;
+package dev.binnacle.node.jvm;
 
 import dev.binnacle.node.storage.StoreObserver;
 import dev.binnacle.store.KeyRange;
@@ -28,7 +28,7 @@ public final class ManyKeysMark implements StoreObserver {
 
     private final Path file;
     private final long keyCountMin;
-    private long nextNs = System.nanoTime();
+    private long nextNs;
 
     /**
      * @param file which the launcher looks for
@@ -37,6 +37,11 @@ public final class ManyKeysMark implements StoreObserver {
     public ManyKeysMark(Path file, long keyCountMin) {
         this.file = file;
         this.keyCountMin = keyCountMin;
+    }
+
+    @Override
+    public void started(long nowNs) {
+        nextNs = nowNs;
     }
 
     @Override

@@ -1,4 +1,4 @@
-package dev.binnacle.node.background;
+package dev.binnacle.node.jvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.binnacle.node.background;
+package dev.binnacle.node.jvm;
 
 import dev.binnacle.node.storage.StoreObserver;
 import dev.binnacle.store.mvcc.View;
@@ -17,13 +17,18 @@ public final class HeapGrowthLimit implements StoreObserver {
     private final LongSupplier heapBytes;
     private final Runnable collect;
     private long collectedHeapBytes;
-    private long nextNs = System.nanoTime();
+    private long nextNs;
 
     /** @param heapBytes what the heap takes of the memory, such as {@link Runtime#totalMemory} */
     public HeapGrowthLimit(LongSupplier heapBytes, Runnable collect) {
         this.heapBytes = heapBytes;
         this.collect = collect;
         this.collectedHeapBytes = heapBytes.getAsLong();
+    }
+
+    @Override
+    public void started(long nowNs) {
+        nextNs = nowNs;
     }
 
     @Override

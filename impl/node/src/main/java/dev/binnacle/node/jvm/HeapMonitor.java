@@ -1,4 +1,4 @@
-package dev.binnacle.node.background;
+package dev.binnacle.node.jvm;
 
 import dev.binnacle.node.storage.StoreObserver;
 import dev.binnacle.store.mvcc.View;
@@ -17,7 +17,12 @@ public final class HeapMonitor implements StoreObserver {
     private static final int WARNING_PERCENT = 85;
     private static final int BYTES_PER_MB = 1 << 20;
 
-    private long nextNs = System.nanoTime() + INTERVAL_NS;
+    private long nextNs;
+
+    @Override
+    public void started(long nowNs) {
+        nextNs = nowNs + INTERVAL_NS;
+    }
 
     @Override
     public void runPeriodic(long nowNs, View view) {

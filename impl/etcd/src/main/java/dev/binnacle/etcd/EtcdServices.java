@@ -1,0 +1,156 @@
+package dev.binnacle.etcd;
+
+import dev.binnacle.etcd.auth.AuthQueries;
+import dev.binnacle.etcd.auth.AuthService;
+import dev.binnacle.etcd.auth.PasswordHasher;
+import dev.binnacle.etcd.auth.PasswordLogin;
+import dev.binnacle.etcd.concurrency.ElectionObserver;
+import dev.binnacle.etcd.concurrency.ElectionService;
+import dev.binnacle.etcd.concurrency.KeyQueue;
+import dev.binnacle.etcd.concurrency.LockService;
+import dev.binnacle.etcd.http.ClientMemory;
+import dev.binnacle.etcd.http.HttpService;
+import dev.binnacle.etcd.kv.KvService;
+import dev.binnacle.etcd.kv.LeaseService;
+import dev.binnacle.etcd.kv.RangeStreamHandler;
+import dev.binnacle.etcd.maintenance.ClusterService;
+import dev.binnacle.etcd.maintenance.MaintenanceService;
+import dev.binnacle.etcd.monitoring.EndpointMetrics;
+import dev.binnacle.etcd.monitoring.HealthService;
+import dev.binnacle.etcd.monitoring.MemberMetrics;
+import dev.binnacle.etcd.monitoring.MonitoringEndpoints;
+import dev.binnacle.etcd.rpc.Authenticator;
+import dev.binnacle.etcd.rpc.CallPreconditions;
+import dev.binnacle.etcd.rpc.LeaderMonitor;
+import dev.binnacle.etcd.rpc.MemberApi;
+import dev.binnacle.etcd.rpc.MethodFactory;
+import dev.binnacle.etcd.rpc.MetricFactory;
+import dev.binnacle.etcd.rpc.RpcMetrics;
+import dev.binnacle.etcd.rpc.StreamingCallRegistry;
+import dev.binnacle.etcd.service.CommandRunner;
+import dev.binnacle.etcd.service.ReadExecutor;
+import dev.binnacle.etcd.service.RequestMapper;
+import dev.binnacle.etcd.service.RequestMetrics;
+import dev.binnacle.etcd.service.ResponseMapper;
+import dev.binnacle.etcd.service.ServiceContext;
+import dev.binnacle.etcd.service.ServiceEnvironment;
+import dev.binnacle.etcd.token.AuthenticationConfig;
+import dev.binnacle.etcd.token.TokenProvider;
+import dev.binnacle.etcd.watch.WatchMemory;
+import dev.binnacle.etcd.watch.WatchMetrics;
+import dev.binnacle.etcd.watch.WatchResponseMapper;
+import dev.binnacle.etcd.watch.WatchService;
+import dev.binnacle.store.command.RequestValidator;
+import io.grpc.ServerServiceDefinition;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** The gRPC services and the monitoring endpoints of one member, without sockets. {@link EtcdServer} adds those. */
+public final class EtcdServices implements AutoCloseable {
+    /** When the memory for watch responses is full, a stream ends only if its client has not read for this time. */
+    private static final long WATCH_READ_MS_MIN = 500;
+
+    private final MemberApi member;
+    private final PrometheusRegistry registry;
+    private final ServiceEnvironment environment;
+    private final StreamingCallRegistry streamingCalls = new StreamingCallRegistry();
+    private final EndpointMetrics endpointMetrics;
+    private final ReadExecutor readExecutor;
+    private final PasswordHasher passwordHasher;
+    private final List<ServerServiceDefinition> definitions;
+
+    /** @param metrics registered in {@code registry}, which also receives the other metrics of the services */
+    public EtcdServices(
+            ServerConfig config,
+            AuthenticationConfig authentication,
+            MemberApi member,
+            PrometheusRegistry registry,
+            RpcMetrics metrics,
+            ServiceEnvironment environment) {
+        this.member = member;
+        this.registry = registry;
+        this.environment = environment;
+        this.endpointMetrics = new EndpointMetrics(registry);
+        this.readExecutor = new ReadExecutor(environment.pools());
+        this.passwordHasher = new PasswordHasher(authentication.bcryptCost(), environment);
+        member.onAuthChange(authentication.tokenProvider()::onApplied);
+        LeaderMonitor leaderMonitor =
+                new LeaderMonitor(member, streamingCalls, environment.timer(), config.electionTimeout());
+        ServiceContext context = createContext(config.limits());
+        MemberMetrics.register(registry, member, context.commandRunner(), leaderMonitor);
+        MethodFactory methods = new MethodFactory(
+                new CallPreconditions(member, metrics, new Authenticator(member, authentication)),
+                metrics,
+                streamingCalls,
+                config.limits().messageBytesMax(),
+                new ClientMemory(config.limits().responseBytesMax(), environment.clockNs()));
+        this.definitions = createServices(config.limits(), context, methods, authentication.tokenProvider());
+        leaderMonitor.start();
+    }
+
+    private ServiceContext createContext(ServerConfig.ServerLimits limits) {
+        MetricFactory metricFactory = new MetricFactory(registry);
+        RequestMetrics requestMetrics = new RequestMetrics(metricFactory);
+        return new ServiceContext(
+                member,
+                new RequestMapper(new RequestValidator(limits.txnOpsMax())),
+                new ResponseMapper(member),
+                new CommandRunner(member.replicator(), limits.requestBytesMax(), requestMetrics),
+                requestMetrics,
+                metricFactory,
+                environment.random());
+    }
+
+    private List<ServerServiceDefinition> createServices(
+            ServerConfig.ServerLimits limits, ServiceContext context, MethodFactory methods, TokenProvider tokens) {
+        RangeStreamHandler rangeStreamHandler =
+                new RangeStreamHandler(context, readExecutor, methods.responseMemory(), limits.requestBytesMax());
+        KeyQueue keyQueue = new KeyQueue(context, readExecutor, environment.timer());
+        WatchMemory watchMemory = new WatchMemory(limits.watchBytesMax(), task -> {
+            var unused = environment.timer().schedule(task, WATCH_READ_MS_MIN, TimeUnit.MILLISECONDS);
+        });
+        WatchResponseMapper watchResponses =
+                new WatchResponseMapper(context.responseMapper(), limits.messageBytesMax());
+        WatchMetrics watchMetrics = new WatchMetrics(context.metricFactory());
+        return List.of(
+                new KvService(context, readExecutor).definition(methods, rangeStreamHandler),
+                new WatchService(member, watchResponses, watchMetrics, watchMemory, limits.openWatchBytesMax())
+                        .definition(methods),
+                new LeaseService(context, new RequestValidator(limits.txnOpsMax()), limits.leaseTtlSecondsMin())
+                        .definition(methods),
+                new ClusterService(context).definition(methods),
+                new MaintenanceService(context, readExecutor).definition(methods),
+                new LockService(context, keyQueue).definition(methods),
+                new ElectionService(context, keyQueue, new ElectionObserver(context, readExecutor)).definition(methods),
+                HealthService.definition(methods),
+                new AuthService(context, passwordHasher)
+                        .definition(
+                                methods, new AuthQueries(context), new PasswordLogin(context, tokens, passwordHasher)));
+    }
+
+    /** Their calls need the attributes that {@link dev.binnacle.etcd.http.SharedPortNegotiator} names. */
+    public List<ServerServiceDefinition> definitions() {
+        return definitions;
+    }
+
+    /** Health checks, metrics and, with {@code hasVersion}, the version. */
+    public HttpService endpoints(boolean hasVersion) {
+        return new MonitoringEndpoints(member, endpointMetrics, registry, readExecutor, hasVersion);
+    }
+
+    ReadExecutor readExecutor() {
+        return readExecutor;
+    }
+
+    /** Ends all streams, including those that are opened later. Unary calls go on. */
+    public void endStreams() {
+        streamingCalls.closeAll();
+    }
+
+    @Override
+    public void close() {
+        readExecutor.close();
+        passwordHasher.close();
+    }
+}

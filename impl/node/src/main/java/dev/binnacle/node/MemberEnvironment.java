@@ -1,0 +1,34 @@
+package dev.binnacle.node;
+
+import dev.binnacle.node.agent.Clock;
+import dev.binnacle.node.agent.Scheduler;
+import dev.binnacle.node.consensus.MemoryLimits;
+import dev.binnacle.node.consensus.agent.CoreFactory;
+import dev.binnacle.node.storage.MemberFiles;
+import dev.binnacle.node.storage.StoreObserver;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/**
+ * Everything outside a member that it depends on. {@link SystemEnvironment} is that of a process; the simulation
+ * passes its own to the same classes.
+ */
+public interface MemberEnvironment {
+    Clock clock();
+
+    Scheduler scheduler();
+
+    Network network();
+
+    MemberFiles files();
+
+    /** Thread-safe. Differs between the starts of a member. */
+    RandomGenerator random();
+
+    MemoryLimits memoryLimits();
+
+    CoreFactory coreFactory();
+
+    /** Observers that look at the process or the machine. */
+    List<StoreObserver> newMonitors();
+}

@@ -1,0 +1,29 @@
+package dev.binnacle.node;
+
+import dev.binnacle.etcd.rpc.MemberApi;
+import dev.binnacle.node.config.StartException;
+import dev.binnacle.transport.PeerHandler;
+import dev.binnacle.transport.Transport;
+import dev.binnacle.wal.format.WalIdentity;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+
+/** The ports of a member. */
+public interface Network {
+    /** Listens on the peer URLs. */
+    Transport openPeerPort(WalIdentity identity, PeerHandler handler) throws StartException;
+
+    /** A transport that only sends requests to URLs. */
+    Transport openPeerClient();
+
+    /** Listens on the client URLs. Serves only health checks and metrics until {@link ClientPort#acceptCalls}. */
+    ClientPort openClientPort(MemberApi member, PrometheusRegistry registry) throws StartException;
+
+    interface ClientPort {
+        void acceptCalls();
+
+        /** Ends the streams, waits up to {@code gracePeriod} for calls in progress, and then cancels them. */
+        CompletionStage<Void> stop(Duration gracePeriod);
+    }
+}

@@ -1,0 +1,89 @@
+package dev.binnacle.node;
+
+import dev.binnacle.node.agent.Clock;
+import dev.binnacle.node.agent.Scheduler;
+import dev.binnacle.node.agent.ThreadScheduler;
+import dev.binnacle.node.config.DataDir;
+import dev.binnacle.node.config.MemberConfig;
+import dev.binnacle.node.config.StartException;
+import dev.binnacle.node.consensus.MemoryLimits;
+import dev.binnacle.node.consensus.agent.CoreFactory;
+import dev.binnacle.node.consensus.agent.TraceFile;
+import dev.binnacle.node.jvm.HeapGrowthLimit;
+import dev.binnacle.node.jvm.HeapMonitor;
+import dev.binnacle.node.jvm.ManyKeysMark;
+import dev.binnacle.node.storage.DiskFiles;
+import dev.binnacle.node.storage.MemberFiles;
+import dev.binnacle.node.storage.StoreObserver;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/** Threads, sockets, files and the heap of this process. */
+public final class SystemEnvironment implements MemberEnvironment {
+    private static final long MANY_KEYS = 1_000_000;
+
+    private final MemberConfig config;
+    private final Clock clock;
+    private final Scheduler scheduler = new ThreadScheduler();
+    private final Network network;
+    private final MemberFiles files;
+    private final RandomGenerator random = new SecureRandom();
+    private final CoreFactory coreFactory;
+
+    /** @throws StartException if a file that the flags name is invalid, or a port is in use */
+    public SystemEnvironment(MemberConfig config, Clock clock) throws StartException {
+        this.config = config;
+        this.clock = clock;
+        this.network = new SocketNetwork(config);
+        this.files = new DiskFiles(config);
+        this.coreFactory = TraceFile.open();
+    }
+
+    @Override
+    public Clock clock() {
+        return clock;
+    }
+
+    @Override
+    public Scheduler scheduler() {
+        return scheduler;
+    }
+
+    @Override
+    public Network network() {
+        return network;
+    }
+
+    @Override
+    public MemberFiles files() {
+        return files;
+    }
+
+    @Override
+    public RandomGenerator random() {
+        return random;
+    }
+
+    @Override
+    public CoreFactory coreFactory() {
+        return coreFactory;
+    }
+
+    @Override
+    public MemoryLimits memoryLimits() {
+        return MemoryLimits.ofHeap(Runtime.getRuntime().maxMemory());
+    }
+
+    @Override
+    public List<StoreObserver> newMonitors() {
+        List<StoreObserver> monitors = new ArrayList<>();
+        monitors.add(new HeapMonitor());
+        monitors.add(new ManyKeysMark(DataDir.of(config).manyKeysMark(), MANY_KEYS));
+        if (Boolean.getBoolean(HeapGrowthLimit.PROPERTY)) {
+            monitors.add(new HeapGrowthLimit(Runtime.getRuntime()::totalMemory, System::gc));
+        }
+        return monitors;
+    }
+}

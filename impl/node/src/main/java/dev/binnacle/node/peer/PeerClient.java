@@ -1,0 +1,78 @@
+package dev.binnacle.node.peer;
+
+import dev.binnacle.node.agent.Worker;
+import dev.binnacle.node.peer.PeerRpcCodec.ClusterMembers;
+import dev.binnacle.transport.Transport;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Sends requests to peer URLs for a member that does not run yet. Results arrive on the given worker. */
+public final class PeerClient implements AutoCloseable {
+    private final Supplier<Transport> opener;
+    private final Worker worker;
+    private @Nullable Transport transport; // owned by the worker
+
+    /** @param opener called for the first request; its transport does not listen */
+    public PeerClient(Supplier<Transport> opener, Worker worker) {
+        this.opener = opener;
+        this.worker = worker;
+    }
+
+    /**
+     * @param clusters what the members that have answered know, by their URL
+     * @param failures why the others have not
+     */
+    public record Answers(SortedMap<URI, ClusterMembers> clusters, List<String> failures) {}
+
+    /** Asks all URLs at once. Completes with the first answer that has members, or when all requests have ended. */
+    public CompletableFuture<Answers> askForMembers(List<URI> urls, Duration timeout) {
+        Answers answers = new Answers(new TreeMap<>(), new ArrayList<>());
+        CompletableFuture<Answers> result = new CompletableFuture<>();
+        for (URI url : urls) {
+            var unused = request(url, PeerRpcCodec.MEMBERS, new byte[0], timeout)
+                    .thenApply(PeerRpcCodec::decodeClusterMembers)
+                    .whenComplete((cluster, failure) -> {
+                        if (failure == null && !cluster.members().isEmpty()) {
+                            answers.clusters.put(url, cluster);
+                        } else {
+                            answers.failures.add(
+                                    url + ": " + (failure == null ? "it has not joined yet" : messageOf(failure)));
+                        }
+                        if (!answers.clusters.isEmpty() || answers.failures.size() == urls.size()) {
+                            result.complete(answers);
+                        }
+                    });
+        }
+        return urls.isEmpty() ? CompletableFuture.completedFuture(answers) : result;
+    }
+
+    private CompletableFuture<byte[]> request(URI url, int method, byte[] body, Duration timeout) {
+        if (transport == null) {
+            transport = opener.get();
+        }
+        return transport
+                .requestUrl(url, method, body, timeout)
+                .whenCompleteAsync((reply, failure) -> {}, worker)
+                .toCompletableFuture();
+    }
+
+    private static String messageOf(Throwable failure) {
+        Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+        return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+    }
+
+    @Override
+    public void close() {
+        if (transport != null) {
+            transport.close();
+            transport = null;
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package dev.binnacle.node.storage;
+
+import dev.binnacle.backend.BackendConfig;
+import dev.binnacle.backend.DurableBackend;
+import dev.binnacle.backend.LmdbBackend;
+import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.node.config.DataDir;
+import dev.binnacle.node.config.MemberConfig;
+import dev.binnacle.node.config.StartException;
+import dev.binnacle.node.consensus.MemoryLimits;
+import dev.binnacle.node.migration.EtcdGuard;
+import dev.binnacle.node.migration.EtcdMigration;
+import dev.binnacle.wal.chronicle.ChronicleLog;
+import dev.binnacle.wal.format.WalIdentity;
+import dev.binnacle.wal.log.WalConfig;
+import dev.binnacle.wal.log.WriteAheadLog;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+
+/** A data dir in the file system of the machine. */
+public final class DiskFiles implements MemberFiles {
+    private final MemberConfig config;
+    private final DataDir dataDir;
+    private Path logDirectory;
+
+    public DiskFiles(MemberConfig config) {
+        this.config = config;
+        this.dataDir = DataDir.of(config);
+        this.logDirectory = dataDir.wal();
+    }
+
+    @Override
+    public void prepare() throws IOException, StartException {
+        createPrivateDirectory(dataDir.root());
+        createPrivateDirectory(dataDir.member());
+        deleteLeftovers(dataDir);
+        logDirectory = takeOverDataOfEtcd(config);
+    }
+
+    /** Copies etcd's database and log if the data dir is still etcd's. Returns the directory of this member's log. */
+    private static Path takeOverDataOfEtcd(MemberConfig config) throws StartException {
+        return EtcdMigration.prepare(
+                DataDir.of(config),
+                new EtcdMigration.Settings(
+                        backendConfig(config),
+                        config.storage().logCompaction().catchUpCount(),
+                        config.cluster().learnersMax(),
+                        config.timing().leaseTtlSecondsMin(),
+                        config.service().security().auth().bcryptCost()));
+    }
+
+    /**
+     * Deletes what interrupted transfers left behind. This comes before anything needs disk space, so that a member
+     * starts again on a disk that they have filled.
+     */
+    private static void deleteLeftovers(DataDir dataDir) throws IOException {
+        LmdbBackend.cleanUp(dataDir.database());
+        Path snapshots = dataDir.member().resolve("snapshots"); // of earlier releases
+        if (Files.isDirectory(snapshots)) {
+            DurableFiles.deleteAll(snapshots, "*");
+            Files.delete(snapshots);
+        }
+    }
+
+    @Override
+    public Optional<WalIdentity> identityOfLog() {
+        return ChronicleLog.identityOf(logDirectory);
+    }
+
+    @Override
+    public WriteAheadLog openLog(WalIdentity identity) throws IOException {
+        createPrivateDirectory(logDirectory);
+        WriteAheadLog log = ChronicleLog.open(WalConfig.of(logDirectory, identity));
+        try {
+            EtcdGuard.install(dataDir);
+            return log;
+        } catch (IOException | RuntimeException e) {
+            log.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public DurableBackend openDatabase() {
+        return LmdbBackend.open(dataDir.database(), backendConfig(config));
+    }
+
+    @Override
+    public boolean hasFreeSpace() {
+        return DiskSpaceLimit.hasFreeSpace(dataDir.root()) && DiskSpaceLimit.hasFreeSpace(dataDir.wal());
+    }
+
+    public static BackendConfig backendConfig(MemberConfig config) {
+        BackendConfig defaults = BackendConfig.forQuota(config.storage().quotaBytes());
+        return new BackendConfig(
+                defaults.mapSizeBytes(),
+                config.storage().backend().commitIntervalMs(),
+                config.storage().backend().commitCount(),
+                MemoryLimits.ofHeap(Runtime.getRuntime().maxMemory()).writeBufferSizeBytesMax(),
+                defaults.readersMax(),
+                defaults.stallTimeoutMs());
+    }
+
+    public static void createPrivateDirectory(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            DurableFiles.DISK.createDirectories(
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        }
+        if (!Files.isWritable(directory)) {
+            throw new IOException(directory + " is not writable");
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package dev.binnacle.node.storage;
+
+import dev.binnacle.backend.DurableBackend;
+import dev.binnacle.node.config.StartException;
+import dev.binnacle.wal.format.WalIdentity;
+import dev.binnacle.wal.log.WriteAheadLog;
+import java.io.IOException;
+import java.util.Optional;
+
+/** The data dir of a member. Log and database throw their own exceptions; see {@link MemberStorage}. */
+public interface MemberFiles {
+    /** Creates the directories, deletes leftovers, and takes over the data if it is still etcd's. Comes first. */
+    void prepare() throws IOException, StartException;
+
+    /** Whose log this is; empty if there is no log. */
+    Optional<WalIdentity> identityOfLog();
+
+    /** Opens the log, or creates it. */
+    WriteAheadLog openLog(WalIdentity identity) throws IOException;
+
+    /** Opens the database, or creates it. */
+    DurableBackend openDatabase();
+
+    /** Whether log and database can grow by what a member accepts in a short time. Thread-safe. */
+    boolean hasFreeSpace();
+}
