@@ -2,6 +2,8 @@ package dev.binnacle.faults;
 
 import dev.binnacle.faults.checks.HistoryCheck;
 import dev.binnacle.faults.checks.LeaseCheck;
+import dev.binnacle.faults.checks.MemberFailureChecks;
+import dev.binnacle.faults.checks.MinorityFaultChecks;
 import dev.binnacle.faults.checks.RunChecks;
 import dev.binnacle.faults.cluster.CampaignCluster;
 import dev.binnacle.faults.cluster.CampaignClusterConfig;
@@ -10,6 +12,7 @@ import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.host.ClusterReservation;
 import dev.binnacle.faults.host.HostCapabilities;
 import dev.binnacle.faults.injection.FaultContext;
+import dev.binnacle.faults.injection.FaultKinds;
 import dev.binnacle.faults.injection.FaultParser;
 import dev.binnacle.faults.nemesis.CampaignScenario;
 import dev.binnacle.faults.nemesis.FaultRecord;
@@ -21,6 +24,7 @@ import dev.binnacle.faults.recording.RecordedClient;
 import dev.binnacle.faults.recording.RunClock;
 import dev.binnacle.faults.workload.HistoryWatcher;
 import dev.binnacle.faults.workload.LeaseWorkload;
+import dev.binnacle.faults.workload.ServiceProbe;
 import dev.binnacle.faults.workload.Workload;
 import dev.binnacle.faults.workload.WorkloadRunner;
 import dev.binnacle.faults.workload.Workloads;
@@ -37,8 +41,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one scenario on one cluster and checks the result. */
@@ -52,6 +58,7 @@ final class CampaignRun {
     private final Path directory;
     private final OperationStatistics statistics = new OperationStatistics();
     private final List<Workload> workloads = new ArrayList<>();
+    private final ServiceProbe probe = new ServiceProbe();
     private final List<String> harnessErrors = new ArrayList<>();
     private volatile @Nullable Nemesis nemesis;
     private volatile @Nullable LeaderPoller leaderPoller;
@@ -65,6 +72,14 @@ final class CampaignRun {
         this.directory = directory;
         scenario.workloads().forEach(name -> workloads.add(Workloads.of(name)));
         workloads.add(new HistoryWatcher());
+        if (environment.system().promisesHealing() && MinorityFaultChecks.appliesTo(scenario.faults(), waitMsMax())) {
+            workloads.add(probe);
+        }
+    }
+
+    /** How long a fault of a minority may keep the clients of the other members waiting. */
+    private long waitMsMax() {
+        return MinorityFaultChecks.ELECTION_TIMEOUTS_MAX * environment.system().electionTimeoutMs();
     }
 
     /** The minimum of successful requests per second for a conclusive run: a fifth of the intended rate, at most 50. */
@@ -153,8 +168,10 @@ final class CampaignRun {
             long durationMs = TimeUnit.NANOSECONDS.toMillis(runClock.nowNs());
             List<FaultRecord> faultRecords = Objects.requireNonNull(nemesis).faultRecords();
             results.addAll(0, checkHistory());
-            results.add(RunChecks.logs(config.logs(), faultRecords));
-            results.add(checkExits(cluster, initialMembers, faultRecords));
+            var failures =
+                    new MemberFailureChecks(faultRecords, environment.system().promisesHealing());
+            results.add(failures.logs(config.logs()));
+            results.add(checkExits(cluster, initialMembers, failures));
             results.add(RunChecks.harness(harnessErrors));
             List<String> members = new ArrayList<>(initialMembers);
             cluster.allNamesEver().stream()
@@ -173,12 +190,12 @@ final class CampaignRun {
 
     /** Only of the initial members: a joining member gives up if a fault keeps it from reaching the others. */
     private static ValidatorResult checkExits(
-            CampaignCluster cluster, List<String> initialMembers, List<FaultRecord> faultRecords) throws IOException {
+            CampaignCluster cluster, List<String> initialMembers, MemberFailureChecks failures) throws IOException {
         Map<String, Path> logsOfEnded = new TreeMap<>();
         initialMembers.stream()
                 .filter(cluster::hasEndedByItself)
                 .forEach(member -> logsOfEnded.put(member, cluster.log(member)));
-        return RunChecks.exits(initialMembers.size(), logsOfEnded, faultRecords);
+        return failures.exits(initialMembers.size(), logsOfEnded);
     }
 
     private boolean needs(Capability capability) {
@@ -200,16 +217,22 @@ final class CampaignRun {
             FaultContext context = new FaultContext(cluster, adminClient, poller::leader, new Random(scenario.seed()));
             Nemesis activeNemesis = new Nemesis(context, runClock, missing);
             nemesis = activeNemesis;
+            List<String> firstMembers = cluster.members();
             double cpuPressureBeforeSeconds = HostCapabilities.cpuPressureSeconds();
             runner.start(workloads, members, scenario.memberCount(), scenario.seed());
             activeNemesis.run(scenario.faults());
-            runClock.waitUntil(scenario.durationNs());
+            runClock.waitUntil(activeNemesis.scheduleStartNs() + scenario.durationNs());
             runner.stop(CLIENT_STOP_TIMEOUT_MS);
             double seconds = runClock.nowNs() / 1e9;
             long okCount = statistics.total().ok();
             long minimum = (long) (okRequestsPerSecondMin(scenario) * seconds);
-            results.add(RunChecks.load(
-                    okCount, minimum, seconds, HostCapabilities.cpuPressureSeconds() - cpuPressureBeforeSeconds));
+            double cpuPressureSeconds = HostCapabilities.cpuPressureSeconds() - cpuPressureBeforeSeconds;
+            results.add(RunChecks.load(okCount, minimum, seconds, cpuPressureSeconds));
+            checkMinorityFaults(firstMembers, activeNemesis)
+                    .forEach(timed -> results.add(RunChecks.unlessBusy(timed, seconds, cpuPressureSeconds)));
+            if (!activeNemesis.selfHealings().isEmpty()) {
+                results.add(MinorityFaultChecks.selfHealing(activeNemesis.selfHealings()));
+            }
             results.add(RunChecks.coverage(
                     activeNemesis.faultRecords(), scenario.faults().size()));
             results.add(RunChecks.faultRequests(scenario.faults().size(), activeNemesis.failedRequests()));
@@ -223,9 +246,26 @@ final class CampaignRun {
         return results;
     }
 
+    private List<ValidatorResult> checkMinorityFaults(List<String> firstMembers, Nemesis finished) {
+        if (!workloads.contains(probe)) {
+            return List.of();
+        }
+        var checks = new MinorityFaultChecks(firstMembers, finished.faultRecords(), probe.writes());
+        return List.of(checks.availability(waitMsMax()), checks.leases(probe.endedLeases()));
+    }
+
+    /** The members that must become whole without a command. */
+    private Set<String> selfHealingMembers() {
+        return Objects.requireNonNull(nemesis).faultRecords().stream()
+                .map(FaultRecord::affected)
+                .filter(affected -> environment.system().promisesHealing() && FaultKinds.damagesFiles(affected.fault()))
+                .flatMap(affected -> affected.targets().stream())
+                .collect(Collectors.toSet());
+    }
+
     private void recoverAndCheck(RecoveryPhase recovery, HistoryRecorder recorder, List<ValidatorResult> results)
             throws IOException {
-        recovery.restartStoppedMembers(harnessErrors);
+        recovery.restartStoppedMembers(selfHealingMembers(), harnessErrors);
         recovery.awaitLinearizableReads();
         recovery.watchHistoryOnAllMembers(recorder.compactedRevision() + 1);
         results.add(recovery.availability());

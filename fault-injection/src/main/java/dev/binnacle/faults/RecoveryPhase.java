@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -71,8 +72,10 @@ final class RecoveryPhase {
     /**
      * Restarts stopped members, replaces those that end again, for example after damage to their disks, and promotes
      * learners.
+     *
+     * @param selfHealing members that are neither replaced nor promoted
      */
-    void restartStoppedMembers(List<String> errors) {
+    void restartStoppedMembers(Set<String> selfHealing, List<String> errors) {
         List<String> stopped = stopped();
         stopped.forEach(member -> tryStep(errors, () -> cluster.restart(member)));
         if (!stopped.isEmpty()) {
@@ -85,21 +88,22 @@ final class RecoveryPhase {
         if (isMajorityLost() || isStoppedEarly) {
             return;
         }
-        for (String member : stopped()) {
+        for (String member :
+                stopped().stream().filter(each -> !selfHealing.contains(each)).toList()) {
             tryStep(errors, () -> {
                 MembershipClient membership = new MembershipClient(cluster);
                 membership.remove(member);
                 membership.addVoter(false);
             });
         }
-        tryStep(errors, this::promoteLearners);
+        tryStep(errors, () -> promoteLearners(selfHealing));
     }
 
     /** A learner that was just restarted has the whole time of the recovery to catch up, like any other member. */
-    private void promoteLearners() throws IOException {
+    private void promoteLearners(Set<String> except) throws IOException {
         while (true) {
             try {
-                new MembershipClient(cluster).promoteLearners();
+                new MembershipClient(cluster).promoteLearners(except);
                 return;
             } catch (IOException e) {
                 if (isWaitingOver() || Thread.currentThread().isInterrupted()) {

@@ -223,11 +223,21 @@ public final class CampaignCluster implements AutoCloseable {
 
     /** Starts the member again with its data. */
     public void restart(String member) throws IOException {
+        restart(member, false);
+    }
+
+    /**
+     * Starts the member again with its data dir.
+     *
+     * @param keepsFlags whether it gets the flags of its first start, if the cluster still has its first members
+     */
+    public void restart(String member, boolean keepsFlags) throws IOException {
         if (!isRunning(member)) {
             if (process(member).hasEndedByItself()) {
                 restartedAfterOwnExit.add(member);
             }
-            launch(member, initialCluster(members), "existing");
+            boolean hasFirstMembers = lastMemberNumber == config.memberCount() && members.size() == lastMemberNumber;
+            launch(member, initialCluster(members), keepsFlags && hasFirstMembers ? "new" : "existing");
         }
     }
 

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The system under test and the command that starts its members. Everything else uses etcd's flags and etcd's API.
@@ -80,6 +82,20 @@ public record SystemUnderTest(
     /** Whether writes through other members succeed while one stops. etcd drops those that reach a leader during its transfer. */
     public boolean stopsWithoutFailedWrites() {
         return name.equals("binnacle");
+    }
+
+    /**
+     * Whether the system promises that a failed minority costs its clients at most three election timeouts, and that a
+     * member which lost data heals by itself.
+     */
+    public boolean promisesHealing() {
+        return name.equals("binnacle");
+    }
+
+    /** The value of {@code --election-timeout} among the extra flags, or the default. */
+    public long electionTimeoutMs() {
+        Matcher flag = Pattern.compile("--election-timeout[= ](\\d+)").matcher(String.join(" ", extraFlags));
+        return flag.find() ? Long.parseLong(flag.group(1)) : 1_000;
     }
 
     /** Returns a copy whose members load these classes before their own; used to run mutants. */

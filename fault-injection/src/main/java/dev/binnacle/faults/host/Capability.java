@@ -19,7 +19,7 @@ public enum Capability {
     DISKS("fill, freeze, slow down and fail disks"),
     POWER_CUT("lose data that was not synced"),
     /** The files of a stopped member can be changed. */
-    FILES("flip bits in files"),
+    FILES("wipe, truncate and flip bits in files"),
     CLOCKS("change a member's clock"),
     HEAP("limit a member's heap"),
     /** Members can be added and removed through the API. */

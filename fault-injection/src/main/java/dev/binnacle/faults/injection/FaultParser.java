@@ -1,6 +1,7 @@
 package dev.binnacle.faults.injection;
 
 import dev.binnacle.faults.host.Capability;
+import dev.binnacle.faults.injection.FileDamage.FileKind;
 import dev.binnacle.faults.network.Link;
 import dev.binnacle.faults.network.LinkImpairment;
 import java.util.ArrayDeque;
@@ -28,12 +29,14 @@ public final class FaultParser {
             corrupt 5% TARGET                reorder 20% TARGET             disconnect TARGET
             clock +60s|-1h|x2 TARGET         fill-disk TARGET               freeze-disk TARGET
             slow-disk TARGET                 fail-disk TARGET               power-cut TARGET
-            flip-bit TARGET                  transfer                       defragment TARGET
+            flip-bit [FILES] TARGET          truncate FILES TARGET          wipe data-dir|log|database TARGET
+            transfer                         defragment TARGET
             compact                          grow                           learner
             replace TARGET                   shrink TARGET                  shrink concurrently TARGET
             rolling-restart                  small-disk TARGET              small-heap TARGET
             suspend-clients TARGET           other-flags TARGET             kill-during-grants TARGET
             TARGET is leader, follower, one, minority, majority, all, a name such as n2, or a list: leader,n3.
+            FILES is log, database or metadata. Without it, flip-bit changes one of the newest records of the log.
             """;
 
     /** The fault that leaves leases behind, which must expire. */
@@ -45,6 +48,9 @@ public final class FaultParser {
             "deaf", "block-inbound",
             "mute", "block-outbound",
             "hastily", "concurrently");
+
+    private static final Map<String, FileKind> FILE_KINDS =
+            Map.of("log", FileKind.LOG, "database", FileKind.DATABASE, "metadata", FileKind.METADATA);
 
     private static final Pattern DELAY = Pattern.compile("(\\d+)ms(?:\\+-(\\d+)ms)?");
     private static final Pattern BANDWIDTH = Pattern.compile("(\\d+)KB");
@@ -79,8 +85,10 @@ public final class FaultParser {
                 parseLinkFault(kind, remaining);
             case "disconnect" -> NetworkDisconnectFault.of(parseTarget(remaining));
             case "clock" -> ClockFault.of(parseClockChange(remaining), parseTarget(remaining));
-            case "fill-disk", "freeze-disk", "slow-disk", "fail-disk", "power-cut", "flip-bit" ->
+            case "fill-disk", "freeze-disk", "slow-disk", "fail-disk", "power-cut" ->
                 diskFault(kind, parseTarget(remaining));
+            case "flip-bit", "truncate" -> parseFileDamage(kind, remaining);
+            case "wipe" -> parseWipe(remaining);
             case "transfer" -> AdminOperations.transfer();
             case "defragment" -> AdminOperations.defragment(parseTarget(remaining));
             case "compact" -> AdminOperations.compact();
@@ -159,9 +167,37 @@ public final class FaultParser {
             case "freeze-disk" -> DiskFaults.freeze(target);
             case "slow-disk" -> DiskFaults.slow(target);
             case "fail-disk" -> DiskFaults.fail(target);
-            case "power-cut" -> DiskFaults.powerCut(target);
-            default -> new BitFlipFault(target);
+            default -> DiskFaults.powerCut(target);
         };
+    }
+
+    private static Fault parseFileDamage(String kind, Deque<String> remaining) {
+        boolean isFlip = kind.equals("flip-bit");
+        if (isFlip && remaining.size() <= 1 && !FILE_KINDS.containsKey(String.valueOf(remaining.peek()))) {
+            return new DamageFault(kind, FileDamage::flipRecentBitOfLog, parseTarget(remaining));
+        }
+        String word = nextWord(remaining, "the kind of files: log, database or metadata");
+        FileKind files = FILE_KINDS.get(word);
+        if (files == null) {
+            throw new IllegalArgumentException(
+                    "unknown kind of files '" + word + "'; expected log, database or metadata");
+        }
+        return new DamageFault(
+                kind + " " + word,
+                damage -> isFlip ? damage.flipBit(files) : damage.truncate(files),
+                parseTarget(remaining));
+    }
+
+    private static Fault parseWipe(Deque<String> remaining) {
+        String word = nextWord(remaining, "what to wipe: data-dir, log or database");
+        DamageFault.Damage damage = switch (word) {
+            case "data-dir" -> FileDamage::wipeDataDirectory;
+            case "log" -> FileDamage::wipeLog;
+            case "database" -> FileDamage::wipeDatabase;
+            default ->
+                throw new IllegalArgumentException("cannot wipe '" + word + "'; expected data-dir, log or database");
+        };
+        return new DamageFault("wipe " + word, damage, parseTarget(remaining));
     }
 
     private static LinkImpairment parseDelay(String text) {

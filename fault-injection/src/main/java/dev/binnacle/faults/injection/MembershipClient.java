@@ -11,6 +11,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -127,10 +128,10 @@ public final class MembershipClient {
     }
 
     /** Promotes learners that an aborted fault left behind, since learners do not serve requests. */
-    public void promoteLearners() throws IOException {
+    public void promoteLearners(Set<String> except) throws IOException {
         List<Member> knownMember = callAnyMember("list members", "", this::list);
         for (Member each : knownMember) {
-            if (each.getIsLearner()) {
+            if (each.getIsLearner() && !except.contains(each.getName())) {
                 promote(each.getName(), each.getID());
             }
         }

@@ -3,6 +3,7 @@ package dev.binnacle.faults.nemesis;
 import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.injection.Fault;
 import dev.binnacle.faults.injection.FaultContext;
+import dev.binnacle.faults.injection.FaultKinds;
 import dev.binnacle.faults.injection.FaultParser;
 import dev.binnacle.faults.injection.Verification;
 import dev.binnacle.faults.recording.RunClock;
@@ -12,7 +13,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +52,12 @@ public final class Nemesis {
     /** Connections that a fault has impaired may need this long after its end to work again. */
     private static final long RECOVERY_NS = 5_000_000_000L;
 
+    /** A member has this long to start on damaged files, get the data from the others, and vote again. */
+    private static final long SELF_HEALING_MS_MAX = 30_000;
+
     private final FaultContext context;
+    private final WholeCluster wholeCluster;
+    private final List<SelfHealing> selfHealings = new ArrayList<>();
     private final RunClock clock;
     private final Map<Capability, String> missing;
     private final PriorityQueue<ActiveFault> activeFaults =
@@ -58,6 +66,7 @@ public final class Nemesis {
     private final List<FaultRecord> faultRecords = Collections.synchronizedList(new ArrayList<>());
     private final List<String> healingErrors = Collections.synchronizedList(new ArrayList<>());
     private final List<String> failedRequests = new ArrayList<>();
+    private long startNs; // of the schedule, which stands still while the nemesis waits for a whole cluster
     private long recoveredNs;
     private volatile String description = "";
 
@@ -65,24 +74,25 @@ public final class Nemesis {
     public Nemesis(FaultContext context, RunClock clock, Map<Capability, String> missing) {
         this.context = context;
         this.clock = clock;
+        this.wholeCluster = new WholeCluster(context.cluster(), clock);
         this.missing = Map.copyOf(missing);
     }
 
     /** Returns when all faults are healed. An interrupt skips the remaining faults and heals the active ones. */
     public void run(List<ScheduledFault> faults) {
-        long startNs = clock.nowNs();
+        startNs = clock.nowNs();
         for (ScheduledFault scheduled : faults) {
-            healDueFaults(startNs, scheduled.atNs());
+            healDueFaults(scheduled.atNs());
             clock.waitUntil(startNs + scheduled.atNs());
             if (Thread.currentThread().isInterrupted()) {
                 break;
             }
             inject(scheduled);
         }
-        healDueFaults(startNs, Long.MAX_VALUE);
+        healDueFaults(Long.MAX_VALUE);
     }
 
-    private void healDueFaults(long startNs, long untilNs) {
+    private void healDueFaults(long untilNs) {
         while (!activeFaults.isEmpty() && activeFaults.peek().healAtNs() <= untilNs) {
             ActiveFault due = activeFaults.poll();
             clock.waitUntil(startNs + due.healAtNs());
@@ -96,13 +106,21 @@ public final class Nemesis {
 
     private void inject(ScheduledFault scheduled) {
         Fault fault = FaultParser.parse(scheduled.words());
-        long injectedNs = clock.nowNs();
         for (Capability need : fault.requiredCapabilities()) {
             if (missing.containsKey(need)) {
                 skip(scheduled, fault, missing.getOrDefault(need, ""));
                 return;
             }
         }
+        // A second loss before the first has healed could destroy the only copy of a write.
+        Optional<String> weakness = activeFaults.isEmpty() && FaultKinds.damagesFiles(fault.name())
+                ? awaitWholeCluster()
+                : Optional.empty();
+        if (weakness.isPresent()) {
+            skip(scheduled, fault, "the cluster is not whole: " + weakness.get());
+            return;
+        }
+        long injectedNs = clock.nowNs();
         List<String> targets;
         try {
             targets = fault.inject(context);
@@ -156,11 +174,45 @@ public final class Nemesis {
             }
             healingErrors.add("healing '" + ended.scheduled + "': " + e.getMessage());
         }
+        awaitSelfHealing(ended);
         FaultRecord.Verifications verifications =
                 new FaultRecord.Verifications(ended.injectionVerification, verify(ended.fault, false));
         faultRecords.add(
                 new FaultRecord(ended.scheduled, ended.affected, ended.injectedNs, clock.nowNs(), "", verifications));
         updateDescription();
+    }
+
+    /** Damage to a minority lasts until the members have repaired it. */
+    private void awaitSelfHealing(ActiveFault ended) {
+        boolean isMinority = 2 * ended.affected.targets().size()
+                < context.cluster().members().size();
+        if (FaultKinds.damagesFiles(ended.fault.name())
+                && isMinority
+                && activeFaults.isEmpty()
+                && postponed.isEmpty()
+                && context.cluster().system().promisesHealing()) {
+            long restartedNs = clock.nowNs();
+            String problem = awaitWholeCluster().orElse("");
+            long durationMs = TimeUnit.NANOSECONDS.toMillis(clock.nowNs() - restartedNs);
+            selfHealings.add(new SelfHealing(ended.scheduled, durationMs, problem));
+        }
+    }
+
+    private Optional<String> awaitWholeCluster() {
+        long beforeNs = clock.nowNs();
+        Optional<String> problem = wholeCluster.await(SELF_HEALING_MS_MAX);
+        startNs += clock.nowNs() - beforeNs;
+        return problem;
+    }
+
+    /** The time from which the schedule counts, delayed by each wait for a whole cluster. Valid after {@link #run}. */
+    public long scheduleStartNs() {
+        return startNs;
+    }
+
+    /** Only for the thread of {@link #run}. */
+    public List<SelfHealing> selfHealings() {
+        return List.copyOf(selfHealings);
     }
 
     private Verification verify(Fault fault, boolean isInjected) {

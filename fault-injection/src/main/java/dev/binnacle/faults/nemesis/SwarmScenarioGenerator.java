@@ -1,6 +1,7 @@
 package dev.binnacle.faults.nemesis;
 
 import dev.binnacle.faults.host.Capability;
+import dev.binnacle.faults.injection.FaultKinds;
 import dev.binnacle.faults.injection.FaultParser;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Generates scenarios from seeds. Each scenario contains only a random half of the available faults, since permanent
@@ -45,7 +47,10 @@ public final class SwarmScenarioGenerator {
             List.of("rolling-restart"),
             List.of("grow", "shrink one", "replace one"),
             List.of("power-cut leader", "power-cut one", "power-cut majority", "power-cut all"),
-            List.of("freeze-disk leader", "freeze-disk one", "slow-disk one", "slow-disk leader"),
+            onLeaderOrFollower("freeze-disk", "slow-disk"),
+            onLeaderOrFollower("wipe data-dir", "wipe log", "wipe database"),
+            onLeaderOrFollower("flip-bit log", "flip-bit database", "flip-bit metadata"),
+            onLeaderOrFollower("truncate log", "truncate database", "truncate metadata"),
             List.of("fill-disk one"),
             List.of("fail-disk one"),
             List.of("small-disk all", "small-disk leader"),
@@ -75,7 +80,19 @@ public final class SwarmScenarioGenerator {
     /** Without this time for each, several rolling restarts would make a run much longer than planned. */
     private static final long ROLLING_RESTART_NS = 10 * SECOND_NS;
 
+    /** A hanging or slow disk lasts at least this long, which is more than the others may wait and a lease lives. */
+    private static final long DISK_DELAY_NS = 4 * SECOND_NS;
+
+    /** With fewer members, the others are no majority without a damaged one. */
+    private static final int MEMBERS_FOR_DAMAGE_MIN = 3;
+
     private SwarmScenarioGenerator() {}
+
+    private static List<String> onLeaderOrFollower(String... faults) {
+        return Stream.of(faults)
+                .flatMap(fault -> Stream.of(fault + " leader", fault + " follower"))
+                .toList();
+    }
 
     /**
      * @param available the scenario contains only faults that these capabilities allow
@@ -87,6 +104,8 @@ public final class SwarmScenarioGenerator {
         List<List<String>> faultGroups = new ArrayList<>();
         FAULT_GROUPS.stream()
                 .filter(faultGroup -> available.containsAll(requiredCapabilities(faultGroup)))
+                .filter(faultGroup ->
+                        defaults.memberCount() >= MEMBERS_FOR_DAMAGE_MIN || !FaultKinds.damagesFiles(faultGroup.get(0)))
                 .forEach(faultGroups::add);
         Collections.shuffle(faultGroups, random);
         List<List<String>> enabled =
@@ -121,24 +140,35 @@ public final class SwarmScenarioGenerator {
         long atNs = INITIAL_QUIET_NS;
         while (atNs < endNs && !enabled.isEmpty()) {
             List<String> faultGroup = enabled.get(random.nextInt(enabled.size()));
-            List<String> words =
-                    List.of(faultGroup.get(random.nextInt(faultGroup.size())).split(" ", -1));
+            String fault = faultGroup.get(random.nextInt(faultGroup.size()));
+            List<String> words = List.of(fault.split(" ", -1));
+            if (endangersMajority(fault, faults)) {
+                atNs += SECOND_NS / 2;
+                continue;
+            }
+            boolean isDamage = FaultKinds.damagesFiles(fault);
             long writingNs = WRITING.contains(words.get(0)) ? WRITING_NS : 0;
-            atNs = writingNs > 0 ? Math.max(atNs, healedNs(faults)) : atNs;
+            atNs = writingNs > 0 || isDamage ? Math.max(atNs, healedNs(faults)) : atNs;
             if (atNs >= endNs) {
                 break;
             }
-            long durationNs = truncateToMs(
-                    Math.min(endNs - atNs, SECOND_NS / 5 + writingNs + (long) (random.nextDouble() * durationNsMax)));
+            long leastNs = FaultKinds.delaysWrites(fault) ? DISK_DELAY_NS : SECOND_NS / 5 + writingNs;
+            long durationNs =
+                    truncateToMs(Math.min(endNs - atNs, leastNs + (long) (random.nextDouble() * durationNsMax)));
             faults.add(new ScheduledFault(
                     atNs, words, INSTANTANEOUS.contains(words.get(0)) ? 0 : Math.max(100_000_000L, durationNs)));
-            // Some faults overlap.
-            atNs += truncateToMs(SECOND_NS / 2
-                    + (long) (random.nextDouble() * gapNsMax)
-                    + (random.nextInt(4) > 0 ? durationNs : writingNs));
+            boolean isOverlapped = random.nextInt(4) == 0 && !isDamage;
+            atNs += truncateToMs(
+                    SECOND_NS / 2 + (long) (random.nextDouble() * gapNsMax) + (isOverlapped ? writingNs : durationNs));
             atNs += words.contains("rolling-restart") ? ROLLING_RESTART_NS : 0;
         }
         return faults;
+    }
+
+    /** While one member may have damage that it has not noticed, no other may lose its data or leave. */
+    private static boolean endangersMajority(String fault, List<ScheduledFault> earlier) {
+        return (FaultKinds.damagesFiles(fault) || FaultKinds.changesMembership(fault))
+                && earlier.stream().anyMatch(each -> FaultKinds.mayStayUnnoticed(String.join(" ", each.words())));
     }
 
     private static long healedNs(List<ScheduledFault> faults) {

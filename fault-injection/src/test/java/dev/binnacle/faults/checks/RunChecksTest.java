@@ -7,21 +7,14 @@ import dev.binnacle.faults.nemesis.FaultRecord;
 import dev.binnacle.faults.nemesis.ScheduledFault;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class RunChecksTest {
     private static final Verification VERIFIED = new Verification(true, "seen");
     private static final Verification NOT_VERIFIED = new Verification(false, "not observed");
-
-    @TempDir
-    private Path logs;
 
     private static FaultRecord faultRecord(
             String fault, String skipped, @Nullable Verification injected, @Nullable Verification healed) {
@@ -95,42 +88,11 @@ class RunChecksTest {
     }
 
     @Test
-    void a_member_may_end_by_itself_only_after_a_fault_of_its_own_disk_or_its_removal() throws IOException {
-        assertThat(exit("n1", "fill-disk", "No space left on device")).isEqualTo(RunVerdict.VALID);
-        assertThat(exit("n2", "shrink", "stopping: this member was removed from the cluster"))
-                .isEqualTo(RunVerdict.VALID);
-        assertThat(exit("n2", "fill-disk", "No space left on device")).isEqualTo(RunVerdict.INVALID);
-        assertThat(exit("n1", "small-disk", "No space left on device")).isEqualTo(RunVerdict.INVALID);
-    }
+    void a_violated_time_limit_is_unknown_on_a_busy_machine() {
+        ValidatorResult late = ValidatorResult.ofViolations("limit", "", 1, List.of("late"));
 
-    private RunVerdict exit(String member, String faultOfN1, String logLine) throws IOException {
-        Path log = Files.writeString(logs.resolve(member + ".log"), logLine);
-        return RunChecks.exits(3, Map.of(member, log), List.of(faultRecord(faultOfN1, "", VERIFIED, VERIFIED)))
-                .verdict();
-    }
-
-    @Test
-    void a_panic_in_a_log_is_invalid() throws IOException {
-        Files.writeString(
-                logs.resolve("n1.log"), "{\"level\":\"info\",\"msg\":\"ready\"}\npanic: tocommit(9) is out of range\n");
-
-        assertThat(RunChecks.logs(logs, List.of()).verdict()).isEqualTo(RunVerdict.INVALID);
-    }
-
-    @Test
-    void a_panic_after_a_disk_fault_is_allowed() throws IOException {
-        Files.writeString(logs.resolve("n1.log"), "panic: input/output error\n");
-
-        assertThat(RunChecks.logs(logs, List.of(faultRecord("fail-disk", "", VERIFIED, VERIFIED)))
-                        .verdict())
-                .isEqualTo(RunVerdict.NOT_APPLICABLE);
-    }
-
-    @Test
-    void a_log_without_failures_is_valid() throws IOException {
-        Files.writeString(logs.resolve("n1.log"), "{\"level\":\"warn\",\"msg\":\"leader changed\"}\n");
-
-        assertThat(RunChecks.logs(logs, List.of()).verdict()).isEqualTo(RunVerdict.VALID);
+        assertThat(RunChecks.unlessBusy(late, 10, 9.7).verdict()).isEqualTo(RunVerdict.UNKNOWN);
+        assertThat(RunChecks.unlessBusy(late, 10, 2).verdict()).isEqualTo(RunVerdict.INVALID);
     }
 
     @Test

@@ -39,7 +39,7 @@ class LeftoverLearnerTest {
         try (CampaignCluster cluster =
                 new CampaignCluster(system, new IdleProcessBackend(server.getPort()), plan, directory)) {
             cluster.start();
-            new MembershipClient(cluster).promoteLearners();
+            new MembershipClient(cluster).promoteLearners(java.util.Set.of());
         } finally {
             server.shutdownNow();
         }

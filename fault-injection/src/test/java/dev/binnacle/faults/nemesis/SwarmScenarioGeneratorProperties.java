@@ -3,6 +3,7 @@ package dev.binnacle.faults.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.faults.host.Capability;
+import dev.binnacle.faults.injection.FaultKinds;
 import dev.binnacle.faults.injection.FaultParser;
 import dev.binnacle.faults.workload.Workloads;
 import java.util.EnumSet;
@@ -48,6 +49,19 @@ class SwarmScenarioGeneratorProperties {
                         assertThat(scheduled.atNs() + scheduled.durationNs()).isLessThanOrEqualTo(27_500_000_000L));
     }
 
+    @Property
+    void no_other_fault_overlaps_a_damage_to_files(@ForAll long seed) {
+        List<ScheduledFault> faults = draw(seed, ALL).faults();
+        for (int i = 0; i < faults.size(); i++) {
+            for (ScheduledFault earlier : faults.subList(0, i)) {
+                if (FaultKinds.damagesFiles(earlier.words().get(0))
+                        || FaultKinds.damagesFiles(faults.get(i).words().get(0))) {
+                    assertThat(faults.get(i).atNs()).isGreaterThanOrEqualTo(earlier.atNs() + earlier.durationNs());
+                }
+            }
+        }
+    }
+
     @Example
     void every_workload_and_every_fault_is_drawn_by_some_seed() {
         TreeSet<String> faults = new TreeSet<>();
@@ -64,6 +78,7 @@ class SwarmScenarioGeneratorProperties {
                         "kill", "pause", "partition", "loss", "reset", "delay", "bandwidth", "duplicate", "disconnect")
                 .contains("starve", "transfer", "compact", "rolling-restart", "grow", "shrink", "replace", "power-cut")
                 .contains("freeze-disk", "slow-disk", "fill-disk", "fail-disk", "clock", "reorder", "corrupt")
+                .contains("wipe", "flip-bit", "truncate")
                 .contains("small-disk", "small-heap", "suspend-clients", "other-flags", "kill-during-grants");
     }
 

@@ -1,0 +1,102 @@
+package dev.binnacle.faults.checks;
+
+import dev.binnacle.faults.injection.FaultKinds;
+import dev.binnacle.faults.nemesis.FaultRecord;
+import dev.binnacle.reports.run.RunVerdict;
+import dev.binnacle.reports.run.ValidatorResult;
+import dev.binnacle.reports.run.ValidatorResult.Evidence;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Checks that no member fails or ends, except where a fault of its own disk leaves it no choice. */
+public final class MemberFailureChecks {
+    private static final int LINE_LENGTH_MAX = 300;
+
+    /** Signs of a bug, which no fault excuses. */
+    private static final Pattern BUG = Pattern.compile("AssertionError|OutOfMemoryError|NullPointerException"
+            + "|IndexOutOfBoundsException|ClassCastException|A fatal error has been detected");
+
+    /** How a process says that it gives up. */
+    private static final Pattern PANIC =
+            Pattern.compile("^panic:|goroutine \\d+ \\[running\\]|\\bFATAL\\b|Exception in thread");
+
+    private static final Pattern OWN_REMOVAL =
+            Pattern.compile("(this member was|the member has been permanently) removed from the cluster");
+
+    private final List<FaultRecord> faultRecords;
+    private final boolean promisesHealing;
+
+    /** @param promisesHealing whether members must survive slow disks and damaged files, and not only working ones */
+    public MemberFailureChecks(List<FaultRecord> faultRecords, boolean promisesHealing) {
+        this.faultRecords = faultRecords;
+        this.promisesHealing = promisesHealing;
+    }
+
+    private boolean mayGiveUp(String member) {
+        return faultRecords.stream()
+                .map(FaultRecord::affected)
+                .filter(affected -> affected.targets().contains(member))
+                .map(FaultRecord.AffectedTargets::fault)
+                .anyMatch(promisesHealing ? FaultKinds::failsWrites : FaultKinds::affectsDisk);
+    }
+
+    /** Searches the file {@code MEMBER.log} of each member for failures. */
+    public ValidatorResult logs(Path directory) throws IOException {
+        List<Path> logs;
+        try (var all = Files.list(directory)) {
+            logs = all.filter(each -> each.toString().endsWith(".log")).sorted().toList();
+        }
+        List<String> violations = new ArrayList<>();
+        List<String> excused = new ArrayList<>();
+        for (Path log : logs) {
+            String name = String.valueOf(log.getFileName());
+            String text = read(log);
+            firstMatch(text, BUG).ifPresent(line -> violations.add(name + ": " + line));
+            List<String> panics = mayGiveUp(name.replace(".log", "")) ? excused : violations;
+            firstMatch(text, PANIC).ifPresent(line -> panics.add(name + ": " + line));
+        }
+        if (violations.isEmpty() && !excused.isEmpty()) {
+            String summary = "Only members whose own disk had a fault have given up, and none because of a bug.";
+            return ValidatorResult.of("logs", RunVerdict.VALID, summary, logs.size())
+                    .withEvidence(excused.stream().map(Evidence::of).toList());
+        }
+        return ValidatorResult.ofViolations("logs", "No log contains a failure.", logs.size(), violations);
+    }
+
+    /**
+     * Checks that a member ends by itself only after a fault of its own disk, or after its removal.
+     *
+     * @param logsOfEnded the log of each member that ended without a signal from the harness
+     */
+    public ValidatorResult exits(int memberCount, Map<String, Path> logsOfEnded) throws IOException {
+        List<String> violations = new ArrayList<>();
+        for (Map.Entry<String, Path> ended : logsOfEnded.entrySet()) {
+            if (!mayGiveUp(ended.getKey())
+                    && !OWN_REMOVAL.matcher(read(ended.getValue())).find()) {
+                violations.add(ended.getKey() + " ended by itself; see "
+                        + ended.getValue().getFileName() + ".");
+            }
+        }
+        return ValidatorResult.ofViolations(
+                "exits", "No member ended that could have continued.", memberCount, violations);
+    }
+
+    private static Optional<String> firstMatch(String text, Pattern pattern) {
+        return text.lines()
+                .filter(line -> pattern.matcher(line).find())
+                .findFirst()
+                .map(line -> line.substring(0, Math.min(line.length(), LINE_LENGTH_MAX)));
+    }
+
+    /** A killed process may leave half a character. */
+    private static String read(Path log) throws IOException {
+        return new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
+    }
+}

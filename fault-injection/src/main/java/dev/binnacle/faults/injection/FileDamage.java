@@ -1,0 +1,148 @@
+package dev.binnacle.faults.injection;
+
+import dev.binnacle.local.Directories;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+
+/**
+ * Destroys data in the data dir of a stopped member, of Binnacle or of etcd. Files are chosen by their directories, so
+ * that a new kind of file is damaged too. Each method returns what it did.
+ */
+final class FileDamage {
+    /** Contains a few dozen entries. */
+    private static final int LAST_WRITTEN_BYTES = 4 << 10;
+
+    private static final String LOG_DIRECTORY = "member/wal";
+    private static final List<String> DATABASE_DIRECTORIES = List.of("member/kv", "member/snap");
+
+    /** A member keeps damaged files for the operator in directories with this word in their names. */
+    private static final String SET_ASIDE = "damaged";
+
+    /** The kinds of files in a data dir. */
+    enum FileKind {
+        /** The segments of the write-ahead log. */
+        LOG,
+        DATABASE,
+        /** All others, such as those with the identity of the member. */
+        METADATA
+    }
+
+    private final Path dataDirectory;
+    private final Random random;
+
+    FileDamage(Path dataDirectory, Random random) {
+        this.dataDirectory = dataDirectory;
+        this.random = random;
+    }
+
+    String wipeDataDirectory() throws IOException {
+        return wipe(dataDirectory);
+    }
+
+    String wipeLog() throws IOException {
+        return wipe(dataDirectory.resolve(LOG_DIRECTORY));
+    }
+
+    String wipeDatabase() throws IOException {
+        return wipe(databaseDirectory());
+    }
+
+    private String wipe(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            throw new IOException("there is no " + directory);
+        }
+        Directories.delete(directory);
+        return "deleted " + dataDirectory.getParent().relativize(directory);
+    }
+
+    /** Flips a bit among the bytes that were written last, whose entries the database may not have yet. */
+    String flipRecentBitOfLog() throws IOException {
+        List<Path> segments = filesOf(FileKind.LOG);
+        return flipBit(segments.get(segments.size() - 1), LAST_WRITTEN_BYTES);
+    }
+
+    String flipBit(FileKind kind) throws IOException {
+        return flipBit(anyFileOf(kind), Integer.MAX_VALUE);
+    }
+
+    private String flipBit(Path file, int lastBytes) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        int end = usedBytes(bytes);
+        int offset = end - 1 - random.nextInt(Math.min(lastBytes, end));
+        while (bytes[offset] == 0) {
+            offset++; // zeros are often unused space; this ends, since the last used byte is not 0
+        }
+        int bit = random.nextInt(Byte.SIZE);
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.write(ByteBuffer.wrap(new byte[] {(byte) (bytes[offset] ^ (1 << bit))}), offset);
+            channel.force(false);
+        }
+        return "bit " + bit + " of byte " + offset + " of " + dataDirectory.relativize(file);
+    }
+
+    /** Cuts a file off within its data. One file in four is emptied. */
+    String truncate(FileKind kind) throws IOException {
+        Path file = anyFileOf(kind);
+        int end = usedBytes(Files.readAllBytes(file));
+        int length = random.nextInt(4) == 0 ? 0 : random.nextInt(end);
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.truncate(length).force(true);
+        }
+        return "kept " + length + " of " + end + " bytes of " + dataDirectory.relativize(file);
+    }
+
+    private Path anyFileOf(FileKind kind) throws IOException {
+        List<Path> files = filesOf(kind);
+        return files.get(random.nextInt(files.size()));
+    }
+
+    /** Returns at least one file, sorted by name. Each has a byte that is not zero. */
+    private List<Path> filesOf(FileKind kind) throws IOException {
+        List<Path> found = new ArrayList<>();
+        try (Stream<Path> all = Files.walk(dataDirectory)) {
+            for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
+                boolean isInUse = !dataDirectory.relativize(file).toString().contains(SET_ASIDE);
+                if (isInUse && kindOf(file) == kind && usedBytes(Files.readAllBytes(file)) > 0) {
+                    found.add(file);
+                }
+            }
+        }
+        if (found.isEmpty()) {
+            throw new IOException("there is no file of the kind " + kind + " with data in " + dataDirectory);
+        }
+        return found;
+    }
+
+    private FileKind kindOf(Path file) {
+        if (file.startsWith(databaseDirectory())) {
+            return FileKind.DATABASE;
+        }
+        boolean isNumbered = String.valueOf(file.getFileName()).matches("\\d{8}.*");
+        return isNumbered && file.startsWith(dataDirectory.resolve(LOG_DIRECTORY)) ? FileKind.LOG : FileKind.METADATA;
+    }
+
+    private Path databaseDirectory() {
+        return DATABASE_DIRECTORIES.stream()
+                .map(dataDirectory::resolve)
+                .filter(Files::isDirectory)
+                .findFirst()
+                .orElse(dataDirectory.resolve(DATABASE_DIRECTORIES.get(0)));
+    }
+
+    /** Returns the length without the preallocated zeros at the end. */
+    private static int usedBytes(byte[] bytes) {
+        int end = bytes.length;
+        while (end > 0 && bytes[end - 1] == 0) {
+            end--;
+        }
+        return end;
+    }
+}
