@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
         name = "campaign",
         description = {
             "Runs workloads on a real cluster, injects faults and checks the recorded history.",
-            "Without options, it runs the smoke campaign: nine scenarios, about ten minutes in total."
+            "Without options, it runs the smoke campaign: ten scenarios, about ten minutes in total."
         },
         exitCodeOnInvalidInput = ExitCodes.ERROR,
         exitCodeOnExecutionException = ExitCodes.ERROR)

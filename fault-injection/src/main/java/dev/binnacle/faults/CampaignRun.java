@@ -148,7 +148,7 @@ final class CampaignRun {
 
     private RunResult executeIn(ClusterReservation reservation, String id, Map<String, String> skippedFaults)
             throws IOException {
-        ClusterBackend backend = environment.open(reservation);
+        ClusterBackend backend = environment.open(reservation, scenario.seed());
         Map<Capability, String> missing = environment.missingCapabilities();
         CampaignClusterConfig config = new CampaignClusterConfig(
                 scenario.memberCount(),

@@ -24,7 +24,6 @@ record KnownIssue(String name, List<String> memberFlags, List<String> expectedFa
     enum AffectedSystems {
         NO_SYSTEM,
         EVERY_SYSTEM,
-        ETCD,
         /** A compaction removes a deletion at its own revision. */
         ETCD_BEFORE_3_4_33,
         /** Issue 18667 of etcd: half of a transaction is applied. */
@@ -34,7 +33,6 @@ record KnownIssue(String name, List<String> memberFlags, List<String> expectedFa
             return switch (this) {
                 case NO_SYSTEM -> false;
                 case EVERY_SYSTEM -> true;
-                case ETCD -> isEtcd(system);
                 case ETCD_BEFORE_3_4_33 -> isEtcd34Before(system, 33);
                 case ETCD_BEFORE_3_4_34 -> isEtcd34Before(system, 34);
             };
@@ -59,12 +57,11 @@ record KnownIssue(String name, List<String> memberFlags, List<String> expectedFa
                     List.of("linearizability"),
                     AffectedSystems.EVERY_SYSTEM),
             new KnownIssue("serializable-reads", List.of(), List.of(), AffectedSystems.NO_SYSTEM),
-            // Binnacle accepts the flag, but forces its log nevertheless.
             new KnownIssue(
                     "power-cut-without-fsync",
                     List.of("--unsafe-no-fsync"),
                     List.of("linearizability", "replica-agreement", "availability"),
-                    AffectedSystems.ETCD),
+                    AffectedSystems.EVERY_SYSTEM),
             new KnownIssue("power-cut", List.of(), List.of(), AffectedSystems.NO_SYSTEM),
             new KnownIssue("watch-from-tombstone", List.of(), List.of("watch"), AffectedSystems.ETCD_BEFORE_3_4_33),
             new KnownIssue(

@@ -15,7 +15,8 @@ final class SmokeCampaign {
             "operations",
             "disks",
             "membership",
-            "pressure");
+            "pressure",
+            "damage");
 
     private SmokeCampaign() {}
 

@@ -50,11 +50,11 @@ record TestEnvironment(SystemUnderTest system, String backend, Path checkout) {
     }
 
     /** Creates the backend for a reserved cluster. */
-    ClusterBackend open(ClusterReservation reservation) throws IOException {
+    ClusterBackend open(ClusterReservation reservation, long seed) throws IOException {
         return switch (backend) {
             case "testcontainers" -> new ContainerBackend(reservation, system);
             case "netns" -> new NetnsBackend(reservation);
-            case "proxy" -> new ProxyBackend();
+            case "proxy" -> new ProxyBackend(seed);
             default -> throw new IllegalArgumentException("backend '" + backend + "' has no member processes");
         };
     }

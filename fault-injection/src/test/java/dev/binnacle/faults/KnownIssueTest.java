@@ -53,7 +53,7 @@ class KnownIssueTest {
                     lock-without-fencing,    binnacle, 0.1.0,  INVALID by lock-unfenced
                     lock-with-fencing,       etcd,     3.4.23, VALID
                     power-cut-without-fsync, etcd,     3.7.1,  INVALID by linearizability or replica-agreement or availability
-                    power-cut-without-fsync, binnacle, 0.1.0,  VALID
+                    power-cut-without-fsync, binnacle, 0.1.0,  INVALID by linearizability or replica-agreement or availability
                     """)
     void the_expected_verdict_depends_on_the_system(String issueName, String name, String version, String expected) {
         assertThat(knownIssue(issueName).expectedVerdict(system(name, version))).isEqualTo(expected);

@@ -24,13 +24,13 @@ class SmokeCampaignTest {
     }
 
     @Test
-    void the_load_of_the_smoke_campaign_takes_at_most_five_minutes() throws IOException {
+    void the_load_of_the_smoke_campaign_takes_at_most_six_minutes() throws IOException {
         long loadNs = SmokeCampaign.runs().stream()
                 .map(PlannedRun::scenario)
                 .mapToLong(CampaignScenario::durationNs)
                 .sum();
 
-        assertThat(loadNs).isLessThanOrEqualTo(5 * 60 * 1_000_000_000L);
+        assertThat(loadNs).isLessThanOrEqualTo(6 * 60 * 1_000_000_000L);
     }
 
     @Test

@@ -36,9 +36,9 @@ import org.HdrHistogram.Histogram;
 public final class CampaignFixture {
     public static final Instant STARTED = Instant.parse("2026-11-25T03:15:00Z");
     private static final long SECOND = 1_000_000_000L;
-    private static final int SECONDS = 60;
-    private static final int PER_SECOND = 150;
-    private static final List<String> WORKLOADS = List.of("register", "append", "lease", "watch");
+    public static final int SECONDS = 60;
+    public static final int PER_SECOND = 150;
+    public static final List<String> WORKLOADS = List.of("register", "append", "lease", "watch");
     private static final InjectedFault.FaultVerification VERIFIED = new InjectedFault.FaultVerification(true, "seen");
 
     private final Path directory;
@@ -73,7 +73,7 @@ public final class CampaignFixture {
         }
     }
 
-    static List<InjectedFault> faults() {
+    public static List<InjectedFault> faults() {
         return List.of(
                 fault("pause", "SIGSTOP", List.of(new InjectedFault.FaultTarget("n1", "leader")), 8, 12.5),
                 fault(

@@ -25,8 +25,4 @@ final class SpecCoverage {
                 .map(Map.Entry::getKey)
                 .toList();
     }
-
-    int positionCount() {
-        return counts.size();
-    }
 }

@@ -6,6 +6,8 @@ import dev.binnacle.faults.client.MemberClient;
 import dev.binnacle.faults.host.HostCapabilities;
 import dev.binnacle.faults.network.Link;
 import dev.binnacle.faults.network.LinkImpairment;
+import dev.binnacle.local.ManagedProcess;
+import dev.binnacle.local.MemberSpec;
 import dev.binnacle.local.Shell;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -65,9 +67,8 @@ public final class CampaignCluster implements AutoCloseable {
         for (int i = 0; i < config.memberCount(); i++) {
             members.add(newMember());
         }
-        String initialCluster = initialCluster(members);
         for (String member : members) {
-            launch(member, initialCluster, "new");
+            launch(member, "new");
         }
     }
 
@@ -85,26 +86,20 @@ public final class CampaignCluster implements AutoCloseable {
         return member;
     }
 
-    private String initialCluster(List<String> named) {
-        List<String> entries = new ArrayList<>();
-        named.forEach(
-                each -> entries.add(each + "=" + backend.peerEndpoint(each).url()));
-        return String.join(",", entries);
+    private MemberSpec specOf(String member) {
+        return new MemberSpec(
+                member,
+                volume(member).dataDirectory(),
+                backend.clientEndpoint(member).url(),
+                backend.peerEndpoint(member).url(),
+                backend.peerListenEndpoint(member).url());
     }
 
-    private void launch(String member, String initialCluster, String state) throws IOException {
+    private void launch(String member, String state) throws IOException {
         SystemUnderTest memberSystem = changedSystems.getOrDefault(member, system);
         List<String> command = new ArrayList<>(memberSystem.command());
-        command.addAll(List.of(
-                "--name=" + member,
-                "--data-dir=" + volume(member).dataDirectory(),
-                "--listen-client-urls=" + backend.clientEndpoint(member).url(),
-                "--advertise-client-urls=" + backend.clientEndpoint(member).url(),
-                "--listen-peer-urls=" + backend.peerListenEndpoint(member).url(),
-                "--initial-advertise-peer-urls=" + backend.peerEndpoint(member).url(),
-                "--initial-cluster=" + initialCluster,
-                "--initial-cluster-state=" + state,
-                "--snapshot-count=" + config.snapshotCount()));
+        command.addAll(specOf(member).flags(members.stream().map(this::specOf).toList()));
+        command.addAll(List.of("--initial-cluster-state=" + state, "--snapshot-count=" + config.snapshotCount()));
         command.addAll(memberSystem.extraFlags());
         Path memberDirectory = volume(member).directory();
         processes.put(
@@ -237,7 +232,7 @@ public final class CampaignCluster implements AutoCloseable {
                 restartedAfterOwnExit.add(member);
             }
             boolean hasFirstMembers = lastMemberNumber == config.memberCount() && members.size() == lastMemberNumber;
-            launch(member, initialCluster(members), keepsFlags && hasFirstMembers ? "new" : "existing");
+            launch(member, keepsFlags && hasFirstMembers ? "new" : "existing");
         }
     }
 
@@ -296,7 +291,7 @@ public final class CampaignCluster implements AutoCloseable {
     /** Starts a member that has been added to the cluster. */
     public void startAddedMember(String member) throws IOException {
         members.add(member);
-        launch(member, initialCluster(members), "existing");
+        launch(member, "existing");
     }
 
     /** Stops a member that has been removed from the cluster. */

@@ -10,6 +10,7 @@ import dev.binnacle.faults.client.Endpoint;
 import dev.binnacle.faults.host.ClusterReservation;
 import dev.binnacle.faults.host.HostCapabilities;
 import dev.binnacle.faults.network.NetnsNetwork;
+import dev.binnacle.local.ManagedProcess;
 import dev.binnacle.local.Shell;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

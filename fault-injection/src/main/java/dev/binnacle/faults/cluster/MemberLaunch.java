@@ -1,5 +1,6 @@
 package dev.binnacle.faults.cluster;
 
+import dev.binnacle.local.ManagedProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,10 +22,6 @@ public record MemberLaunch(String member, List<String> command, Map<String, Stri
     ManagedProcess asProcess(List<String> prefix) throws IOException {
         List<String> commandLine = new ArrayList<>(prefix);
         commandLine.addAll(command);
-        ProcessBuilder builder = new ProcessBuilder(commandLine)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        builder.environment().putAll(environment);
-        return new ManagedProcess(builder.start().toHandle());
+        return ManagedProcess.start(commandLine, environment, log);
     }
 }

@@ -5,6 +5,7 @@ import dev.binnacle.faults.host.ClusterReservation;
 import dev.binnacle.faults.host.HostCapabilities;
 import dev.binnacle.faults.network.MemberNetwork;
 import dev.binnacle.faults.network.NetnsNetwork;
+import dev.binnacle.local.ManagedProcess;
 import dev.binnacle.local.Shell;
 import java.io.IOException;
 import java.nio.file.Files;

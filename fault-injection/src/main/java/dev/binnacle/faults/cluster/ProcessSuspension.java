@@ -1,5 +1,6 @@
 package dev.binnacle.faults.cluster;
 
+import dev.binnacle.local.ManagedProcess;
 import dev.binnacle.local.Shell;
 import java.io.IOException;
 import java.util.HashMap;

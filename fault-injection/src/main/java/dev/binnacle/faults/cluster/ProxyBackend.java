@@ -9,6 +9,7 @@ import dev.binnacle.faults.network.MemberNetwork;
 import dev.binnacle.faults.network.TcpProxy;
 import dev.binnacle.local.ConnectionOwners;
 import dev.binnacle.local.FreePort;
+import dev.binnacle.local.ManagedProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Runs members as plain processes, with a TCP proxy in front of each peer port. Needs no privileges. */
@@ -29,6 +31,11 @@ public final class ProxyBackend implements ClusterBackend {
     private final Map<Link, LinkImpairment> impairments = new ConcurrentHashMap<>();
     private final ConnectionOwners connectionOwners = new ConnectionOwners();
     private final MemberNetwork network = new ProxyNetwork();
+    private final Random seeds;
+
+    public ProxyBackend(long seed) {
+        this.seeds = new Random(seed);
+    }
 
     /** Returns the reason why it cannot be used, or an empty string. */
     public static String unavailableReason() {
@@ -52,7 +59,8 @@ public final class ProxyBackend implements ClusterBackend {
     @Override
     public void prepareMember(String member) throws IOException {
         int peerPort = FreePort.next();
-        TcpProxy proxy = new TcpProxy(member, peerPort, connectionOwners, impairments::get);
+        TcpProxy proxy =
+                new TcpProxy(member, peerPort, connectionOwners, impairments::get, new Random(seeds.nextLong()));
         proxiedMembers.put(member, new ProxiedMember(FreePort.next(), peerPort, proxy));
     }
 

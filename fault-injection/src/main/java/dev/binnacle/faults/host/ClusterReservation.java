@@ -1,15 +1,14 @@
 package dev.binnacle.faults.host;
 
+import dev.binnacle.local.Directories;
 import dev.binnacle.local.Shell;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -137,7 +136,7 @@ public final class ClusterReservation implements AutoCloseable {
         unmount(removed);
         if (Files.exists(directory)) {
             removed.add(directory.toString());
-            deleteTree(directory);
+            Directories.delete(directory);
         }
         return removed;
     }
@@ -194,20 +193,6 @@ public final class ClusterReservation implements AutoCloseable {
             removed.add("mount " + mountPoint);
             Shell.succeeds("fsfreeze", "-u", mountPoint);
             Shell.run("umount", "-l", mountPoint);
-        }
-    }
-
-    private static void deleteTree(Path root) throws IOException {
-        try (Stream<Path> all = Files.walk(root)) {
-            all.sorted(Comparator.reverseOrder()).forEach(path -> {
-                try {
-                    Files.deleteIfExists(path);
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            });
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
         }
     }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
@@ -21,17 +22,20 @@ public final class TcpProxy implements AutoCloseable {
     private final String member;
     private final ConnectionOwners connectionOwners;
     private final Function<Link, @Nullable LinkImpairment> impairments;
+    private final Random random; // for the jitter of delays
     private final TcpRelay relay;
 
     public TcpProxy(
             String member,
             int target,
             ConnectionOwners connectionOwners,
-            Function<Link, @Nullable LinkImpairment> impairments)
+            Function<Link, @Nullable LinkImpairment> impairments,
+            Random random)
             throws IOException {
         this.member = member;
         this.connectionOwners = connectionOwners;
         this.impairments = impairments;
+        this.random = random;
         this.relay = new TcpRelay(new ServerSocket(0, 100, InetAddress.getLoopbackAddress()), target, this::route);
     }
 
@@ -64,7 +68,7 @@ public final class TcpProxy implements AutoCloseable {
         LinkImpairment impairment = impairments.apply(link);
         if (impairment instanceof LinkImpairment.Delay delay) {
             long dueNs = readNs + TimeUnit.MILLISECONDS.toNanos(delay.delayMs());
-            waitUntil(dueNs + (long) ((Math.random() * 2 - 1) * TimeUnit.MILLISECONDS.toNanos(delay.jitterMs())));
+            waitUntil(dueNs + (long) ((random.nextDouble() * 2 - 1) * TimeUnit.MILLISECONDS.toNanos(delay.jitterMs())));
         } else if (impairment instanceof LinkImpairment.Bandwidth bandwidth) {
             waitUntil(System.nanoTime() + TimeUnit.SECONDS.toNanos(sizeBytes) / bandwidth.bytesPerSecond());
         }

@@ -12,15 +12,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class FaultParserTest {
-    private static final String LAST_LINE = "TARGET is";
+    private static final String FIRST_EXPLANATION = "TARGET is";
 
     static Stream<String> faultsOfTheHelpText() {
         return FaultParser.HELP_TEXT
                 .lines()
-                .filter(line -> !line.startsWith(LAST_LINE))
+                .takeWhile(line -> !line.startsWith(FIRST_EXPLANATION))
                 .flatMap(line -> Arrays.stream(line.strip().split(" {2,}", -1)))
                 .filter(fault -> !fault.startsWith("("))
-                .map(fault -> fault.replace("+60s|-1h|x2", "-1h").replace("TARGET", "minority"));
+                .map(fault -> fault.replace("+60s|-1h|x2", "-1h").replace("TARGET", "minority"))
+                .map(fault -> fault.replaceAll("\\[?FILES]?|data-dir\\|log\\|database", "database"));
     }
 
     @ParameterizedTest

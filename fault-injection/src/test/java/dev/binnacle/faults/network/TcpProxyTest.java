@@ -10,6 +10,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,7 +33,7 @@ class TcpProxyTest {
         ConnectionOwners connectionOwners = new ConnectionOwners();
         connectionOwners.addMember("n1", ProcessHandle.current().pid());
         member = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        proxy = new TcpProxy("n2", member.getLocalPort(), connectionOwners, impairments::get);
+        proxy = new TcpProxy("n2", member.getLocalPort(), connectionOwners, impairments::get, new Random(1));
         caller = new Socket(InetAddress.getLoopbackAddress(), proxy.port());
         called = member.accept();
     }

@@ -33,10 +33,11 @@ class RunDirectoryTest {
 
         assertThat(read.run().verdict()).isEqualTo(RunVerdict.INVALID);
         assertThat(JsonText.lines(read.run().json())).isEqualTo(Files.readString(campaign.resolve("run.json")));
-        assertThat(read.faults()).hasSize(6).contains(read.faults().get(0));
-        assertThat(read.samples(TimelineSample.Throughput.class)).hasSize(240);
+        assertThat(read.faults()).isEqualTo(CampaignFixture.faults());
+        assertThat(read.samples(TimelineSample.Throughput.class))
+                .hasSize(CampaignFixture.SECONDS * CampaignFixture.WORKLOADS.size());
         assertThat(read.samples(TimelineSample.LeaderChange.class)).hasSize(5);
-        assertThat(read.latencies()).hasSize(120);
+        assertThat(read.latencies()).as("of reads and of writes, each second").hasSize(2 * CampaignFixture.SECONDS);
         assertThat(read.logs()).hasSize(3);
         assertThat(read.witnesses()).hasSize(1);
     }
@@ -47,14 +48,14 @@ class RunDirectoryTest {
                 .mapToLong(latency -> latency.histogram().getTotalCount())
                 .sum();
 
-        assertThat(operations).isEqualTo(9000);
+        assertThat(operations).isEqualTo(CampaignFixture.SECONDS * CampaignFixture.PER_SECOND);
     }
 
     @Test
     void operations_come_in_the_order_of_their_call() throws Exception {
         var operations = RunDirectory.read(campaign).operations();
 
-        assertThat(operations).hasSize(9000);
+        assertThat(operations).hasSize(CampaignFixture.SECONDS * CampaignFixture.PER_SECOND);
         assertThat(operations).extracting(DisplayOperation::callNs).isSorted();
         assertThat(operations.get(0).text()).contains("key=k", "node=n");
     }

@@ -2,6 +2,7 @@ package dev.binnacle.testing.cluster;
 
 import dev.binnacle.etcd.api.StatusResponse;
 import dev.binnacle.local.FreePort;
+import dev.binnacle.local.MemberSpec;
 import dev.binnacle.testing.server.Launcher;
 import dev.binnacle.testing.server.Poll;
 import dev.binnacle.testing.server.RunningServer;
@@ -9,7 +10,6 @@ import dev.binnacle.testing.spi.ClusterControl;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,7 +21,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -111,31 +110,29 @@ public class LocalCluster implements AutoCloseable {
         return directory.resolve(ClusterControl.name(member) + ".data");
     }
 
-    /** The flags that a restore and a start have in common. */
-    private List<String> identityFlags(int member) {
-        String initialCluster = members().stream()
-                .map(each -> ClusterControl.name(each) + "=" + peerUrl(each))
-                .collect(Collectors.joining(","));
-        return List.of(
-                "--name=" + ClusterControl.name(member),
-                "--data-dir=" + dataDir(member),
-                "--initial-advertise-peer-urls=" + peerUrl(member),
-                "--initial-cluster=" + initialCluster);
+    private MemberSpec specOf(int member) {
+        return new MemberSpec(
+                ClusterControl.name(member),
+                dataDir(member),
+                url(clientPort(member)),
+                peerUrl(member),
+                url(peerPort(member)));
+    }
+
+    private List<MemberSpec> specs() {
+        return members().stream().map(this::specOf).toList();
     }
 
     /** The flags of a member, followed by {@code more}, which override them. */
     public List<String> flags(int member, String... more) {
-        List<String> flags = new ArrayList<>(identityFlags(member));
-        flags.add("--listen-client-urls=" + url(clientPort(member)));
-        flags.add("--advertise-client-urls=" + url(clientPort(member)));
-        flags.add("--listen-peer-urls=" + url(peerPort(member)));
+        List<String> flags = specOf(member).flags(specs());
         flags.addAll(extraFlags);
         flags.addAll(List.of(more));
         return flags;
     }
 
     public void restore(int member, Path snapshot) throws IOException {
-        launcher.restore(snapshot, identityFlags(member));
+        launcher.restore(snapshot, specOf(member).identityFlags(specs()));
     }
 
     /** Starts a member without waiting for it. */

@@ -1,10 +1,10 @@
 package dev.binnacle.testing.server;
 
+import dev.binnacle.local.ManagedProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -14,9 +14,8 @@ public class ServerProcess extends RunningServer {
 
     /** Starts the command with the flags, and without the {@code ETCD_} variables of this process. */
     public ServerProcess(List<String> command, List<String> flags) {
-        ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(command)).redirectErrorStream(true);
+        ProcessBuilder builder = ManagedProcess.builderOf(command);
         builder.command().addAll(flags);
-        builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_"));
         try {
             process = builder.start();
         } catch (IOException e) {

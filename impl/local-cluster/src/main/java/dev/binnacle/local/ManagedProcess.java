@@ -1,0 +1,127 @@
+package dev.binnacle.local;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+
+/** A process of a member, in a container or not. A restarted member has a new one. */
+public final class ManagedProcess {
+    private static final long POLL_INTERVAL_MS = 50;
+
+    /** Killed by a shutdown hook, so that an interrupted program leaves no member running. */
+    private static final Set<ProcessHandle> STARTED = ConcurrentHashMap.newKeySet();
+
+    static {
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(() -> STARTED.forEach(ProcessHandle::destroyForcibly), "kill members"));
+    }
+
+    private final ProcessHandle process;
+    private volatile boolean isEndedByHarness;
+
+    /** Takes over a process that something else has started, such as a container engine. */
+    public ManagedProcess(ProcessHandle process) {
+        this.process = process;
+    }
+
+    /**
+     * Starts a member as a child of this process, without waiting for it.
+     *
+     * @param environment added to the variables of this process
+     * @param log the file to which its output is appended
+     */
+    public static ManagedProcess start(List<String> command, Map<String, String> environment, Path log)
+            throws IOException {
+        ProcessBuilder builder = builderOf(command).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        builder.environment().putAll(environment);
+        ProcessHandle child = builder.start().toHandle();
+        STARTED.removeIf(earlier -> !earlier.isAlive());
+        STARTED.add(child);
+        return new ManagedProcess(child);
+    }
+
+    /** Prepares a member with one stream of output, and without the {@code ETCD_} variables of this process. */
+    public static ProcessBuilder builderOf(List<String> command) {
+        ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(command)).redirectErrorStream(true);
+        builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_"));
+        return builder;
+    }
+
+    /**
+     * Waits until {@code log} contains all of {@code texts}.
+     *
+     * @throws IOException with the log, if the member ends or the time is over before that
+     */
+    public void awaitLog(Path log, Duration timeout, String... texts) throws IOException, InterruptedException {
+        long endNs = System.nanoTime() + timeout.toNanos();
+        while (true) {
+            boolean isOver = !isAlive() || System.nanoTime() - endNs > 0;
+            String output = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
+            if (Stream.of(texts).allMatch(output::contains)) {
+                return;
+            }
+            if (isOver) {
+                throw new IOException("the member did not log " + List.of(texts) + "; its log:\n" + output);
+            }
+            Thread.sleep(POLL_INTERVAL_MS);
+        }
+    }
+
+    public long pid() {
+        return process.pid();
+    }
+
+    public boolean isAlive() {
+        return process.isAlive();
+    }
+
+    public boolean hasEndedByItself() {
+        return !process.isAlive() && !isEndedByHarness;
+    }
+
+    /** Sends SIGKILL and returns when the process has ended. */
+    public void kill() {
+        isEndedByHarness |= process.isAlive();
+        process.destroyForcibly();
+        process.onExit().join();
+    }
+
+    /** Sends SIGTERM, and SIGKILL after a time-out. */
+    public void terminate(long timeoutMs) {
+        isEndedByHarness |= process.isAlive();
+        process.destroy();
+        try {
+            process.onExit().get(timeoutMs, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException | ExecutionException e) {
+            kill();
+        } catch (InterruptedException e) {
+            kill();
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** The state of the process: S sleeping, T stopped, Z zombie; X if it does not exist. */
+    public char state() {
+        try {
+            for (String line : Files.readAllLines(Path.of("/proc", Long.toString(pid()), "status"))) {
+                if (line.startsWith("State:")) {
+                    return line.substring("State:".length()).strip().charAt(0);
+                }
+            }
+        } catch (IOException e) {
+            return 'X';
+        }
+        return 'X';
+    }
+}

@@ -1,0 +1,41 @@
+package dev.binnacle.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ManagedProcessTest {
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    @TempDir
+    private Path temp;
+
+    @Test
+    void a_killed_member_has_not_ended_by_itself() throws IOException, InterruptedException {
+        Path log = temp.resolve("log");
+        ManagedProcess member =
+                ManagedProcess.start(List.of("sh", "-c", "echo $STATE; exec sleep 60"), Map.of("STATE", "ready"), log);
+        member.awaitLog(log, TIMEOUT, "ready");
+
+        member.kill();
+
+        assertThat(member.isAlive()).isFalse();
+        assertThat(member.hasEndedByItself()).isFalse();
+    }
+
+    @Test
+    void the_wait_for_a_member_that_ends_fails_with_its_log() throws IOException {
+        Path log = temp.resolve("log");
+        ManagedProcess member = ManagedProcess.start(List.of("sh", "-c", "echo unknown flag >&2"), Map.of(), log);
+
+        assertThatThrownBy(() -> member.awaitLog(log, TIMEOUT, "ready")).hasMessageEndingWith("unknown flag\n");
+        assertThat(member.hasEndedByItself()).isTrue();
+    }
+}
