@@ -1,15 +1,18 @@
-# Sourced by `run` and `extended`: stages with their times, a last line that begins with PASSED or FAILED, and the tools that both need.
+# shellcheck shell=bash
+# Sourced by `run` and `extended`: stages with their times, a last line that begins with PASSED or FAILED, and the tools
+# that both need.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 started=$SECONDS
 stage='start'
 tests_total=0
+left_out=
 
 verdict() {
     local exit_code=$? minutes=$(((SECONDS - started + 59) / 60))
     if [ "$stage" = 'done' ]; then
-        echo "PASSED: $tests_total tests, ${minutes} min"
+        echo "PASSED: $tests_total tests, ${minutes} min${left_out}"
     else
         echo "FAILED in: $stage (exit $exit_code, ${minutes} min)"
     fi
@@ -22,6 +25,13 @@ stage() {
     stage=$1
     echo
     echo "== $stage (after $(((SECONDS - started) / 60)):$(printf %02d $(((SECONDS - started) % 60))) min)"
+}
+
+# For a stage that this machine cannot run. The last line names it; in a workflow, which has all tools, it is a failure.
+not_run() { # reason
+    echo "NOT RUN: $1"
+    [ -z "${GITHUB_ACTIONS:-}" ] || exit 1
+    left_out+="; NOT RUN: $stage ($1)"
 }
 
 # Adds the tests of the last build, from Surefire's reports, and deletes the reports.
@@ -52,5 +62,6 @@ has ip || install iproute2
 has iptables-restore || install iptables
 has curl || install curl
 has openssl || install openssl
+has shellcheck || install shellcheck
 has chromium || install chromium
 has go || { echo 'Go is needed to build etcd for the comparisons: install a current release'; exit 1; }

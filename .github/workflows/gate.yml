@@ -1,4 +1,4 @@
-# What a pull request must pass. Each job ends with one verdict line, which is also its summary.
+# What a pull request must pass. `.ci/run` is the gate; the other jobs add JDK 25, the smoke campaign and speed.
 name: gate
 
 on:
@@ -14,16 +14,36 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  verify:
+  run:
     runs-on: ubuntu-24.04
-    timeout-minutes: 40
-    strategy:
-      matrix:
-        java: ['17', '25']
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
-        with: { distribution: temurin, java-version: '${{ matrix.java }}', cache: maven }
+        with:
+          distribution: temurin
+          # The last one is the default.
+          java-version: |
+            25
+            17
+          cache: maven
+      - uses: actions/setup-go@v5
+        with: { go-version: stable, cache: false }
+      - uses: mamba-org/setup-micromamba@v2
+      - run: |
+          set -o pipefail
+          sudo -E env "PATH=$PATH" bash .ci/run | tee run.log
+      - name: verdict
+        if: always()
+        run: tail -n 1 run.log >> "$GITHUB_STEP_SUMMARY"
+
+  jdk-25:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 40
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with: { distribution: temurin, java-version: '25', cache: maven }
       - run: ./mvnw -B verify -Plint
       - run: ./mvnw -B verify -Pslow
 

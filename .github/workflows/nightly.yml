@@ -1,4 +1,4 @@
-# All checks, including those that take too long for a pull request.
+# The checks that take too long for a pull request, and new seeds for everything that has seeds.
 name: nightly
 
 on:
@@ -9,13 +9,13 @@ permissions:
   contents: read
 
 jobs:
-  checks:
+  extended:
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     strategy:
       fail-fast: false
       matrix:
-        script: [run, extended]
+        part: [models, properties, mutants, library, packages, etcd, kubernetes, pressure, campaigns]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -23,4 +23,31 @@ jobs:
       - uses: actions/setup-go@v5
         with: { go-version: stable, cache: false }
       - uses: mamba-org/setup-micromamba@v2
-      - run: sudo -E env "PATH=$PATH" bash .ci/${{ matrix.script }}
+      - run: sudo -E env "PATH=$PATH" BINNACLE_RUNS=50 bash .ci/extended ${{ matrix.part }}
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: ${{ matrix.part }}
+          path: |
+            target/campaigns
+            target/mutants
+          if-no-files-found: ignore
+
+  simulation:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [0, 1, 2, 3, 4, 5, 6, 7]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with: { distribution: temurin, java-version: '17', cache: maven }
+      - name: seeds that no other shard and no other night has
+        env:
+          SHARD: ${{ matrix.shard }}
+        run: ./binnacle simulate --minutes 60 --seed $(((GITHUB_RUN_NUMBER * 8 + SHARD) * 10000000))
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with: { name: 'simulation-${{ matrix.shard }}', path: target/simulation, if-no-files-found: ignore }

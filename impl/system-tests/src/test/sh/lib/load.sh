@@ -1,3 +1,4 @@
+# shellcheck shell=bash disable=SC2154,SC2034,SC2164 # members.sh sets the variables and ends at any failure
 # Sourced after members.sh: builds $work/load with the client of the etcd in the folder $peers, and runs a steady load with it.
 mkdir "$work/go"
 cp impl/system-tests/src/test/go/load.go "$work/go"

@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Sourced by the scripts that start members. Provides a temporary folder and ends all processes with the script.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../../../../../.."

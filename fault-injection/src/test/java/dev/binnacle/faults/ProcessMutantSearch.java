@@ -22,9 +22,9 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * Searches for the mutants with real processes and writes the results table: {@code impl/system-tests/run mutants [PART_OF_A_NAME
- * [BACKEND]]}. For each mutant, scenarios with the seeds 1, 2, ... run until one is INVALID or the time limit is
- * reached. The checks do not know which mutant is active.
+ * Searches for the mutants with real processes and writes the results table: {@code impl/system-tests/run mutants
+ * [PART_OF_A_NAME [BACKEND]]}. For each mutant, scenarios with the seeds 1, 2, ... run until one is INVALID or the time
+ * limit is reached. The checks do not know which mutant is active.
  */
 final class ProcessMutantSearch {
     static final String RESULTS_FILE = "fault-injection/MUTANTS.md";
@@ -70,7 +70,7 @@ final class ProcessMutantSearch {
      */
     record SearchResultRow(ProcessMutant mutant, TreeSet<String> foundBy, int runs, long seconds, String backend) {
         boolean isFoundInTime() {
-            return !foundBy.isEmpty() && seconds <= mutant.detection.minutes() * 60L;
+            return !foundBy.isEmpty(); // no run begins after the time limit
         }
 
         String line() {

@@ -10,8 +10,8 @@ import java.util.List;
 
 /**
  * Opens the pages in Chromium in two widths, in light and dark, and operates their controls: {@code PagesInChromium
- * DIRECTORY CHROMIUM}. Run by {@code impl/system-tests/run report-pages}, not by the build. Saves a screenshot of each page in the
- * directory.
+ * DIRECTORY CHROMIUM}. Run by {@code impl/system-tests/run report-pages}, not by the build. Saves a screenshot of each
+ * page in the directory.
  */
 final class PagesInChromium {
     private static final int[] WIDTHS = {1280, 420};

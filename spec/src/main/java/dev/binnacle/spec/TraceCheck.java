@@ -140,8 +140,8 @@ public final class TraceCheck {
         StringBuilder text = new StringBuilder("SPECIFICATION TraceSpec\nVIEW Place\nCHECK_DEADLOCK FALSE\n");
         text.append("CONSTANTS\n  Server = {")
                 .append(String.join(", ", servers))
-                .append(
-                        "}\n  Value = {command}\n  None = None\n  Noop = Noop\n  VotersOf <- VotersNow\n  LazyDisk = TRUE\n  StepsDown = TRUE\n  SendsCommitIndex = TRUE\n  UsesPreVote = ")
+                .append("}\n  Value = {command}\n  None = None\n  Noop = Noop\n  VotersOf <- VotersNow\n")
+                .append("  LazyDisk = TRUE\n  StepsDown = TRUE\n  SendsCommitIndex = TRUE\n  UsesPreVote = ")
                 .append(translator.usesPreVote() ? "TRUE" : "FALSE")
                 .append("\n  MaxTerm = ")
                 .append(translator.termMax() + 1) // a pre-vote may request a term that no member reaches

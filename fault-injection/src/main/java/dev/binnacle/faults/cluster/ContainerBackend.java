@@ -6,7 +6,6 @@ import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.Network.Ipam;
-import dev.binnacle.faults.client.Endpoint;
 import dev.binnacle.faults.host.ClusterReservation;
 import dev.binnacle.faults.host.HostCapabilities;
 import dev.binnacle.faults.network.NetnsNetwork;
@@ -35,11 +34,9 @@ import org.testcontainers.utility.DockerImageName;
  * Runs members in containers, each with its own address in a network of its own. The processes are visible on this
  * machine, so signals, networks and disks are manipulated from outside, as for other processes.
  */
-public final class ContainerBackend implements ClusterBackend {
+public final class ContainerBackend implements AddressPerMemberBackend {
     private static final String LABEL = "binnacle.slot";
     private static final int FIRST_SUBNET = 64;
-    private static final int CLIENT_PORT = 2379;
-    private static final int PEER_PORT = 2380;
     private static final int CLEAN_ATTEMPTS_MAX = 10;
     private static final long CLEAN_RETRY_NS = 500_000_000L;
 
@@ -152,28 +149,14 @@ public final class ContainerBackend implements ClusterBackend {
         return "172.31." + (FIRST_SUBNET + reservation.number()) + ".";
     }
 
-    private String address(String member) {
+    @Override
+    public String address(String member) {
         return addressPrefix() + (11 + members.indexOf(member));
     }
 
     @Override
     public void prepareMember(String member) {
         members.add(member);
-    }
-
-    @Override
-    public Endpoint clientEndpoint(String member) {
-        return new Endpoint(address(member), CLIENT_PORT);
-    }
-
-    @Override
-    public Endpoint peerEndpoint(String member) {
-        return new Endpoint(address(member), PEER_PORT);
-    }
-
-    @Override
-    public Endpoint peerListenEndpoint(String member) {
-        return peerEndpoint(member);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.binnacle.faults.cluster;
 
-import dev.binnacle.faults.client.Endpoint;
 import dev.binnacle.faults.host.ClusterReservation;
 import dev.binnacle.faults.host.HostCapabilities;
 import dev.binnacle.faults.network.MemberNetwork;
@@ -18,10 +17,8 @@ import java.util.List;
  * the host's firewall would filter packets on a bridge in the host's namespace. Clients run in the host's namespace and
  * reach every member regardless of faults on the links between members.
  */
-public final class NetnsBackend implements ClusterBackend {
+public final class NetnsBackend implements AddressPerMemberBackend {
     private static final int FIRST_SUBNET = 64;
-    private static final int CLIENT_PORT = 2379;
-    private static final int PEER_PORT = 2380;
 
     private final ClusterReservation reservation;
     private final List<String> members = new ArrayList<>();
@@ -72,7 +69,8 @@ public final class NetnsBackend implements ClusterBackend {
         return List.of("nsenter", "--net=/run/netns/" + reservation.namespace(member), "--");
     }
 
-    private String address(String member) {
+    @Override
+    public String address(String member) {
         return addressPrefix() + (11 + members.indexOf(member));
     }
 
@@ -88,21 +86,6 @@ public final class NetnsBackend implements ClusterBackend {
                 ip -n %1$s link set eth0 up
                 ip -n %1$s link set lo up
                 """.formatted(reservation.namespace(member), reservation.namespace("hub"), member, address(member)));
-    }
-
-    @Override
-    public Endpoint clientEndpoint(String member) {
-        return new Endpoint(address(member), CLIENT_PORT);
-    }
-
-    @Override
-    public Endpoint peerEndpoint(String member) {
-        return new Endpoint(address(member), PEER_PORT);
-    }
-
-    @Override
-    public Endpoint peerListenEndpoint(String member) {
-        return peerEndpoint(member);
     }
 
     @Override

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The faults that stop one process with signals. If they overlap, a pause takes precedence, and the process runs freely after the last one. */
+/**
+ * The faults that stop one process with signals. If they overlap, a pause takes precedence, and the process runs freely
+ * after the last one.
+ */
 public final class ProcessSuspension {
     private static final String STOP_AND_CONTINUE_LOOP =
             "while kill -STOP $0; do sleep 0.18; kill -CONT $0; sleep 0.02; done 2>/dev/null";

@@ -79,7 +79,10 @@ public record SystemUnderTest(
         return new SystemUnderTest(name, version, limited, files, extraFlags, missing);
     }
 
-    /** Whether writes through other members succeed while one stops. etcd drops those that reach a leader during its transfer. */
+    /**
+     * Whether writes through other members succeed while one stops. etcd drops those that reach a leader during its
+     * transfer.
+     */
     public boolean stopsWithoutFailedWrites() {
         return name.equals("binnacle");
     }

@@ -22,7 +22,9 @@ final class FaultWrites {
 
     private FaultWrites() {}
 
-    /** Overwrites a few keys through {@code member}, recorded in the history. Returns the revision of the first write. */
+    /**
+     * Overwrites a few keys through {@code member}, recorded in the history. Returns the revision of the first write.
+     */
     static long putValues(FaultContext context, String member, int count, int sizeBytes) throws IOException {
         List<Long> revisions = new ArrayList<>();
         try (RecordedClient client = context.admin().newClientOf(member)) {

@@ -98,7 +98,9 @@ final class PressureFaults {
         });
     }
 
-    /** Kills and restarts members while they grant leases. The leases have no keys, so they need not be in the history. */
+    /**
+     * Kills and restarts members while they grant leases. The leases have no keys, so they need not be in the history.
+     */
     static Fault killDuringGrants(TargetSelector target) {
         return new AdminOperation(FaultParser.KILL_DURING_GRANTS, Set.of(Capability.PROCESSES), context -> {
             CampaignCluster cluster = context.cluster();

@@ -4,9 +4,9 @@ import dev.binnacle.spec.logic.ProofModel;
 import java.util.List;
 
 /**
- * A proof in the resources of this package: {@code NAME.proof} has the model with its invariant, {@code NAME-runs.proof}
- * runs that must be possible, {@code NAME-mutants.proof} mistakes that must be found, and {@code NAME.premises} what
- * {@link KnownPremises} says.
+ * A proof in the resources of this package: {@code NAME.proof} has the model with its invariant,
+ * {@code NAME-runs.proof} runs that must be possible, {@code NAME-mutants.proof} mistakes that must be found, and
+ * {@code NAME.premises} what {@link KnownPremises} says.
  */
 public final class Proof {
     private static final List<String> NAMES = List.of("raft", "keyspace");

@@ -15,7 +15,9 @@ import java.util.concurrent.Future;
 final class Prover {
     private Prover() {}
 
-    /** Proves that the invariant holds at first, that every action keeps it, and that it implies the safety properties. */
+    /**
+     * Proves that the invariant holds at first, that every action keeps it, and that it implies the safety properties.
+     */
     static ProofReport prove(ProofModel model, KnownPremises known) {
         List<String> steps = new ArrayList<>(List.of(StepProver.INITIAL_STATE, StepProver.SAFETY));
         steps.addAll(model.actions().keySet());

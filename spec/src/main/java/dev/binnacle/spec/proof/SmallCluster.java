@@ -85,7 +85,10 @@ final class SmallCluster implements AutoCloseable {
         return description;
     }
 
-    /** Tries for each term, index, entry, and so on, from the highest down, whether there is a counterexample without it. */
+    /**
+     * Tries for each term, index, entry, and so on, from the highest down, whether there is a counterexample without
+     * it.
+     */
     private void excludeHighValues() {
         for (String sort : model.vocabulary().sorts()) {
             boolean isExcluded = !Set.of("server", "quorum").contains(sort); // these belong to the cluster

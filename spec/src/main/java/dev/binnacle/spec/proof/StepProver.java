@@ -22,16 +22,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Proves with Z3 that one step keeps the invariant: that axioms, invariant, guards and effect contradict the negation of
- * each conjunct after the step.
+ * Proves with Z3 that one step keeps the invariant: that axioms, invariant, guards and effect contradict the negation
+ * of each conjunct after the step.
  */
 final class StepProver implements AutoCloseable {
     static final String INITIAL_STATE = "init";
     static final String SAFETY = "safety";
 
     /**
-     * The limits are in units of the solver's work, so that results do not depend on the machine. A second has about two
-     * million. With few premises the solver finds a proof at once, or not at all.
+     * The limits are in units of the solver's work, so that results do not depend on the machine. A second has about
+     * two million. With few premises the solver finds a proof at once, or not at all.
      */
     private static final int WORK_MAX = 100_000_000;
 

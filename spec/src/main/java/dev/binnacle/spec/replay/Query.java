@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-/** Finds the values of variables for which some conditions hold. {@link QueryCompiler} fixes the order of the search. */
+/**
+ * Finds the values of variables for which some conditions hold. {@link QueryCompiler} fixes the order of the search.
+ */
 final class Query {
     /** Part of a search. Continues with the next part for each match, until {@code found} returns true. */
     interface Step {

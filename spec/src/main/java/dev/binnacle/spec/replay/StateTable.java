@@ -12,8 +12,8 @@ import java.util.TreeSet;
 
 /**
  * Shows a step as a table with a row for each server, and below it the messages and the history. A log is shown as
- * index:term of each entry. What always holds is omitted: the first entry, which all logs have, and facts of the initial
- * state.
+ * index:term of each entry. What always holds is omitted: the first entry, which all logs have, and facts of the
+ * initial state.
  */
 public final class StateTable {
     private static final String INDENT = "  ";

@@ -6,9 +6,9 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The disks of the members of a trace. In the model a write copies what memory has now, but a member may have changed its
- * memory before the disk confirms a write. So a write happens as late as possible: when the disk confirms it, or just
- * before memory loses what the next restart finds on the disk.
+ * The disks of the members of a trace. In the model a write copies what memory has now, but a member may have changed
+ * its memory before the disk confirms a write. So a write happens as late as possible: when the disk confirms it, or
+ * just before memory loses what the next restart finds on the disk.
  */
 final class TraceDisks {
     /** What a restart found on the disk. */

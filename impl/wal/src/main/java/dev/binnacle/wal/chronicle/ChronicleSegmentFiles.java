@@ -209,7 +209,10 @@ final class ChronicleSegmentFiles implements SegmentFiles {
         // Records written to the mapping are already in the page cache.
     }
 
-    /** Chronicle also changes its header and its index. Recovery reads neither, and each would be one more write to wait for. */
+    /**
+     * Chronicle also changes its header and its index. Recovery reads neither, and each would be one more write to wait
+     * for.
+     */
     @Override
     public void force() throws IOException {
         activeFile().forceRange(forcedBytes, writtenBytes);

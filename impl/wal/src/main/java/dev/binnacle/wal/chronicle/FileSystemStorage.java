@@ -68,7 +68,10 @@ final class FileSystemStorage implements WalStorage {
         }
     }
 
-    /** The kernel frees the pages of a deleted file when it is closed. For a segment that takes longer than many syncs, so another thread does it. */
+    /**
+     * The kernel frees the pages of a deleted file when it is closed. For a segment that takes longer than many syncs,
+     * so another thread does it.
+     */
     @Override
     public void delete(Path file) throws IOException {
         FileChannel open = FileChannel.open(file, StandardOpenOption.READ);

@@ -60,7 +60,10 @@ public interface WalStorage {
         /** Makes the file's content durable, including writes through memory mappings of the file. */
         void force() throws IOException;
 
-        /** As {@link #force}, for at least the bytes from {@code from} to before {@code to}. An earlier force must have made them part of the file. */
+        /**
+         * As {@link #force}, for at least the bytes from {@code from} to before {@code to}. An earlier force must have
+         * made them part of the file.
+         */
         default void forceRange(long from, long to) throws IOException {
             force();
         }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Records have consecutive sequences. A gap means either that a crash interrupted writes that were not yet
  * acknowledged, or that acknowledged data was lost. Each of these proves a loss: a later segment, because a segment
  * starts only when all previous records are durable; a later record whose {@code syncedThrough} lies after the gap; an
- * entry that is in neither a segment nor the snapshot; a log that ends before its {@link ConfirmedEnd}. After a loss the
- * member must not start, since it may have lost a vote or an acknowledged entry. Otherwise the log ends at the gap.
+ * entry that is in neither a segment nor the snapshot; a log that ends before its {@link ConfirmedEnd}. After a loss
+ * the member must not start, since it may have lost a vote or an acknowledged entry. Otherwise the log ends at the gap.
  */
 final class LogRecovery {
     /** Stands for the last sequence of the newest segment, which is unknown. */

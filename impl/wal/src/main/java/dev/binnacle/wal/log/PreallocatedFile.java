@@ -69,7 +69,9 @@ public final class PreallocatedFile implements Closeable {
         file.write(source, position);
     }
 
-    /** Forces at least the given bytes. New zeros are forced with them, so that later calls add no blocks to the file. */
+    /**
+     * Forces at least the given bytes. New zeros are forced with them, so that later calls add no blocks to the file.
+     */
     public void forceRange(long from, long to) throws IOException {
         if (forcedSizeBytes < allocatedBytes) {
             force();

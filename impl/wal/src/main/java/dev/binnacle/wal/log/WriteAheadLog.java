@@ -56,15 +56,15 @@ public interface WriteAheadLog extends AutoCloseable {
      * Reads entries that are durable and will not be replaced. Thread-safe.
      *
      * @param sizeBytesMax limit of the sum of {@link Entry#sizeBytes}; at least one entry is returned whatever its size
-     * @return the entries from {@code fromIndex} on, at most up to {@code throughIndex}; none if the log no longer has the
-     *     first one, or if it is damaged
+     * @return the entries from {@code fromIndex} on, at most up to {@code throughIndex}; none if the log no longer has
+     *     the first one, or if it is damaged
      * @throws IOException if a file cannot be read. The log remains usable
      */
     List<Entry> read(long fromIndex, long throughIndex, int sizeBytesMax) throws IOException;
 
     /**
-     * Reads the next durable records from their files again and checks that none is missing or changed. Successive calls
-     * go through the whole log, and then begin again. Any thread may call this while the log is written.
+     * Reads the next durable records from their files again and checks that none is missing or changed. Successive
+     * calls go through the whole log, and then begin again. Any thread may call this while the log is written.
      *
      * @param sizeBytesMax the call ends with the record that reaches this size, or with the end of a segment
      * @return whether this call has completed a pass through the log
@@ -73,7 +73,9 @@ public interface WriteAheadLog extends AutoCloseable {
      */
     boolean verifyNext(int sizeBytesMax) throws IOException;
 
-    /** Returns the size of the records forced or flushed since the log was opened, without file framing. Thread-safe. */
+    /**
+     * Returns the size of the records forced or flushed since the log was opened, without file framing. Thread-safe.
+     */
     long writtenBytes();
 
     /** Returns the number of segment files, the active one included. Thread-safe. */
