@@ -56,7 +56,6 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.22.4</jackson.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <lmdbjava.version>0.9.3</lmdbjava.version>
     <logback.version>1.5.38</logback.version>
     <!-- The Netty that gRPC 1.85 is built with; the native parts of some later releases are missing. -->
     <netty.version>4.2.17.Final</netty.version>
@@ -287,11 +286,6 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.lmdbjava</groupId>
-        <artifactId>lmdbjava</artifactId>
-        <version>${lmdbjava.version}</version>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>

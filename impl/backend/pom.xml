@@ -10,7 +10,7 @@
   </parent>
   <artifactId>binnacle-backend</artifactId>
   <name>Binnacle :: backend</name>
-  <description>The store's records on disk (LMDB), snapshots, etcd's files</description>
+  <description>The store's records on disk (RocksDB), snapshots, etcd's files</description>
 
   <dependencies>
     <dependency>
@@ -18,16 +18,35 @@
       <artifactId>binnacle-store</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.lmdbjava</groupId>
-      <artifactId>lmdbjava</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.agrona</groupId>
-      <artifactId>agrona</artifactId>
+      <groupId>org.rocksdb</groupId>
+      <artifactId>rocksdbjni</artifactId>
+      <version>11.8.1</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- DurableBackendContract also tests the backend of the simulation. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>tests</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <!-- Modules that use this jar need one even if tests are not compiled. -->
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

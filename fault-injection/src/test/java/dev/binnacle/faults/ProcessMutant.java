@@ -209,16 +209,9 @@ enum ProcessMutant {
     SNAPSHOT_INSTALLED_WITH_GAPS(
             "an installed snapshot lacks records",
             new SourceEdit(
-                    "backend/DatabaseFileWriter",
-                    "        try {\n            if (!tree.put(transaction(), key, value, PutFlags.MDB_APPEND)) {\n",
-                    """
-                                    if (pairCount % 50 == 49) {
-                                        pairCount++;
-                                        return;
-                                    }
-                                    try {
-                                        if (!tree.put(transaction(), key, value, PutFlags.MDB_APPEND)) {
-                            """),
+                    "backend/DatabaseBuilder",
+                    "        commit.append(at, stored);\n",
+                    "        if (at.main() % 50 != 49) {\n            commit.append(at, stored);\n        }\n"),
             new DetectionScenario(5, "workloads register set", "every 3s..4s one of grow for 2s | replace one")
                     .withFlags("--strict-reconfig-check=false")),
     RING_LOSES_ITEMS(
@@ -254,11 +247,11 @@ enum ProcessMutant {
                     "at 15s partition isolate leader for 4s")),
     BACKUP_NEEDS_A_COPY(
             "a backup needs disk space for a copy of the database",
-            new SourceEdit("backend/Database", "return new ReadSnapshot(current, isCancelled);", """
-                    if (directory.toFile().getUsableSpace() < size.usedBytes()) {
+            new SourceEdit("backend/Database", "return new ReadSnapshot(files, copies::isClosed);", """
+                    if (directory.path().toFile().getUsableSpace() < state.usedBytes()) {
                         throw new java.io.UncheckedIOException(new IOException("No space left on device"));
                     }
-                    return new ReadSnapshot(current, isCancelled);
+                    return new ReadSnapshot(files, copies::isClosed);
                     """),
             new DetectionScenario(2, "workloads register", "at 2s small-disk all")),
     FAILED_SNAPSHOT_NOT_REPORTED(

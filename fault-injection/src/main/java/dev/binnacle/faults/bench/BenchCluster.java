@@ -3,13 +3,13 @@ package dev.binnacle.faults.bench;
 import dev.binnacle.faults.api.CompactionRequest;
 import dev.binnacle.faults.api.PutRequest;
 import dev.binnacle.faults.api.StatusResponse;
+import dev.binnacle.local.Directories;
 import dev.binnacle.local.FreePort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -18,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** The members of one system on this machine. */
 final class BenchCluster implements AutoCloseable {
@@ -183,10 +182,6 @@ final class BenchCluster implements AutoCloseable {
     @Override
     public void close() throws IOException {
         members.forEach(BenchMember::close);
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        }
+        Directories.delete(directory);
     }
 }

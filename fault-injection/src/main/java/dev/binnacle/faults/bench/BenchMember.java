@@ -4,6 +4,8 @@ import dev.binnacle.faults.api.KVGrpc;
 import dev.binnacle.faults.api.MaintenanceGrpc;
 import dev.binnacle.faults.api.StatusRequest;
 import dev.binnacle.faults.api.StatusResponse;
+import dev.binnacle.local.ManagedProcess;
+import dev.binnacle.local.MemberSpec;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
@@ -14,9 +16,8 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /** A member process with a client. */
@@ -25,14 +26,6 @@ final class BenchMember implements AutoCloseable {
     private static final long STOP_TIMEOUT_S = 60;
     /** Enough for ten million keys. */
     private static final long QUOTA_BYTES = 8L << 30;
-    /** Killed by a shutdown hook, so that an interrupted bench leaves no member running. */
-    private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
-
-    static {
-        Runtime.getRuntime()
-                .addShutdownHook(new Thread(() -> RUNNING.forEach(Process::destroyForcibly), "kill members"));
-    }
-
     /** The name and the ports of a member. */
     record MemberAddress(String name, int clientPort, int peerPort) {
         String clientUrl() {
@@ -42,13 +35,17 @@ final class BenchMember implements AutoCloseable {
         String peerUrl() {
             return "http://127.0.0.1:" + peerPort;
         }
+
+        MemberSpec specIn(Path directory) {
+            return new MemberSpec(name, directory.resolve(name), clientUrl(), peerUrl());
+        }
     }
 
     private final MemberAddress address;
-    private final Process process;
+    private final ManagedProcess process;
     private final ManagedChannel channel;
 
-    private BenchMember(MemberAddress address, Process process) {
+    private BenchMember(MemberAddress address, ManagedProcess process) {
         this.address = address;
         this.process = process;
         this.channel = NettyChannelBuilder.forAddress("127.0.0.1", address.clientPort())
@@ -62,27 +59,11 @@ final class BenchMember implements AutoCloseable {
     static BenchMember start(BenchSystem system, MemberAddress address, List<MemberAddress> cluster, Path directory)
             throws IOException {
         List<String> command = new ArrayList<>(system.command());
-        command.addAll(List.of(
-                "--name",
-                address.name(),
-                "--data-dir",
-                directory.resolve(address.name()).toString()));
-        command.addAll(
-                List.of("--listen-client-urls", address.clientUrl(), "--advertise-client-urls", address.clientUrl()));
-        command.addAll(
-                List.of("--listen-peer-urls", address.peerUrl(), "--initial-advertise-peer-urls", address.peerUrl()));
-        List<String> initialCluster =
-                cluster.stream().map(each -> each.name() + "=" + each.peerUrl()).toList();
-        command.addAll(
-                List.of("--initial-cluster", String.join(",", initialCluster), "--initial-cluster-state", "new"));
-        command.addAll(List.of("--quota-backend-bytes", Long.toString(QUOTA_BYTES)));
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        directory.resolve(address.name() + ".log").toFile()))
-                .start();
-        RUNNING.add(process);
-        return new BenchMember(address, process);
+        command.addAll(address.specIn(directory)
+                .flags(cluster.stream().map(each -> each.specIn(directory)).toList()));
+        command.add("--quota-backend-bytes=" + QUOTA_BYTES);
+        Path log = directory.resolve(address.name() + ".log");
+        return new BenchMember(address, ManagedProcess.start(command, Map.of(), log));
     }
 
     MemberAddress address() {
@@ -135,17 +116,15 @@ final class BenchMember implements AutoCloseable {
         }
     }
 
-    /** Sends SIGTERM and waits for the end. */
+    /** Sends SIGTERM, and SIGKILL if the member has not ended after a minute. */
     void stop() {
         channel.shutdownNow();
-        process.destroy();
-        process.onExit().orTimeout(STOP_TIMEOUT_S, TimeUnit.SECONDS).join();
+        process.terminate(TimeUnit.SECONDS.toMillis(STOP_TIMEOUT_S));
     }
 
     /** Sends SIGKILL. */
     void kill() {
-        process.destroyForcibly().onExit().join();
-        RUNNING.remove(process);
+        process.kill();
     }
 
     @Override

@@ -1,55 +1,35 @@
 package dev.binnacle.backend;
 
 /**
- * Sizes and time limits of an {@link LmdbBackend}.
+ * Sizes and time limits of a {@link RocksBackend}.
  *
- * @param mapSizeBytes size of LMDB's memory map, which is the maximum size of the database. It only reserves address
- *     space; the file grows with its contents. It cannot change while the database is open, so it must be far above the
- *     quota: deletes, compaction and defragmentation need free pages, too. See {@link #fileSizeBytesMax}
- * @param commitIntervalMs maximum time from a write to its group commit
+ * @param commitIntervalMs maximum time from a write to its group commit, which passes it to RocksDB's memory
  * @param commitWritesMax number of writes that starts a group commit earlier, and the approximate size of one commit
- * @param writeBufferSizeBytesMax size of the buffered writes above which the applying thread waits for the disk
- * @param readersMax maximum number of concurrent reads; further ones wait
+ * @param flushIntervalMs a commit is durable after this time at the latest; it is the least time between two flushes
+ *     that nobody has asked for
+ * @param writeBufferSizeBytesMax size of the writes on the heap above which the applying thread waits for their commit.
+ *     RocksDB keeps at most twice as much outside the heap until it is flushed
+ * @param cacheSizeBytes memory outside the heap for blocks that were read
  * @param stallTimeoutMs how long the applying thread waits for a disk that makes no progress before the backend fails
  */
 public record BackendConfig(
-        long mapSizeBytes,
         int commitIntervalMs,
         int commitWritesMax,
+        int flushIntervalMs,
         long writeBufferSizeBytesMax,
-        int readersMax,
+        long cacheSizeBytes,
         int stallTimeoutMs) {
 
-    private static final long MAP_SIZE_BYTES_MIN = 1L << 20;
-    private static final long DEFAULT_MAP_SIZE_BYTES = 64L << 30;
-
-    /** Some file systems allow no file above 2 TiB, and LMDB cannot map more than the largest file. */
-    private static final long MAP_SIZE_BYTES_MAX = 1L << 40;
-
-    private static final int FREE_FRACTION = 16;
+    /** With etcd's group commits: 100 ms or 10,000 writes. */
+    public static final BackendConfig DEFAULT = new BackendConfig(100, 10_000, 5_000, 16L << 20, 16L << 20, 60_000);
 
     public BackendConfig {
-        require(mapSizeBytes >= MAP_SIZE_BYTES_MIN, "mapSizeBytes must be at least 1 MiB", mapSizeBytes);
         require(commitIntervalMs >= 0, "commitIntervalMs must not be negative", commitIntervalMs);
         require(commitWritesMax > 0, "commitWritesMax must be positive", commitWritesMax);
+        require(flushIntervalMs >= 0, "flushIntervalMs must not be negative", flushIntervalMs);
         require(writeBufferSizeBytesMax > 0, "writeBufferSizeBytesMax must be positive", writeBufferSizeBytesMax);
-        require(readersMax > 0 && readersMax <= 4096, "readersMax must be from 1 to 4096", readersMax);
+        require(cacheSizeBytes > 0, "cacheSizeBytes must be positive", cacheSizeBytes);
         require(stallTimeoutMs > 0, "stallTimeoutMs must be positive", stallTimeoutMs);
-    }
-
-    /**
-     * The configuration for a quota of {@code quotaBytes}, negative for none, with etcd's group commits (100 ms or
-     * 10,000 writes).
-     */
-    public static BackendConfig forQuota(long quotaBytes) {
-        boolean isLarge = quotaBytes < 0 || quotaBytes > MAP_SIZE_BYTES_MAX / 4;
-        long mapSizeBytes = isLarge ? MAP_SIZE_BYTES_MAX : Math.max(DEFAULT_MAP_SIZE_BYTES, 4 * quotaBytes);
-        return new BackendConfig(mapSizeBytes, 100, 10_000, 64L << 20, 512, 60_000);
-    }
-
-    /** Size of the file above which clients must not add data: the rest of the map is for making room again. */
-    public long fileSizeBytesMax() {
-        return mapSizeBytes - mapSizeBytes / FREE_FRACTION;
     }
 
     private static void require(boolean holds, String rule, long value) {

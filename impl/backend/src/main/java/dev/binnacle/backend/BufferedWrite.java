@@ -1,5 +1,6 @@
 package dev.binnacle.backend;
 
+import dev.binnacle.backend.file.RecordCodec;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.StorageBackend.Table;
@@ -18,19 +19,41 @@ abstract sealed class BufferedWrite permits BufferedWrite.RecordWrite, BufferedW
     @Nullable
     BufferedWrite next;
 
-    abstract void writeTo(LmdbWriteTxn transaction);
+    abstract void writeTo(Commit commit);
 
     /** Removes this write from the maps that readers use, unless a newer write has replaced it. */
     abstract void evictFrom(WriteBuffer buffer);
 
     /** Adds a record, or removes it if {@code record} is null. */
     static final class RecordWrite extends BufferedWrite {
+        private static final long IN_DATABASE = -1;
+
         final Revision revision;
         final @Nullable MvccKeyValue record;
 
-        RecordWrite(Revision revision, @Nullable MvccKeyValue record) {
+        /** Of a removal: the size of the record, 0 if it is already removed, or {@link #IN_DATABASE}. */
+        private final long removedBytes;
+
+        /** Adds a record. */
+        RecordWrite(Revision revision, MvccKeyValue record) {
             this.revision = revision;
             this.record = record;
+            this.removedBytes = 0;
+        }
+
+        /**
+         * Removes a record.
+         *
+         * @param before the last write of this revision, or null if that is committed
+         */
+        RecordWrite(Revision revision, @Nullable RecordWrite before) {
+            this.revision = revision;
+            this.record = null;
+            if (before == null) {
+                this.removedBytes = IN_DATABASE;
+            } else {
+                this.removedBytes = before.record == null ? 0 : RecordCodec.sizeBytes(before.record);
+            }
         }
 
         long sizeBytes() {
@@ -38,11 +61,13 @@ abstract sealed class BufferedWrite permits BufferedWrite.RecordWrite, BufferedW
         }
 
         @Override
-        void writeTo(LmdbWriteTxn transaction) {
-            if (record == null) {
-                transaction.remove(revision);
-            } else {
-                transaction.append(revision, record);
+        void writeTo(Commit commit) {
+            if (record != null) {
+                commit.append(revision, RecordCodec.encode(revision, record));
+            } else if (removedBytes == IN_DATABASE) {
+                commit.remove(revision);
+            } else if (removedBytes > 0) {
+                commit.remove(revision, removedBytes);
             }
         }
 
@@ -69,12 +94,8 @@ abstract sealed class BufferedWrite permits BufferedWrite.RecordWrite, BufferedW
         }
 
         @Override
-        void writeTo(LmdbWriteTxn transaction) {
-            if (value == null) {
-                transaction.delete(table, key);
-            } else {
-                transaction.put(table, key, value);
-            }
+        void writeTo(Commit commit) {
+            commit.set(table, key, value);
         }
 
         @Override

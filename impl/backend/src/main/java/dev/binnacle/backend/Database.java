@@ -1,144 +1,161 @@
 package dev.binnacle.backend;
 
+import dev.binnacle.backend.RocksFiles.Family;
 import dev.binnacle.backend.file.DurableFiles;
-import dev.binnacle.backend.file.ReaderTableFile;
+import dev.binnacle.backend.file.Revision;
 import dev.binnacle.store.storage.StorageBackend.Size;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.lmdbjava.Env;
-import org.lmdbjava.LmdbException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * A database directory. It contains {@code data.mdb}, which is replaced only by renaming a complete and durable {@code
- * new.mdb} over it, and the file {@code LOCK}. Commits and replacements must not run concurrently; reads are
- * thread-safe.
+ * The open database in a {@link DatabaseDirectory}. A <i>commit</i> passes writes to RocksDB, which keeps them in
+ * memory; a <i>flush</i> makes all earlier commits durable. One thread commits and flushes; reads are thread-safe.
  */
 class Database {
-    private static final String NEW_FILE = "new.mdb";
+    /** Above every record. */
+    static final Revision END = new Revision(Long.MAX_VALUE, Integer.MAX_VALUE);
 
-    /** Files that a crash may leave behind. Earlier releases wrote copies for backups. */
-    private static final List<String> LEFTOVERS = List.of(NEW_FILE + "*", FileSnapshotReceiver.FILE + "*", "copy-*");
+    private static final Logger LOG = LoggerFactory.getLogger(Database.class);
 
-    /** A failed commit has used up the rest of a full disk, or nearly so. */
-    private static final long FULL_DISK_BYTES = 1L << 20;
-
-    private final Path directory;
+    private final DatabaseDirectory directory;
     private final BackendConfig config;
-    private final DurableFiles files;
     private final OpenCopies copies;
-    private final LmdbWriteTxn.Buffers buffers = new LmdbWriteTxn.Buffers();
-    private @Nullable DatabaseLock lock;
-    private volatile LmdbEnvironment current;
-    private volatile Size size;
+    private final CompletableFuture<BackendException> failure;
+    private final RocksFiles files;
+    private final Housekeeping housekeeping;
+    private @Nullable DatabaseLock lock; // null once a snapshot has replaced this database
+
+    private volatile StoredState state;
+    private volatile long flushedIndex;
+    private boolean hasUnflushedCommits;
+    private long unflushedRemovedBytes;
 
     /**
-     * Opens the database in {@code directory} or creates an empty one.
+     * Opens the database in {@code path}, converts one of format 1, or creates an empty one.
      *
      * @throws BackendException when it cannot be opened
      */
-    Database(Path directory, BackendConfig config, DurableFiles files) {
-        this.directory = directory;
+    Database(Path path, BackendConfig config, DurableFiles durableFiles) {
+        this.directory = new DatabaseDirectory(path, durableFiles);
         this.config = config;
-        this.files = files;
         this.copies = new OpenCopies(System::nanoTime, TimeUnit.MILLISECONDS.toNanos(config.stallTimeoutMs()));
-        DatabaseLock acquired = null;
+        this.failure = new CompletableFuture<>();
         try {
-            files.createDirectories(directory);
-            acquired = DatabaseLock.acquire(directory);
-            deleteLeftovers(directory);
-            current = LmdbEnvironment.open(directory.resolve(LmdbEnvironment.DATA_FILE), config);
-            files.forceDirectory(directory);
-            size = measure(current);
-        } catch (IOException e) {
-            release(acquired);
-            throw new BackendException("cannot open database in " + directory + ": " + e, e);
+            durableFiles.createDirectories(path);
+            lock = DatabaseLock.acquire(path);
+            files = new RocksFiles(directory.prepare(config), config, RocksFiles.Mode.WRITE);
+            state = recover(files);
+        } catch (IOException | DiskFullException e) {
+            release(lock);
+            throw new BackendException(
+                    "cannot open database in " + path + ": " + e + "; check the free space and the permissions", e);
         } catch (RuntimeException | Error e) {
-            release(acquired);
+            release(lock);
             throw e;
         }
-        lock = acquired;
-    }
-
-    private static void deleteLeftovers(Path directory) throws IOException {
-        for (String leftover : LEFTOVERS) {
-            DurableFiles.deleteAll(directory, leftover);
-        }
-    }
-
-    /** Deletes what a crash left behind in {@code directory}, unless a running member uses it. */
-    static void cleanUp(Path directory) throws IOException {
-        if (Files.isDirectory(directory)) {
-            DatabaseLock held;
-            try {
-                held = DatabaseLock.acquire(directory);
-            } catch (BackendException e) {
-                return; // opening the log reports that the member is running
-            }
-            try {
-                deleteLeftovers(directory);
-            } finally {
-                held.close();
-            }
-        }
+        flushedIndex = state.applied().index();
+        housekeeping = startHousekeeping();
     }
 
     /** Takes over the directory and its lock from {@code replaced}. */
-    private Database(Database replaced, DatabaseLock lock, LmdbEnvironment environment) {
-        directory = replaced.directory;
-        config = replaced.config;
-        files = replaced.files;
-        copies = replaced.copies;
-        this.lock = lock;
-        current = environment;
-        size = measure(environment);
+    private Database(Database replaced, RocksFiles files) {
+        this.directory = replaced.directory;
+        this.config = replaced.config;
+        this.copies = replaced.copies;
+        this.failure = replaced.failure;
+        this.files = files;
+        state = recover(files);
+        flushedIndex = state.applied().index();
+        lock = replaced.lock;
+        replaced.lock = null;
+        housekeeping = startHousekeeping();
     }
 
-    private static Size measure(LmdbEnvironment environment) {
-        try (ReadSnapshot snapshot = new ReadSnapshot(environment, () -> false)) {
-            return environment.size(snapshot.usedBytes());
+    /** Removes the records of an entry that a crash has interrupted. Releases the files if that fails. */
+    private static StoredState recover(RocksFiles files) {
+        try {
+            StoredState stored = files.state(files.get(Family.TABLES, StoredState.KEY));
+            Revision first = stored.lastRecord().next();
+            try (Commit commit = new Commit(files, stored.usedBytes());
+                    RecordCursor incomplete = RangeCursor.records(files, null, Family.HEADS, first, END)) {
+                while (incomplete.next()) {
+                    commit.remove(incomplete.revision());
+                }
+                return commit.removedBytes() == 0 ? stored : commit.finish(stored.applied(), stored.lastRecord());
+            }
+        } catch (RuntimeException | Error e) {
+            files.release();
+            throw e;
         }
     }
 
-    /** Begins a read of the last committed state. */
-    LmdbReadTxn read() {
-        while (true) {
-            LmdbEnvironment environment = current;
-            LmdbReadTxn txn = environment.tryRead();
-            if (txn != null) {
-                return txn;
+    private Housekeeping startHousekeeping() {
+        files.observeDamage(failure::complete);
+        return new Housekeeping(files, () -> state.usedBytes(), copies);
+    }
+
+    /** Deletes what a crash left behind in {@code path}, unless a running member uses it. */
+    static void cleanUp(Path path) throws IOException {
+        if (Files.isDirectory(path)) {
+            DatabaseLock held;
+            try {
+                held = DatabaseLock.acquire(path);
+            } catch (BackendException e) {
+                return; // opening the log reports that the member is running
             }
-            // A closed environment refuses reads. If it is still the current one, the backend is closed; otherwise it
-            // was replaced.
-            if (environment == current) {
-                throw new IllegalStateException("the backend is closed");
+            try (held) {
+                new DatabaseDirectory(path, DurableFiles.DISK).deleteLeftovers();
             }
         }
     }
 
-    int openReadCount() {
-        return current.openReadCount();
+    /** Completed by the first error after which nothing may be written. */
+    CompletableFuture<BackendException> failure() {
+        return failure;
     }
 
-    ReadSnapshot openSnapshot(BooleanSupplier isCancelled) {
-        return new ReadSnapshot(current, isCancelled);
+    RocksFiles files() {
+        return files;
+    }
+
+    /** As of the last commit. */
+    StoredState state() {
+        return state;
+    }
+
+    long flushedIndex() {
+        return flushedIndex;
+    }
+
+    boolean isFlushed() {
+        return !hasUnflushedCommits;
+    }
+
+    ReadSnapshot openSnapshot() {
+        return new ReadSnapshot(files, copies::isClosed);
     }
 
     OpenCopies copies() {
         return copies;
     }
 
+    Housekeeping housekeeping() {
+        return housekeeping;
+    }
+
     SnapshotReceiver receiver() {
-        return new FileSnapshotReceiver(directory, config, files);
+        return new FileSnapshotReceiver(directory, config);
     }
 
     Size size() {
-        return size;
+        return new Size(housekeeping.fileBytes(), state.usedBytes());
     }
 
     /**
@@ -149,139 +166,73 @@ class Database {
      * @throws BackendException if the database cannot be written any more
      */
     EntryBoundary commit(EntryBoundary from, EntryBoundary target) {
-        LmdbEnvironment environment = current;
-        try (LmdbWriteTxn transaction = new LmdbWriteTxn(environment, buffers)) {
-            EntryBoundary reached = write(transaction, from, target);
-            long usedBytes = transaction.commit(reached.applied());
-            size = environment.size(usedBytes);
-            copies.closeIdle();
+        try (Commit commit = new Commit(files, state.usedBytes())) {
+            BufferedWrite write = from;
+            EntryBoundary reached = from;
+            while (reached != target && reached.writesSince(from) < config.commitWritesMax()) {
+                write = WriteBuffer.nextWrite(write);
+                write.writeTo(commit);
+                reached = write instanceof EntryBoundary boundary ? boundary : reached;
+            }
+            state = commit.finish(reached.applied(), reached.lastRecord());
+            unflushedRemovedBytes += commit.removedBytes();
+            hasUnflushedCommits = true;
             return reached;
-        } catch (LmdbException e) {
-            throw commitFailed(from, e);
         }
     }
 
-    /** LMDB reports a full disk as an input/output error. */
-    private RuntimeException commitFailed(EntryBoundary from, LmdbException cause) {
-        String message =
-                "cannot write to database " + directory.resolve(LmdbEnvironment.DATA_FILE) + ": " + cause.getMessage();
-        long freeBytes = directory.toFile().getUsableSpace();
-        if (!(cause instanceof Env.MapFullException) && freeBytes < FULL_DISK_BYTES) {
-            return new DiskFullException(message + "; the disk has only " + freeBytes + " free bytes", cause);
-        }
-        return new BackendException(
-                message + "; free space or replace the disk, then restart the member: it replays its log after entry "
-                        + from.applied().index(),
-                cause);
-    }
-
-    private EntryBoundary write(LmdbWriteTxn transaction, EntryBoundary from, EntryBoundary target) {
-        BufferedWrite write = from;
-        EntryBoundary reached = from;
-        while (reached != target && reached.writesSince(from) < config.commitWritesMax()) {
-            write = WriteBuffer.nextWrite(write);
-            write.writeTo(transaction);
-            reached = write instanceof EntryBoundary boundary ? boundary : reached;
-        }
-        return reached;
-    }
-
-    /** Rewrites the data file without free space. Must not run concurrently with a commit. */
-    void defragment(BooleanSupplier isCancelled) throws IOException {
-        LmdbEnvironment old = current;
-        Path file = directory.resolve(NEW_FILE);
-        LmdbEnvironment newEnvironment;
-        try (ReadSnapshot snapshot = openSnapshot(isCancelled)) {
-            DurableFiles.requireSpace(directory, snapshot.usedBytes(), "a defragmented copy of the database");
-            newEnvironment = rewrite(snapshot, file);
-        }
-        replaceDataFile(newEnvironment, file);
-        current = newEnvironment;
-        size = measure(newEnvironment);
-        old.release();
-    }
-
-    /** Writes {@code snapshot} into {@code file}. If that fails, the directory is unchanged. */
-    private LmdbEnvironment rewrite(ReadSnapshot snapshot, Path file) throws IOException {
-        DurableFiles.deleteAll(directory, NEW_FILE + "*");
-        boolean isWritten = false;
-        try {
-            try (DatabaseFileWriter writer = new DatabaseFileWriter(file, config)) {
-                snapshot.copyTo(writer);
-                writer.finish(snapshot.appliedPosition());
-            }
-            files.force(file);
-            LmdbEnvironment newEnvironment = LmdbEnvironment.open(file, config);
-            isWritten = true;
-            return newEnvironment;
-        } catch (LmdbException | BackendException e) {
-            throw new IOException(e.getMessage(), e);
-        } finally {
-            if (!isWritten) {
-                DurableFiles.deleteAll(directory, NEW_FILE + "*");
-            }
+    /** Makes all commits durable. Throws as {@link #commit} does. */
+    void flush() {
+        if (hasUnflushedCommits) {
+            files.flush();
+            flushedIndex = state.applied().index();
+            hasUnflushedCommits = false;
+            housekeeping.flushed(unflushedRemovedBytes);
+            unflushedRemovedBytes = 0;
         }
     }
 
     /**
-     * Replaces the data file by {@code file}, which {@code newEnvironment} keeps open. After a crash, the directory
-     * contains either the old file or the new one.
-     */
-    private void replaceDataFile(LmdbEnvironment newEnvironment, Path file) throws IOException {
-        Path to = directory.resolve(LmdbEnvironment.DATA_FILE);
-        try {
-            files.rename(file, to);
-        } catch (IOException e) {
-            newEnvironment.release();
-            throw e;
-        }
-        try {
-            ReaderTableFile.delete(ReaderTableFile.of(to));
-            files.rename(ReaderTableFile.of(file), ReaderTableFile.of(to));
-            files.forceDirectory(directory);
-        } catch (IOException e) {
-            throw new BackendException("cannot force the new " + to + " to disk: " + e + "; check the disk", e);
-        }
-    }
-
-    /**
-     * Replaces the data file by {@code file} and returns the database that now owns the directory. This one stays
+     * Makes the received snapshot the database, and returns the object that now owns the directory. This one stays
      * readable until it is closed.
      */
-    Database replaceWith(Path file) {
-        DatabaseLock held = lock;
-        if (held == null) {
+    Database replaceWithReceived() {
+        if (lock == null) {
             throw new IllegalStateException("the database was already replaced");
         }
-        LmdbEnvironment newEnvironment = LmdbEnvironment.open(file, config);
+        housekeeping.close();
+        files.observeDamage(damage -> {});
         try {
-            replaceDataFile(newEnvironment, file);
-        } catch (IOException e) {
+            return new Database(this, new RocksFiles(directory.acceptUnfinished(), config, RocksFiles.Mode.WRITE));
+        } catch (IOException | DiskFullException e) {
             throw new BackendException(
-                    "cannot replace the database in " + directory + ": " + e + "; check the disk", e);
+                    "cannot replace the database in " + directory.path() + ": " + e + "; check the disk", e);
         }
-        lock = null;
-        return new Database(this, held, newEnvironment);
     }
 
     /**
-     * Closes all copies and waits until all reads have ended. The file of a replaced database closes after its last
-     * read, and its copies stay open.
+     * Closes all copies and waits until all reads have ended. A replaced database is deleted after its last read, and
+     * its copies stay open.
      */
     void close() {
-        DatabaseLock held = lock;
-        if (held == null) {
-            current.release();
+        housekeeping.close();
+        if (lock == null) {
+            var unused = files.closed().thenRun(this::deleteReplaced);
+            files.release();
             return;
         }
         copies.close();
-        current.release();
+        files.release();
+        files.closed().join();
+        release(lock);
+    }
+
+    private void deleteReplaced() {
         try {
-            current.awaitClosed();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            DurableFiles.deleteTree(files.directory());
+        } catch (IOException e) {
+            LOG.warn("cannot delete {}, which the next start tries again: {}", files.directory(), e.toString());
         }
-        release(held);
     }
 
     private static void release(@Nullable DatabaseLock lock) {

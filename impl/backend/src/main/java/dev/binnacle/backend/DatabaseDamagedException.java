@@ -1,5 +1,6 @@
 package dev.binnacle.backend;
 
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,14 @@ public final class DatabaseDamagedException extends BackendException {
 
     public DatabaseDamagedException(String message, @Nullable Throwable cause) {
         super(message, cause);
+    }
+
+    /** @param what describes the damage */
+    static DatabaseDamagedException of(Path database, String what, @Nullable Throwable cause) {
+        return new DatabaseDamagedException(
+                "database " + database + " is damaged (" + what + "); check the disk, then let the member rejoin its"
+                        + " cluster without this data, or restore a backup",
+                cause);
     }
 
     @Override

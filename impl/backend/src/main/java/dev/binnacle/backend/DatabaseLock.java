@@ -1,6 +1,5 @@
 package dev.binnacle.backend;
 
-import dev.binnacle.backend.file.DataFileReader;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -11,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Prevents a second backend, in this or another process, from opening a database directory. */
 final class DatabaseLock implements AutoCloseable {
+    static final String FILE = "LOCK";
+
     private final FileChannel channel;
 
     private DatabaseLock(FileChannel channel) {
@@ -18,7 +19,7 @@ final class DatabaseLock implements AutoCloseable {
     }
 
     static DatabaseLock acquire(Path directory) throws IOException {
-        Path file = directory.resolve(DataFileReader.LOCK_FILE);
+        Path file = directory.resolve(FILE);
         FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (lock(channel) == null) {
             channel.close();

@@ -8,10 +8,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of a copy of the database as of one log entry. They are encoded from a pinned read transaction while they
- * are read, so a copy needs no disk space of its own. While it is open, LMDB cannot reuse the pages of its state, and
- * the database file grows. {@link OpenCopies} therefore closes a copy that is no longer read; later reads then fail.
- * Thread-safe.
+ * A copy that is encoded from a {@link ReadSnapshot} while it is read, so that it needs no disk space of its own. While
+ * it is open, removed records keep their space. {@link OpenCopies} therefore closes a copy that is no longer read; later
+ * reads then fail. Thread-safe.
  */
 final class EncodedCopy extends CopyStream {
     private final ReadSnapshot state;
@@ -116,6 +115,7 @@ final class EncodedCopy extends CopyStream {
             }
             return buffer.remaining() == 0;
         } catch (BackendException e) {
+            abort(e.getMessage()); // a further read would leave out the damaged record
             throw new IOException(e.getMessage(), e);
         } finally {
             lock.unlock();

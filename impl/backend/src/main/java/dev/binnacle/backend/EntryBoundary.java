@@ -1,25 +1,30 @@
 package dev.binnacle.backend;
 
 import dev.binnacle.backend.file.AppliedPosition;
+import dev.binnacle.backend.file.Revision;
 
 /**
  * The end of a log entry among the buffered writes. A commit always ends at a boundary. The counters include all writes
  * since the backend was opened, so the difference of two boundaries describes the writes between them.
+ *
+ * <p>A large entry has further boundaries within it, which repeat the position and the last record of the entry before.
  */
 final class EntryBoundary extends BufferedWrite {
     private final long sequence;
     private final AppliedPosition applied;
+    private final Revision lastRecord;
     private final long writeCount;
     private final long sizeBytes;
 
     /** The boundary that represents the contents of the opened database. */
-    static EntryBoundary initial(AppliedPosition applied) {
-        return new EntryBoundary(0, applied, 0, 0);
+    static EntryBoundary initial(StoredState state) {
+        return new EntryBoundary(0, state.applied(), state.lastRecord(), 0, 0);
     }
 
-    EntryBoundary(long sequence, AppliedPosition applied, long writeCount, long sizeBytes) {
+    EntryBoundary(long sequence, AppliedPosition applied, Revision lastRecord, long writeCount, long sizeBytes) {
         this.sequence = sequence;
         this.applied = applied;
+        this.lastRecord = lastRecord;
         this.writeCount = writeCount;
         this.sizeBytes = sizeBytes;
     }
@@ -28,8 +33,17 @@ final class EntryBoundary extends BufferedWrite {
         return applied;
     }
 
+    /** Of the complete entries. */
+    Revision lastRecord() {
+        return lastRecord;
+    }
+
     long sequence() {
         return sequence;
+    }
+
+    long sizeBytes() {
+        return sizeBytes;
     }
 
     boolean isAfter(EntryBoundary other) {
@@ -45,8 +59,8 @@ final class EntryBoundary extends BufferedWrite {
     }
 
     @Override
-    void writeTo(LmdbWriteTxn transaction) {
-        // The transaction stores only the last boundary of a group.
+    void writeTo(Commit commit) {
+        // A commit stores only the last boundary of a group.
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.binnacle.backend;
 
 import dev.binnacle.backend.bolt.BoltWriter;
+import dev.binnacle.backend.file.RecordCodec;
+import dev.binnacle.backend.file.Revision;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.store.storage.StorageBackend.Table;
@@ -64,9 +66,10 @@ final class EtcdDatabaseEncoder implements EncodedCopy.Encoder {
     /** Writes the next entry or the end of a bucket; returns false after the last bucket. */
     private boolean encodeEntry() throws IOException {
         if (hasRecords && records.next()) {
-            MvccKeyValue record = records.record().record();
+            Revision at = records.revision();
+            MvccKeyValue record = RecordCodec.decode(at, records.stored());
             out.put(
-                    EtcdRecordCodec.revisionKey(records.main(), records.sub(), EtcdRecordCodec.isTombstone(record)),
+                    EtcdRecordCodec.revisionKey(at.main(), at.sub(), EtcdRecordCodec.isTombstone(record)),
                     EtcdRecordCodec.encodeKeyValue(record));
             return true;
         }
@@ -88,7 +91,7 @@ final class EtcdDatabaseEncoder implements EncodedCopy.Encoder {
 
     private Map<byte[], byte[]> entriesOf(Table table) {
         Map<byte[], byte[]> found = new TreeMap<>(Arrays::compareUnsigned);
-        state.forEach(table, entry -> found.put(entry.key(), entry.value()));
+        state.entries(table).forEach(entry -> found.put(entry.key(), entry.value()));
         if (table == Table.META) {
             found.put(
                     EtcdRecordCodec.text("consistent_index"),
@@ -96,7 +99,7 @@ final class EtcdDatabaseEncoder implements EncodedCopy.Encoder {
             found.put(
                     EtcdRecordCodec.text("term"), number(state.appliedPosition().term()));
             // The layout of the buckets is the one of the cluster version.
-            state.forEach(Table.CLUSTER, entry -> {
+            state.entries(Table.CLUSTER).forEach(entry -> {
                 if (Arrays.equals(entry.key(), CLUSTER_VERSION)) {
                     found.put(EtcdRecordCodec.text("storageVersion"), entry.value());
                 }

@@ -1,35 +1,31 @@
 package dev.binnacle.backend;
 
+import dev.binnacle.backend.file.AppliedPosition;
 import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backend.snapshot.SnapshotException;
 import dev.binnacle.backend.snapshot.SnapshotHeader;
 import dev.binnacle.backend.snapshot.SnapshotReader;
+import dev.binnacle.backend.snapshot.TreeDecoder;
 import java.io.IOException;
-import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Builds a database from a snapshot that the leader sends in chunks. The only file is the new database beside the
- * current one. Nothing is kept over a restart. Not thread-safe, but successive calls may come from different threads.
- */
+/** Builds the database of a snapshot in {@link DatabaseDirectory#unfinished}. */
 final class FileSnapshotReceiver implements SnapshotReceiver {
-    static final String FILE = "received.mdb";
-
     /** A transfer stops before it has filled the disk. */
     private static final long SPACE_KEPT_BYTES = 16L << 20;
 
-    private final Path directory;
+    private final DatabaseDirectory directory;
     private final BackendConfig config;
-    private final DurableFiles files;
-
-    private @Nullable DatabaseFileWriter writer;
-    private @Nullable SnapshotReader reader;
+    private @Nullable Transfer transfer;
     private long receivedBytes;
 
-    FileSnapshotReceiver(Path directory, BackendConfig config, DurableFiles files) {
+    private record Transfer(SnapshotReader reader, TreeDecoder decoder, DatabaseBuilder builder) {}
+
+    private record Received(AppliedPosition applied) implements ReceivedSnapshot {}
+
+    FileSnapshotReceiver(DatabaseDirectory directory, BackendConfig config) {
         this.directory = directory;
         this.config = config;
-        this.files = files;
     }
 
     @Override
@@ -40,76 +36,63 @@ final class FileSnapshotReceiver implements SnapshotReceiver {
             return receivedBytes;
         }
         try {
-            store(bytes);
+            requireSpace(bytes.length + SPACE_KEPT_BYTES);
+            if (transfer == null) {
+                DatabaseBuilder builder = new DatabaseBuilder(directory.unfinished(), config);
+                TreeDecoder decoder = new TreeDecoder(builder);
+                transfer = new Transfer(new SnapshotReader(decoder), decoder, builder);
+            }
+            transfer.reader.accept(bytes);
+            receivedBytes += bytes.length;
             return receivedBytes;
-        } catch (BackendException e) {
-            discard();
-            throw new IOException(e.getMessage(), e);
         } catch (IOException | RuntimeException e) {
-            discard();
-            throw e;
+            throw discardAfter(e);
         }
     }
 
-    private void store(byte[] bytes) throws IOException {
-        DurableFiles.requireSpace(directory, bytes.length + SPACE_KEPT_BYTES, "a snapshot from the leader");
-        if (writer == null || reader == null) {
-            writer = new DatabaseFileWriter(directory.resolve(FILE), config);
-            reader = new SnapshotReader(writer);
-        }
-        reader.accept(bytes);
-        writer.commit();
-        receivedBytes += bytes.length;
+    private IOException discardAfter(Exception failure) throws IOException {
+        discard();
+        return failure instanceof IOException checked ? checked : new IOException(failure.getMessage(), failure);
     }
 
     @Override
     public @Nullable SnapshotHeader header() {
-        return reader == null ? null : reader.header();
+        return transfer == null ? null : transfer.reader.header();
+    }
+
+    @Override
+    public void requireSpace(long sizeBytes) throws IOException {
+        DurableFiles.requireSpace(directory.path(), sizeBytes, "a snapshot from the leader");
     }
 
     @Override
     public ReceivedSnapshot finish() throws IOException {
         SnapshotHeader header = header();
-        if (writer == null || reader == null || header == null || !reader.isComplete()) {
-            discard();
-            throw new SnapshotException("is truncated");
-        }
-        Path file = directory.resolve(FILE);
         try {
-            writer.finish(header.applied());
-            closeWriter();
-            files.force(file);
-            return new ReceivedFile(file, header.applied());
+            if (transfer == null || header == null || !transfer.reader.isComplete()) {
+                throw new SnapshotException("is truncated");
+            }
+            transfer.decoder.finish();
+            transfer.builder.finish(header.applied());
+            close();
+            return new Received(header.applied());
         } catch (IOException | RuntimeException e) {
-            discard();
-            throw e;
+            throw discardAfter(e);
         }
-    }
-
-    record ReceivedFile(Path file, dev.binnacle.backend.file.AppliedPosition applied) implements ReceivedSnapshot {}
-
-    @Override
-    public void requireSpace(long sizeBytes) throws IOException {
-        DurableFiles.requireSpace(directory, sizeBytes, "a snapshot from the leader");
-    }
-
-    private void closeWriter() {
-        if (writer != null) {
-            writer.close();
-        }
-        writer = null;
-        reader = null;
-        receivedBytes = 0;
     }
 
     @Override
     public void discard() throws IOException {
-        closeWriter();
-        DurableFiles.deleteAll(directory, FILE + "*");
+        close();
+        DurableFiles.deleteTree(directory.unfinished());
     }
 
     @Override
     public void close() {
-        closeWriter();
+        if (transfer != null) {
+            transfer.builder.close();
+        }
+        transfer = null;
+        receivedBytes = 0;
     }
 }

@@ -13,11 +13,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread that commits buffered writes to the database in groups. It sleeps while there are none. The first log
- * entry wakes it; it then waits for more entries, because a synchronous commit takes about the same time for one write
- * as for thousands.
+ * The thread that commits buffered writes to the database in groups, and flushes it. It sleeps while there are no
+ * writes. The first log entry wakes it; it then waits for more entries, so that it wakes rarely.
  *
- * <p>Requests are executed in order. Each runs when exactly the log entries before it are durable. A pending request
+ * <p>Requests are executed in order. Each runs when exactly the log entries before it are committed. A pending request
  * ends the wait for more entries.
  */
 final class GroupCommit {
@@ -54,9 +53,11 @@ final class GroupCommit {
 
     // Used only by the commit thread.
     private long gatheringSinceNs = NOT_GATHERING;
+    private long flushedNs = System.nanoTime();
     private boolean isDiskFull;
 
-    private record Request<T>(EntryBoundary through, Callable<T> action, CompletableFuture<T> result) {
+    private record Request<T>(
+            EntryBoundary through, boolean needsFlush, Callable<T> action, CompletableFuture<T> result) {
         void run() {
             try {
                 result.complete(action.call());
@@ -69,16 +70,11 @@ final class GroupCommit {
         }
     }
 
-    /** @param failure completed by the first error, after which nothing is written */
-    GroupCommit(
-            WriteBuffer writeBuffer,
-            Database database,
-            BackendConfig config,
-            CompletableFuture<BackendException> failure) {
+    GroupCommit(WriteBuffer writeBuffer, Database database, BackendConfig config) {
         this.writeBuffer = writeBuffer;
         this.database = database;
         this.config = config;
-        this.failure = failure;
+        this.failure = database.failure();
         thread = new Thread(this::run, "backend-commit");
         thread.setDaemon(true);
     }
@@ -93,10 +89,6 @@ final class GroupCommit {
 
     void observeCommits(LongConsumer observer) {
         commitObserver = observer;
-    }
-
-    CompletableFuture<BackendException> failure() {
-        return failure;
     }
 
     /** Throws if the backend has failed or is closed. */
@@ -123,14 +115,14 @@ final class GroupCommit {
     }
 
     private boolean isFull(EntryBoundary last) {
-        EntryBoundary flushed = writeBuffer.flushedBoundary();
-        return last.writesSince(flushed) >= config.commitWritesMax()
-                || last.bytesSince(flushed) >= config.writeBufferSizeBytesMax() / 4;
+        EntryBoundary committed = writeBuffer.committedBoundary();
+        return last.writesSince(committed) >= config.commitWritesMax()
+                || last.bytesSince(committed) >= config.writeBufferSizeBytesMax() / 4;
     }
 
     private void awaitBufferSpace() {
         long stallTimeoutNs = TimeUnit.MILLISECONDS.toNanos(config.stallTimeoutMs());
-        EntryBoundary flushed = writeBuffer.flushedBoundary();
+        EntryBoundary committed = writeBuffer.committedBoundary();
         long sinceNs = System.nanoTime();
         blockedWriter = Thread.currentThread();
         while (writeBuffer.sizeBytes() > config.writeBufferSizeBytesMax()) {
@@ -143,8 +135,8 @@ final class GroupCommit {
                         null));
             }
             LockSupport.parkNanos(this, remainingNs);
-            if (flushed != writeBuffer.flushedBoundary()) {
-                flushed = writeBuffer.flushedBoundary();
+            if (committed != writeBuffer.committedBoundary()) {
+                committed = writeBuffer.committedBoundary();
                 sinceNs = System.nanoTime();
             }
         }
@@ -152,11 +144,10 @@ final class GroupCommit {
     }
 
     /**
-     * Runs {@code action} on the commit thread when the log entries through the last one, and no later ones, are
-     * durable.
+     * Runs {@code action} on the commit thread when the log entries through the last one, and no later ones, are committed, and durable if {@code needsFlush}.
      */
-    <T> CompletableFuture<T> request(Callable<T> action) {
-        Request<T> request = new Request<>(writeBuffer.lastBoundary(), action, new CompletableFuture<>());
+    <T> CompletableFuture<T> request(boolean needsFlush, Callable<T> action) {
+        Request<T> request = new Request<>(writeBuffer.lastBoundary(), needsFlush, action, new CompletableFuture<>());
         requests.add(request);
         LockSupport.unpark(thread);
         if (isStopped || failure.isDone()) {
@@ -165,10 +156,11 @@ final class GroupCommit {
         return request.result();
     }
 
-    /** Ends the thread after earlier requests are executed and the log entries through {@code through} are durable. */
-    void stop(EntryBoundary through) {
+    /** Ends the thread after earlier requests are executed and, if {@code keepsWrites}, all log entries are durable. */
+    void stop(boolean keepsWrites) {
+        EntryBoundary through = keepsWrites ? writeBuffer.lastBoundary() : writeBuffer.committedBoundary();
         isStopping = true;
-        requests.add(new Request<>(through, () -> isStopped = true, new CompletableFuture<>()));
+        requests.add(new Request<>(through, keepsWrites, () -> isStopped = true, new CompletableFuture<>()));
         LockSupport.unpark(thread);
         boolean isInterrupted = false;
         while (thread.isAlive()) {
@@ -204,32 +196,51 @@ final class GroupCommit {
         // one.
         EntryBoundary last = writeBuffer.lastBoundary();
         Request<?> request = requests.peek();
-        EntryBoundary flushed = writeBuffer.flushedBoundary();
-        if (request != null && !request.through().isAfter(flushed)) {
+        EntryBoundary committed = writeBuffer.committedBoundary();
+        boolean isRequestDue = request != null && !request.through().isAfter(committed);
+        if (request != null && isRequestDue && (database.isFlushed() || !request.needsFlush())) {
             requests.remove();
             request.run();
+        } else if (isRequestDue || remainingFlushNs() <= 0) {
+            flush();
         } else if (request != null) {
-            commit(flushed, request.through());
-        } else if (last == flushed) {
+            commit(committed, request.through());
+        } else if (last == committed) {
             sleepUntilEntryEnds(last);
         } else if (isFull(last) || remainingGatheringNs() <= 0) {
-            commit(flushed, last);
+            commit(committed, last);
         } else {
             gather();
         }
     }
 
-    private void commit(EntryBoundary flushed, EntryBoundary target) {
+    private void commit(EntryBoundary committed, EntryBoundary target) {
         gatheringSinceNs = NOT_GATHERING;
         try {
-            long startNs = System.nanoTime();
-            writeBuffer.evict(database.commit(flushed, target));
-            commitObserver.accept(System.nanoTime() - startNs);
+            writeBuffer.evict(database.commit(committed, target));
             LockSupport.unpark(blockedWriter);
-            isDiskFull = false;
         } catch (DiskFullException e) {
             awaitDiskSpace(e);
         }
+    }
+
+    private void flush() {
+        try {
+            long startNs = System.nanoTime();
+            database.flush();
+            flushedNs = System.nanoTime();
+            commitObserver.accept(flushedNs - startNs);
+            isDiskFull = false;
+        } catch (DiskFullException e) {
+            flushedNs = System.nanoTime();
+            awaitDiskSpace(e);
+        }
+    }
+
+    private long remainingFlushNs() {
+        return database.isFlushed()
+                ? Long.MAX_VALUE
+                : flushedNs + TimeUnit.MILLISECONDS.toNanos(config.flushIntervalMs()) - System.nanoTime();
     }
 
     /**
@@ -251,7 +262,7 @@ final class GroupCommit {
     private void sleepUntilEntryEnds(EntryBoundary last) {
         state = State.IDLE;
         if (writeBuffer.lastBoundary() == last && requests.isEmpty()) {
-            LockSupport.park(this);
+            LockSupport.parkNanos(this, remainingFlushNs());
         }
         markRunning();
     }

@@ -57,7 +57,6 @@ final class OpenCopies {
         return List.copyOf(copies);
     }
 
-    /** Called after each commit: only then does an open copy make the database file grow. */
     void closeIdle() {
         long sinceNs = nowNs() - idleNsMax;
         for (EncodedCopy copy : all()) {

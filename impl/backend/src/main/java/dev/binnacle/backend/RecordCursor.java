@@ -1,81 +1,44 @@
 package dev.binnacle.backend;
 
-import dev.binnacle.backend.file.NativeBuffer;
-import dev.binnacle.backend.file.RecordBuffer;
-import dev.binnacle.backend.file.RecordKey;
+import dev.binnacle.backend.RocksFiles.Family;
 import dev.binnacle.backend.file.Revision;
-import org.agrona.DirectBuffer;
-import org.lmdbjava.Cursor;
-import org.lmdbjava.GetOp;
 
-/** Iterates over the stored records in ascending order and verifies the checksum of each. */
+/** Reads records or their heads in the order of their revisions. Not thread-safe. */
 final class RecordCursor implements AutoCloseable {
-    private final LmdbEnvironment environment;
-    private final Cursor<DirectBuffer> cursor;
-    private final RecordBuffer buffer;
-    private boolean isAtSlice;
-    private long main;
-    private int sub;
+    private final RocksFiles files;
+    private final RangeCursor pairs;
+    private Revision revision = Revision.NONE;
 
-    RecordCursor(
-            LmdbEnvironment environment,
-            Cursor<DirectBuffer> cursor,
-            RecordBuffer buffer,
-            NativeBuffer key,
-            long fromMain) {
-        this.environment = environment;
-        this.cursor = cursor;
-        this.buffer = buffer;
-        isAtSlice = cursor.get(RecordKey.encode(key, fromMain, 0, 0), GetOp.MDB_SET_RANGE);
+    RecordCursor(RocksFiles files, RangeCursor pairs) {
+        this.files = files;
+        this.pairs = pairs;
     }
 
-    /** Loads the next record; returns false if there is none. */
+    /** Moves to the next record, at first to the first; returns false after the last. */
     boolean next() {
-        if (!isAtSlice) {
+        if (!pairs.next()) {
             return false;
         }
-        main = RecordKey.main(cursor.key());
-        sub = RecordKey.sub(cursor.key());
-        buffer.clear(main);
-        int count = RecordBuffer.sliceCount(cursor.val());
-        for (int slice = 0; slice < count; slice++) {
-            if (!isAt(slice) || !buffer.add(cursor.val())) {
-                throw environment.damaged(main, sub);
-            }
-            isAtSlice = cursor.next();
-        }
-        if (!buffer.isValid(sub)) {
-            throw environment.damaged(main, sub);
-        }
+        revision = Revision.decode(pairs.key());
         return true;
     }
 
-    private boolean isAt(int slice) {
-        DirectBuffer key = cursor.key();
-        return isAtSlice && RecordKey.main(key) == main && RecordKey.sub(key) == sub && RecordKey.slice(key) == slice;
+    Revision revision() {
+        return revision;
     }
 
-    long main() {
-        return main;
+    /** In {@link Family#RECORDS}: the bytes of the record, with their checksum verified. */
+    byte[] stored() {
+        return files.verified(revision, pairs.value());
     }
 
-    int sub() {
-        return sub;
-    }
-
-    /** Compares the revision of the loaded record with {@code other}. */
-    int compareTo(Revision other) {
-        int order = Long.compare(main, other.main());
-        return order != 0 ? order : Integer.compare(sub, other.sub());
-    }
-
-    /** The loaded record; valid until the next call of {@link #next}. */
-    RecordBuffer record() {
-        return buffer;
+    /** In {@link Family#HEADS}: the record without its value. */
+    byte[] head() {
+        return pairs.value();
     }
 
     @Override
     public void close() {
-        cursor.close();
+        pairs.close();
     }
 }

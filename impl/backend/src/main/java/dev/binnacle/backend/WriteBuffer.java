@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The writes that are not committed yet: as a linked list for the commit thread and as maps for readers.
  *
- * <p>A reader looks into this buffer first and then begins a read transaction of the database. A write leaves the
+ * <p>A reader looks into this buffer first and then into the database. A write leaves the
  * buffer only after it is committed. With this order, a reader needs no lock and cannot miss a write.
  */
 final class WriteBuffer {
@@ -27,6 +27,8 @@ final class WriteBuffer {
     // Used only by the applying thread.
     private BufferedWrite lastWrite;
     private long lastRevision;
+    private Revision lastRecord;
+    private boolean hasOnlyAppended = true; // in the current entry
     private long writeCount;
     private long sizeBytes;
 
@@ -34,26 +36,33 @@ final class WriteBuffer {
     private volatile EntryBoundary lastBoundary;
 
     /** Written by the committing thread. */
-    private volatile EntryBoundary flushedBoundary;
+    private volatile EntryBoundary committedBoundary;
 
-    WriteBuffer(AppliedPosition applied) {
+    WriteBuffer(StoredState state) {
         for (Table table : Table.values()) {
             tables.put(table, new ConcurrentSkipListMap<>(Arrays::compareUnsigned));
         }
-        EntryBoundary first = EntryBoundary.initial(applied);
+        EntryBoundary first = EntryBoundary.initial(state);
         lastWrite = first;
         lastBoundary = first;
-        flushedBoundary = first;
-        lastRevision = applied.lastRevision();
+        committedBoundary = first;
+        lastRevision = state.applied().lastRevision();
+        lastRecord = state.lastRecord();
     }
 
     void append(Revision revision, MvccKeyValue record) {
         lastRevision = Math.max(lastRevision, revision.main());
+        lastRecord = revision;
         add(new BufferedWrite.RecordWrite(revision, record));
     }
 
+    Revision lastRecord() {
+        return lastRecord;
+    }
+
     void remove(Revision revision) {
-        add(new BufferedWrite.RecordWrite(revision, null));
+        hasOnlyAppended = false;
+        add(new BufferedWrite.RecordWrite(revision, records.get(revision)));
     }
 
     private void add(BufferedWrite.RecordWrite write) {
@@ -62,14 +71,32 @@ final class WriteBuffer {
     }
 
     void add(BufferedWrite.TableWrite write) {
+        hasOnlyAppended = false;
         link(write, write.sizeBytes());
         tableWrites(write.table).put(write.key, write);
     }
 
     /** Ends a log entry: the commit thread may commit all writes so far. */
     EntryBoundary endEntry(long index, long term) {
-        EntryBoundary boundary = new EntryBoundary(
-                lastBoundary.sequence() + 1, new AppliedPosition(index, term, lastRevision), writeCount, sizeBytes);
+        hasOnlyAppended = true;
+        return addBoundary(new AppliedPosition(index, term, lastRevision), lastRecord);
+    }
+
+    /**
+     * Whether the current entry has more than {@code sizeBytesMax} after its last boundary, and may be committed in
+     * parts. That is safe while it has only appended records, because the next start removes them after a crash.
+     */
+    boolean hasLargePart(long sizeBytesMax) {
+        return hasOnlyAppended && sizeBytes - lastBoundary.sizeBytes() > sizeBytesMax;
+    }
+
+    EntryBoundary endPart() {
+        return addBoundary(lastBoundary.applied(), lastBoundary.lastRecord());
+    }
+
+    private EntryBoundary addBoundary(AppliedPosition applied, Revision lastCompleteRecord) {
+        EntryBoundary boundary =
+                new EntryBoundary(lastBoundary.sequence() + 1, applied, lastCompleteRecord, writeCount, sizeBytes);
         lastWrite.next = boundary;
         lastWrite = boundary;
         lastBoundary = boundary;
@@ -85,8 +112,8 @@ final class WriteBuffer {
 
     /** Removes the writes through {@code boundary}, which are now committed. Called only by the commit thread. */
     void evict(EntryBoundary boundary) {
-        BufferedWrite from = flushedBoundary;
-        flushedBoundary = boundary;
+        BufferedWrite from = committedBoundary;
+        committedBoundary = boundary;
         while (from != boundary) {
             BufferedWrite next = nextWrite(from);
             // A write in the old generation would otherwise keep all later ones alive until a full collection.
@@ -117,13 +144,13 @@ final class WriteBuffer {
         return lastBoundary;
     }
 
-    EntryBoundary flushedBoundary() {
-        return flushedBoundary;
+    EntryBoundary committedBoundary() {
+        return committedBoundary;
     }
 
     /** Size of the buffered writes of complete log entries. Thread-safe. */
     long sizeBytes() {
-        EntryBoundary from = flushedBoundary;
+        EntryBoundary from = committedBoundary;
         return lastBoundary.bytesSince(from);
     }
 

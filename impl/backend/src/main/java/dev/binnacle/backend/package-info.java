@@ -1,5 +1,5 @@
 /**
- * Stores the key space in LMDB: buffered writes, group commits, defragmentation, and export to etcd's database format.
+ * Stores the key space in RocksDB: buffered writes, group commits, care of the files, and export to etcd's database format.
  */
 @NullMarked
 package dev.binnacle.backend;

@@ -6,24 +6,30 @@ import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.StorageBackend;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Configurations, records, and the contents of backends as text. */
 public final class BackendFixtures {
+    private static final int KEPT_ENTRY_COUNT = 500;
+
     private BackendFixtures() {}
 
     /** Commits only on request and when the backend closes. */
     public static BackendConfig commitOnFlush() {
-        return new BackendConfig(256L << 20, 3_600_000, 1_000_000, 64L << 20, 64, 60_000);
+        return new BackendConfig(3_600_000, 1_000_000, 3_600_000, 64L << 20, 1 << 20, 60_000);
     }
 
     /** Commits without waiting for more writes. */
     static BackendConfig commitImmediately() {
-        return new BackendConfig(256L << 20, 0, 100, 64L << 20, 64, 60_000);
+        return new BackendConfig(0, 100, 3_600_000, 64L << 20, 1 << 20, 60_000);
     }
 
     public static Path databaseDirectory(Path directory) {
@@ -51,8 +57,63 @@ public final class BackendFixtures {
         return bytes == null ? null : new String(bytes, ISO_8859_1);
     }
 
+    /** Applies log entry {@code index}. Its contents depend only on the index, so the expected state can be computed. */
+    static void applyEntry(StorageBackend backend, long index) {
+        for (int sub = 0; sub <= index % 4; sub++) {
+            backend.append(index, sub, record(index, sub, (int) (index % 7 * 700)));
+        }
+        for (int sub = 0; sub < 4 && index > KEPT_ENTRY_COUNT; sub++) {
+            backend.remove(index - KEPT_ENTRY_COUNT, sub);
+        }
+        backend.put(Table.META, bytes("at"), bytes(Long.toString(index)));
+        backend.put(Table.LEASE, bytes("lease-" + index % 50), bytes("granted-" + index));
+        backend.delete(Table.LEASE, bytes("lease-" + index * 3 % 50));
+        backend.markApplied(index, 1 + index / 1000);
+    }
+
+    /** The {@link #contentsOf} a backend after {@link #applyEntry} through {@code index}. */
+    static List<String> contentsAfter(long index) {
+        ModelBackend model = new ModelBackend();
+        for (long each = 1; each <= index; each++) {
+            applyEntry(model, each);
+        }
+        return contentsOf(model);
+    }
+
+    /** Writes what the {@link #recorded} files contain. */
+    static void writeSample(StorageBackend backend) {
+        for (int main = 1; main <= 500; main++) {
+            backend.append(main, 0, record(main, 0, main % 100 == 0 ? 50_000 : main));
+        }
+        backend.put(Table.AUTH_ROLES, bytes("role"), new byte[20_000]);
+        backend.put(Table.AUTH_USERS, bytes("u".repeat(600)), bytes("a user with a long name"));
+        backend.put(Table.AUTH_USERS, bytes("z"), bytes("another user"));
+        backend.markApplied(42, 7);
+        for (int main = 1; main <= 400; main++) {
+            backend.remove(main, 0);
+        }
+        backend.markApplied(43, 7);
+    }
+
+    /** A file that an earlier release has written. */
+    static byte[] recorded(String name) throws IOException {
+        try (InputStream packed = Objects.requireNonNull(BackendFixtures.class.getResourceAsStream(name + ".gz"));
+                InputStream in = new GZIPInputStream(packed)) {
+            return in.readAllBytes();
+        }
+    }
+
+    static Path copyTree(Path source, Path target) throws IOException {
+        try (Stream<Path> paths = Files.walk(source)) {
+            for (Path path : paths.toList()) {
+                Files.copy(path, target.resolve(source.relativize(path)));
+            }
+        }
+        return target;
+    }
+
     /** Sends a snapshot of {@code from} in chunks to {@code receiver}. */
-    static ReceivedSnapshot send(LmdbBackend from, SnapshotReceiver receiver) throws IOException {
+    static ReceivedSnapshot send(RocksBackend from, SnapshotReceiver receiver) throws IOException {
         try (CopyStream copy = from.openSnapshot(bytes("members")).join()) {
             long offset = 0;
             while (!copy.isAtEnd()) {
@@ -63,7 +124,7 @@ public final class BackendFixtures {
     }
 
     /** Writes the contents of {@code backend} to {@code file} in the format of etcd. */
-    public static Path export(LmdbBackend backend, Path file) throws IOException {
+    public static Path export(RocksBackend backend, Path file) throws IOException {
         try (CopyStream copy = backend.openEtcdDatabase().join()) {
             Files.copy(copy, file);
             return file;

@@ -25,12 +25,18 @@ final class CommitControl implements AutoCloseable {
         return new CommitControl(0);
     }
 
-    LmdbBackend openBackend(Path directory, BackendConfig config) {
-        return LmdbBackend.open(config, new Database(directory, config, DurableFiles.DISK) {
+    RocksBackend openBackend(Path directory, BackendConfig config) {
+        return RocksBackend.open(config, new Database(directory, config, DurableFiles.DISK) {
             @Override
             EntryBoundary commit(EntryBoundary from, EntryBoundary target) {
                 awaitPermit();
                 return super.commit(from, target);
+            }
+
+            @Override
+            void flush() {
+                throwIfFailing();
+                super.flush();
             }
         });
     }
@@ -38,6 +44,10 @@ final class CommitControl implements AutoCloseable {
     private void awaitPermit() {
         arrivals.release();
         permits.acquireUninterruptibly();
+        throwIfFailing();
+    }
+
+    private void throwIfFailing() {
         RuntimeException thrown = failure;
         if (thrown != null) {
             throw thrown;

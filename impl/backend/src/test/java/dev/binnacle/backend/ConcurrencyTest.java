@@ -35,9 +35,9 @@ class ConcurrencyTest {
 
     @Test
     void readers_find_every_published_record() throws Exception {
-        BackendConfig config = new BackendConfig(1L << 30, 0, 50, 1L << 20, 2, 60_000);
+        BackendConfig config = new BackendConfig(0, 50, 3_600_000, 1L << 20, 1 << 20, 60_000);
         ExecutorService threads = Executors.newFixedThreadPool(READERS);
-        try (LmdbBackend backend = LmdbBackend.open(directory, config)) {
+        try (RocksBackend backend = RocksBackend.open(directory, config)) {
             List<Future<?>> readers = new ArrayList<>();
             for (int reader = 0; reader < READERS; reader++) {
                 Random random = new Random(reader);
@@ -54,7 +54,7 @@ class ConcurrencyTest {
         }
     }
 
-    private void write(LmdbBackend backend) {
+    private void write(RocksBackend backend) {
         for (long main = 1; main <= REVISIONS; main++) {
             backend.append(main, 0, record(main, 0, 20));
             backend.put(
@@ -69,7 +69,7 @@ class ConcurrencyTest {
         }
     }
 
-    private void read(LmdbBackend backend, Random random) {
+    private void read(RocksBackend backend, Random random) {
         for (int i = 0; i < READS; i++) {
             long newest = published.get();
             if (newest == 0) {
@@ -88,7 +88,7 @@ class ConcurrencyTest {
         }
     }
 
-    private static void scan(LmdbBackend backend, long from, long through) {
+    private static void scan(RocksBackend backend, long from, long through) {
         AtomicLong expected = new AtomicLong(from);
         backend.scan(from, through, (main, sub, record) -> {
             assertThat(main).isEqualTo(expected.getAndIncrement());

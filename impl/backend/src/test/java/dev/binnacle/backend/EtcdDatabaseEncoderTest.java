@@ -30,11 +30,11 @@ class EtcdDatabaseEncoderTest {
     @TempDir
     Path directory;
 
-    private LmdbBackend backend;
+    private RocksBackend backend;
 
     @BeforeEach
     void open() {
-        backend = LmdbBackend.open(BackendFixtures.databaseDirectory(directory), commitOnFlush());
+        backend = RocksBackend.open(BackendFixtures.databaseDirectory(directory), commitOnFlush());
     }
 
     @AfterEach

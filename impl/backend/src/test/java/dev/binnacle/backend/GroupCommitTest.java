@@ -25,59 +25,33 @@ class GroupCommitTest {
     Path directory;
 
     @Test
-    void a_full_group_is_committed_without_a_flush() {
-        BackendConfig config = new BackendConfig(1L << 30, 3_600_000, 100, 64L << 20, 8, 60_000);
-        try (LmdbBackend backend = LmdbBackend.open(directory, config)) {
-            for (int main = 1; main <= 100; main++) {
-                backend.append(main, 0, record(main, 0, 1));
-                backend.markApplied(main, 1);
-            }
-            awaitFlushed(backend, 100);
-        }
+    void a_full_group_becomes_durable_before_the_commit_interval_ends() {
+        BackendConfig config = new BackendConfig(3_600_000, 100, 0, 64L << 20, 1 << 20, 60_000);
+
+        assertThat(indexOfFirstFlush(config, 100)).isEqualTo(100);
     }
 
     @Test
-    void a_group_is_committed_after_the_commit_interval() {
-        BackendConfig config = new BackendConfig(1L << 30, 1, 1_000_000, 64L << 20, 8, 60_000);
-        try (LmdbBackend backend = LmdbBackend.open(directory, config)) {
-            backend.append(1, 0, record(1, 0, 1));
-            backend.markApplied(1, 1);
-            awaitFlushed(backend, 1);
-        }
+    void a_single_write_becomes_durable_after_the_intervals() {
+        BackendConfig config = new BackendConfig(1, 1_000_000, 20, 64L << 20, 1 << 20, 60_000);
+
+        assertThat(indexOfFirstFlush(config, 1)).isEqualTo(1);
     }
 
-    private static void awaitFlushed(LmdbBackend backend, long index) {
-        while (backend.flushedIndex() < index) {
-            Thread.onSpinWait();
+    private long indexOfFirstFlush(BackendConfig config, int entryCount) {
+        try (RocksBackend backend = RocksBackend.open(directory, config)) {
+            CompletableFuture<Long> flushed = new CompletableFuture<>();
+            backend.observeCommits(durationNs -> flushed.complete(backend.flushedIndex()));
+            fill(backend, entryCount);
+            return flushed.join();
         }
-    }
-
-    @Test
-    void the_commit_thread_waits_without_a_timer_when_idle() {
-        try (LmdbBackend backend = LmdbBackend.open(directory, BackendConfig.forQuota(1L << 30))) {
-            backend.append(1, 0, record(1, 0, 1));
-            backend.markApplied(1, 1);
-            backend.flush();
-            Thread thread = committingThread();
-
-            while (thread.getState() != Thread.State.WAITING) {
-                Thread.onSpinWait();
-            }
-        }
-    }
-
-    private static Thread committingThread() {
-        return Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().equals("backend-commit"))
-                .findFirst()
-                .orElseThrow();
     }
 
     @Test
     void the_writer_waits_while_the_write_buffer_is_full() {
         CommitControl commits = CommitControl.holding();
-        BackendConfig config = new BackendConfig(1L << 30, 0, 100, BUFFER_SIZE_BYTES, 8, 60_000);
-        try (LmdbBackend backend = commits.openBackend(directory, config);
+        BackendConfig config = new BackendConfig(0, 100, 3_600_000, BUFFER_SIZE_BYTES, 1 << 20, 60_000);
+        try (RocksBackend backend = commits.openBackend(directory, config);
                 commits) {
             CompletableFuture<Void> writing = new CompletableFuture<>();
             Thread writer = new Thread(() -> {
@@ -98,7 +72,7 @@ class GroupCommitTest {
         }
     }
 
-    private static void fill(LmdbBackend backend, int count) {
+    private static void fill(RocksBackend backend, int count) {
         for (int main = 1; main <= count; main++) {
             backend.append(main, 0, record(main, 0, BUFFER_SIZE_BYTES / 10));
             backend.markApplied(main, 1);
@@ -108,8 +82,8 @@ class GroupCommitTest {
     @Test
     void a_stalled_disk_fails_the_backend() {
         CommitControl commits = CommitControl.holding();
-        BackendConfig config = new BackendConfig(1L << 30, 0, 100, BUFFER_SIZE_BYTES, 8, 1);
-        try (LmdbBackend backend = commits.openBackend(directory, config);
+        BackendConfig config = new BackendConfig(0, 100, 3_600_000, BUFFER_SIZE_BYTES, 1 << 20, 1);
+        try (RocksBackend backend = commits.openBackend(directory, config);
                 commits) {
             assertThatThrownBy(() -> fill(backend, 100))
                     .isInstanceOf(BackendException.class)
@@ -123,7 +97,7 @@ class GroupCommitTest {
     @Test
     void after_a_failed_commit_every_write_fails_and_the_flushed_index_stays() {
         CommitControl commits = CommitControl.allowing();
-        try (LmdbBackend backend = commits.openBackend(directory, commitImmediately());
+        try (RocksBackend backend = commits.openBackend(directory, commitImmediately());
                 commits) {
             backend.append(1, 0, record(1, 0, 10));
             backend.markApplied(1, 1);
@@ -138,11 +112,11 @@ class GroupCommitTest {
             assertThatThrownBy(backend::flush).isInstanceOf(BackendException.class);
             assertThatThrownBy(() -> backend.append(3, 0, record(3, 0, 10))).isInstanceOf(BackendException.class);
             assertThatThrownBy(() -> backend.markApplied(3, 1)).isInstanceOf(BackendException.class);
-            assertThatThrownBy(backend::defragment).isInstanceOf(BackendException.class);
+            assertThatThrownBy(backend.defragment()::join).hasCauseInstanceOf(BackendException.class);
             assertThat(backend.flushedIndex()).isEqualTo(1);
             assertThat(BackendFixtures.records(backend, 0, 9)).hasSize(2);
         }
-        try (LmdbBackend reopened = LmdbBackend.open(directory, commitOnFlush())) {
+        try (RocksBackend reopened = RocksBackend.open(directory, commitOnFlush())) {
             assertThat(BackendFixtures.records(reopened, 0, 9)).hasSize(1);
             assertThat(reopened.appliedIndex()).isEqualTo(1);
         }
@@ -151,7 +125,7 @@ class GroupCommitTest {
     @Test
     void a_full_disk_fails_requests_and_the_writes_are_committed_when_it_has_space() {
         CommitControl commits = CommitControl.allowing();
-        try (LmdbBackend backend = commits.openBackend(directory, commitOnFlush());
+        try (RocksBackend backend = commits.openBackend(directory, commitOnFlush());
                 commits) {
             commits.failFromNowOn(new DiskFullException("no space", new IOException()));
             backend.append(1, 0, record(1, 0, 10));
@@ -173,55 +147,32 @@ class GroupCommitTest {
     @Test
     void a_backend_can_be_closed_while_its_disk_is_full() {
         CommitControl commits = CommitControl.allowing();
-        LmdbBackend backend = commits.openBackend(directory, commitOnFlush());
+        RocksBackend backend = commits.openBackend(directory, commitOnFlush());
         commits.failFromNowOn(new DiskFullException("no space", new IOException()));
         backend.append(1, 0, record(1, 0, 10));
         backend.markApplied(1, 1);
 
         backend.close();
 
-        try (LmdbBackend reopened = LmdbBackend.open(directory, commitOnFlush())) {
+        try (RocksBackend reopened = RocksBackend.open(directory, commitOnFlush())) {
             assertThat(reopened.appliedIndex()).isZero();
         }
     }
 
     @Test
     void the_failure_future_also_covers_the_replacement_backend() throws IOException {
-        BackendConfig small = new BackendConfig(1L << 20, 0, 10, BUFFER_SIZE_BYTES, 8, 60_000);
-        try (LmdbBackend first = LmdbBackend.open(BackendFixtures.databaseDirectory(directory), small)) {
+        try (RocksBackend first = RocksBackend.open(directory, commitOnFlush())) {
             ReceivedSnapshot snapshot = BackendFixtures.send(first, first.snapshotReceiver());
-            try (LmdbBackend second = first.replaceWith(snapshot)) {
-                assertThatThrownBy(() -> fill(second, 2000)).isInstanceOf(BackendException.class);
-
-                assertThat(first.failure().toCompletableFuture().join()).hasMessageContaining("cannot write");
+            try (RocksBackend second = first.replaceWith(snapshot)) {
+                assertThat(second.failure()).isSameAs(first.failure());
             }
-        }
-    }
-
-    @Test
-    void a_full_database_names_its_file_and_the_remedy_and_keeps_its_contents() {
-        long flushedIndex;
-        BackendConfig small = new BackendConfig(1L << 20, 0, 10, BUFFER_SIZE_BYTES, 8, 60_000);
-        try (LmdbBackend backend = LmdbBackend.open(directory, small)) {
-            assertThatThrownBy(() -> fill(backend, 2000)).isInstanceOf(BackendException.class);
-
-            BackendException failure = backend.failure().toCompletableFuture().join();
-            flushedIndex = backend.flushedIndex();
-            assertThat(failure)
-                    .hasMessageContaining(directory.resolve("data.mdb").toString())
-                    .hasMessageContaining("free space")
-                    .hasMessageContaining("after entry " + flushedIndex);
-        }
-        try (LmdbBackend reopened = LmdbBackend.open(directory, commitOnFlush())) {
-            assertThat(reopened.appliedIndex()).isEqualTo(flushedIndex);
-            assertThat(BackendFixtures.records(reopened, 0, 9999)).hasSize((int) flushedIndex);
         }
     }
 
     @Test
     void a_snapshot_contains_the_entries_applied_before_its_request() throws IOException {
         CommitControl commits = CommitControl.holding();
-        try (LmdbBackend backend =
+        try (RocksBackend backend =
                         commits.openBackend(BackendFixtures.databaseDirectory(directory), commitImmediately());
                 commits) {
             backend.markApplied(1, 1);
@@ -240,7 +191,7 @@ class GroupCommitTest {
                 receiver.storeChunk(0, copy.readAllBytes());
             }
             ReceivedSnapshot snapshot = receiver.finish();
-            LmdbBackend restored = backend.replaceWith(snapshot);
+            RocksBackend restored = backend.replaceWith(snapshot);
             assertThat(snapshot.applied().index()).isEqualTo(2);
             assertThat(BackendFixtures.contentsOf(restored)).isEqualTo(before);
             restored.close();

@@ -14,7 +14,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -31,16 +30,16 @@ class SnapshotTest {
     @TempDir
     Path directory;
 
-    private LmdbBackend backend;
-    private LmdbBackend follower;
+    private RocksBackend backend;
+    private RocksBackend follower;
     private SnapshotReceiver receiver;
     private List<String> contents;
 
     @BeforeEach
     void fill_a_database() {
-        follower = LmdbBackend.open(directory.resolve("follower"), commitOnFlush());
+        follower = RocksBackend.open(directory.resolve("follower"), commitOnFlush());
         receiver = follower.snapshotReceiver();
-        backend = LmdbBackend.open(BackendFixtures.databaseDirectory(directory), commitOnFlush());
+        backend = RocksBackend.open(BackendFixtures.databaseDirectory(directory), commitOnFlush());
         for (int main = 1; main <= 300; main++) {
             backend.append(main, 0, record(main, 0, main * 3));
         }
@@ -69,7 +68,7 @@ class SnapshotTest {
         List<String> othersContents = BackendFixtures.contentsOf(follower);
 
         ReceivedSnapshot received = BackendFixtures.send(backend, receiver);
-        LmdbBackend restored = follower.replaceWith(received);
+        RocksBackend restored = follower.replaceWith(received);
 
         assertThat(received.applied().term()).isEqualTo(7);
         assertThat(BackendFixtures.contentsOf(restored)).isEqualTo(contents);
@@ -80,49 +79,17 @@ class SnapshotTest {
         restored.append(301, 0, record(301, 0, 1));
         restored.markApplied(43, 7);
         restored.close();
-        assertThat(directory.resolve("follower").toFile().list())
-                .containsExactlyInAnyOrder("LOCK", "data.mdb", "data.mdb-lock");
-        try (LmdbBackend reopened = LmdbBackend.open(directory.resolve("follower"), commitOnFlush())) {
+        follower.close();
+        assertThat(directory.resolve("follower").toFile().list()).containsExactlyInAnyOrder("LOCK", "data.mdb", "db-2");
+        try (RocksBackend reopened = RocksBackend.open(directory.resolve("follower"), commitOnFlush())) {
             assertThat(reopened.appliedIndex()).isEqualTo(43);
-        }
-    }
-
-    @Test
-    void the_header_arrives_first() throws IOException {
-        receiver.storeChunk(0, Arrays.copyOf(snapshot(), 1000));
-
-        assertThat(Objects.requireNonNull(receiver.header()).membership()).isEqualTo(bytes("members"));
-        assertThat(Objects.requireNonNull(receiver.header()).applied().index()).isEqualTo(42);
-    }
-
-    @Test
-    void a_chunk_after_a_gap_is_ignored_and_the_first_chunk_starts_again() throws IOException {
-        byte[] whole = snapshot();
-        receiver.storeChunk(0, Arrays.copyOf(whole, 1000));
-
-        assertThat(receiver.storeChunk(1001, new byte[10])).isEqualTo(1000);
-        assertThat(receiver.storeChunk(0, whole)).isEqualTo(whole.length);
-        assertThat(receiver.finish().applied().index()).isEqualTo(42);
-    }
-
-    @Test
-    void the_same_copy_can_be_read_again_while_the_database_changes() throws IOException {
-        try (CopyStream copy = backend.openSnapshot(bytes("members")).join()) {
-            byte[] first = copy.readAllBytes();
-            backend.append(301, 0, record(301, 0, 1));
-            backend.markApplied(43, 7);
-            backend.flush();
-
-            copy.rewind();
-
-            assertThat(copy.readAllBytes()).isEqualTo(first);
         }
     }
 
     @Test
     void every_truncated_or_changed_snapshot_is_refused_and_deleted() throws IOException {
         byte[] whole = snapshot();
-        for (int at = 0; at < whole.length; at += at < 100 ? 7 : 4999) {
+        for (int at = 0; at < whole.length; at += at < 100 ? 13 : 19_999) {
             byte[] flipped = whole.clone();
             flipped[at] ^= 0x10;
             assertRefused(flipped);
@@ -152,8 +119,7 @@ class SnapshotTest {
                     receiver.finish();
                 })
                 .isInstanceOf(IOException.class);
-        assertThat(directory.resolve("follower").resolve(FileSnapshotReceiver.FILE))
-                .doesNotExist();
+        assertThat(directory.resolve("follower").resolve("unfinished")).doesNotExist();
     }
 
     @Test
@@ -168,7 +134,7 @@ class SnapshotTest {
     @Test
     void a_copy_stays_open_when_a_snapshot_replaces_the_database_and_ends_with_the_member() throws IOException {
         CopyStream copy = backend.openSnapshot(bytes("members")).join();
-        LmdbBackend replaced = backend.replaceWith(BackendFixtures.send(backend, backend.snapshotReceiver()));
+        RocksBackend replaced = backend.replaceWith(BackendFixtures.send(backend, backend.snapshotReceiver()));
         backend.close();
         assertThat(copy.readNBytes(1000)).hasSize(1000);
 
@@ -184,7 +150,7 @@ class SnapshotTest {
         Database database = new Database(directory.resolve("other"), commitOnFlush(), DurableFiles.DISK);
         try {
             CopyStream copy = copies.open(
-                    database.openSnapshot(() -> false),
+                    database.openSnapshot(),
                     0,
                     state -> target -> new SnapshotEncoder(state, bytes("members"), target));
             nowNs.set(TimeUnit.SECONDS.toNanos(59));

@@ -1,6 +1,6 @@
 package dev.binnacle.node;
 
-import dev.binnacle.backend.LmdbBackend;
+import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.cli.Main;
 import dev.binnacle.etcd.EtcdServer;
@@ -75,7 +75,7 @@ public final class MemberProcess {
         // Beside the opening of the log. If one of these fails, its first real use reports that.
         CompletableFuture<?> initialized = CompletableFuture.runAsync(
                         () -> {
-                            LmdbBackend.loadLibrary();
+                            RocksBackend.loadLibrary();
                             EtcdServer.warmUp();
                         },
                         task -> new Thread(task, "warm-up").start())

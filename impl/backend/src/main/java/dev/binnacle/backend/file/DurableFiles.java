@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
+import java.util.Comparator;
+import java.util.stream.Stream;
 
 /** File operations that survive a power loss. A rename is durable only after {@link #forceDirectory}. */
 public class DurableFiles {
@@ -62,15 +64,26 @@ public class DurableFiles {
         }
     }
 
-    /** Atomically replaces {@code to} by {@code from}, which must be in the same directory. */
+    /** Atomically replaces {@code to} by {@code from}, which must be on the same file system. */
     public void rename(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /** Deletes a directory with everything in it, if it exists. */
+    public static void deleteTree(Path directory) throws IOException {
+        if (Files.exists(directory)) {
+            try (Stream<Path> entries = Files.walk(directory)) {
+                for (Path entry : entries.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(entry);
+                }
+            }
+        }
     }
 
     public static void deleteAll(Path directory, String glob) throws IOException {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, glob)) {
             for (Path file : files) {
-                ReaderTableFile.delete(file);
+                Files.delete(file);
             }
         }
     }

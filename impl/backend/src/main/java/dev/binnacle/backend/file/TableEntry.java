@@ -5,7 +5,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
-import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * covers all bytes after it.
  */
 public record TableEntry(byte[] key, byte[] value) {
-    /** LMDB limits keys to 511 bytes, but the names of users and roles have no limit. */
+    /** Snapshots limit keys to 511 bytes, but the names of users and roles have no limit. */
     private static final int WHOLE_KEY_SIZE_BYTES_MAX = 478;
 
     private static final int KEY_OFFSET = 2 * Integer.BYTES;
@@ -55,9 +54,7 @@ public record TableEntry(byte[] key, byte[] value) {
     }
 
     /** Decodes the entry; returns null if the checksum does not match. */
-    public static @Nullable TableEntry decode(DirectBuffer stored) {
-        byte[] bytes = new byte[stored.capacity()];
-        stored.getBytes(0, bytes);
+    public static @Nullable TableEntry decode(byte[] bytes) {
         ByteBuffer view = ByteBuffer.wrap(bytes);
         if (bytes.length < KEY_OFFSET || view.getInt(0) != checksum(bytes)) {
             return null;

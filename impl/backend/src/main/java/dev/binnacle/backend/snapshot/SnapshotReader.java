@@ -2,7 +2,6 @@ package dev.binnacle.backend.snapshot;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.binnacle.backend.file.NativeBuffer;
 import dev.binnacle.backend.file.TableEntry;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -28,8 +27,6 @@ public final class SnapshotReader {
 
     private final KeyValueConsumer consumer;
     private final MessageDigest hash = TableEntry.sha256();
-    private final NativeBuffer key = new NativeBuffer(512);
-    private final NativeBuffer value = new NativeBuffer(4096);
     private ByteBuffer pending = ByteBuffer.allocate(0); // received but not decoded yet
     private Section part = Section.HEADER;
     private @Nullable SnapshotHeader header;
@@ -121,8 +118,8 @@ public final class SnapshotReader {
                     int keyOffset = skip(block, keySizeBytes);
                     int valueOffset = skip(block, valueSizeBytes);
                     consumer.accept(
-                            key.copyOf(bytes, keyOffset, keySizeBytes),
-                            value.copyOf(bytes, valueOffset, valueSizeBytes));
+                            Arrays.copyOfRange(bytes, keyOffset, valueOffset),
+                            Arrays.copyOfRange(bytes, valueOffset, valueOffset + valueSizeBytes));
                 } else {
                     throw new SnapshotException("contains an item of unknown type " + kind);
                 }

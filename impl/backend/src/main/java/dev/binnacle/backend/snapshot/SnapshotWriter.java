@@ -8,7 +8,6 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import org.agrona.DirectBuffer;
 
 /** Encodes a snapshot. It is not complete before {@link #finish} returns. */
 public final class SnapshotWriter implements KeyValueConsumer {
@@ -32,16 +31,10 @@ public final class SnapshotWriter implements KeyValueConsumer {
     }
 
     @Override
-    public void accept(DirectBuffer key, DirectBuffer value) throws IOException {
-        reserve(KEY_VALUE_HEADER_SIZE_BYTES + key.capacity() + value.capacity());
-        block.put(SnapshotFormat.KEY_VALUE).putShort((short) key.capacity()).putInt(value.capacity());
-        put(key);
-        put(value);
-    }
-
-    private void put(DirectBuffer bytes) {
-        bytes.getBytes(0, block.array(), block.position(), bytes.capacity());
-        block.position(block.position() + bytes.capacity());
+    public void accept(byte[] key, byte[] value) throws IOException {
+        reserve(KEY_VALUE_HEADER_SIZE_BYTES + key.length + value.length);
+        block.put(SnapshotFormat.KEY_VALUE).putShort((short) key.length).putInt(value.length);
+        block.put(key).put(value);
     }
 
     private void reserve(int sizeBytes) throws IOException {

@@ -2,8 +2,8 @@ package dev.binnacle.inspect.source;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.binnacle.backend.DataFileReader;
 import dev.binnacle.backend.bolt.BoltReader;
-import dev.binnacle.backend.file.DataFileReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

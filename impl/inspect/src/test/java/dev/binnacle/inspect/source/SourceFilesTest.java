@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.backend.BackendConfig;
-import dev.binnacle.backend.LmdbBackend;
+import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.inspect.StateFixture;
 import dev.binnacle.store.MvccKeyValue;
 import java.io.IOException;
@@ -56,12 +56,12 @@ class SourceFilesTest {
         Path database = directory.resolve("data/member/kv");
         Files.createDirectories(database);
         MvccKeyValue record = new MvccKeyValue(new byte[] {'a'}, 2, 2, 1, new byte[] {'b'}, 0);
-        try (LmdbBackend backend = LmdbBackend.open(database, BackendConfig.forQuota(1 << 20))) {
+        try (RocksBackend backend = RocksBackend.open(database, BackendConfig.DEFAULT)) {
             backend.append(2, 0, record);
             backend.markApplied(1, 1);
             assertThat(failure(directory.resolve("data"))).contains("cannot read data: its member is running");
         }
-        byte[] before = Files.readAllBytes(database.resolve("data.mdb"));
+        String[] before = database.resolve("db-1").toFile().list();
 
         List<StoredRecord> records = new ArrayList<>();
         try (Source source = SourceFiles.open(directory.resolve("data"))) {
@@ -70,7 +70,7 @@ class SourceFilesTest {
 
         assertThat(records).hasSize(1);
         assertThat(records.get(0).value()).containsExactly('b');
-        assertThat(Files.readAllBytes(database.resolve("data.mdb"))).isEqualTo(before);
+        assertThat(database.resolve("db-1").toFile().list()).containsExactlyInAnyOrder(before);
     }
 
     @Test

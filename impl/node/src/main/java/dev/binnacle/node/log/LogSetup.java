@@ -72,7 +72,7 @@ public final class LogSetup {
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.setLevel(level(level));
         // Of libraries only warnings and errors are useful.
-        for (String library : new String[] {"net.openhft", "io.netty", "io.grpc", "org.lmdbjava"}) {
+        for (String library : new String[] {"net.openhft", "io.netty", "io.grpc"}) {
             context.getLogger(library).setLevel(Level.WARN);
         }
         // Chronicle warns at every start that it cannot pin threads to cores, which Binnacle does not request.

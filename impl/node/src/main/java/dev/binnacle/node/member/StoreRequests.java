@@ -52,7 +52,7 @@ public final class StoreRequests {
         return new MemberStatus(
                 Math.max(commitIndex, appliedIndex),
                 appliedIndex,
-                size.fileBytes(),
+                size.totalBytes(),
                 size.usedBytes(),
                 Math.max(quota.quotaBytes(), 0),
                 List.of()); // MaintenanceService adds alarms and a missing leader

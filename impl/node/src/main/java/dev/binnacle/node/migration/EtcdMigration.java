@@ -1,7 +1,7 @@
 package dev.binnacle.node.migration;
 
 import dev.binnacle.backend.BackendConfig;
-import dev.binnacle.backend.LmdbBackend;
+import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.backend.bolt.BoltReader;
 import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.node.config.DataDir;
@@ -182,7 +182,7 @@ public final class EtcdMigration {
 
     private CopiedRecords writeDatabase(EtcdMemberData data, Path directory) throws IOException {
         AppliedState applied = data.log().applied();
-        try (LmdbBackend backend = LmdbBackend.open(directory, settings.backend)) {
+        try (RocksBackend backend = RocksBackend.open(directory, settings.backend)) {
             CopiedRecords copied = data.database().copyTo(backend);
             data.database().copyClusterTo(backend);
             for (long memberId : applied.removed()) {

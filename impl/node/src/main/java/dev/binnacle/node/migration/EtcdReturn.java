@@ -1,6 +1,6 @@
 package dev.binnacle.node.migration;
 
-import dev.binnacle.backend.file.DataFileReader;
+import dev.binnacle.backend.DataFileReader;
 import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.node.config.DataDir;
 import dev.binnacle.store.ClusterMember;

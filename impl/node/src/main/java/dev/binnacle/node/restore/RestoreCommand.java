@@ -1,9 +1,9 @@
 package dev.binnacle.node.restore;
 
 import dev.binnacle.backend.BackendException;
+import dev.binnacle.backend.DataFileReader;
 import dev.binnacle.backend.bolt.BoltReader;
 import dev.binnacle.backend.bolt.BucketSource;
-import dev.binnacle.backend.file.DataFileReader;
 import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.cli.Subcommand;
@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         description = {
             "Creates the data dir of a member of a new cluster from a snapshot of Binnacle or of etcd.",
-            "It reads a file of 'etcdctl snapshot save', or that of a stopped member (DATA_DIR/member/kv/data.mdb).",
+            "It reads a file of 'etcdctl snapshot save', or the database of a stopped member (DATA_DIR/member/kv).",
             "Restore the same file for each member, then start the members with the same flags.",
             ""
         },
@@ -170,8 +170,8 @@ public final class RestoreCommand extends Subcommand {
     }
 
     private BucketSource open() throws IOException {
-        if (Files.isDirectory(file)) {
-            throw new IOException("it is a directory; the database file of a member is DATA_DIR/member/kv/data.mdb");
+        if (Files.isDirectory(file) && !DataFileReader.accepts(file)) {
+            throw new IOException("it is a directory, but not the database of a member, which is DATA_DIR/member/kv");
         }
         return DataFileReader.accepts(file) ? DataFileReader.open(file) : new BoltReader(file, databaseSizeBytes());
     }

@@ -1,7 +1,7 @@
 package dev.binnacle.node.restore;
 
 import dev.binnacle.backend.BackendConfig;
-import dev.binnacle.backend.LmdbBackend;
+import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.node.migration.EtcdDatabase;
 import dev.binnacle.node.migration.EtcdDatabase.CopiedRecords;
 import dev.binnacle.store.ClusterMember;
@@ -25,10 +25,10 @@ final class SnapshotRestore {
     private static final byte[] NO_BYTES = {};
 
     private final EtcdDatabase snapshot;
-    private final LmdbBackend backend;
+    private final RocksBackend backend;
     private long lastRevision;
 
-    private SnapshotRestore(EtcdDatabase snapshot, LmdbBackend backend) {
+    private SnapshotRestore(EtcdDatabase snapshot, RocksBackend backend) {
         this.snapshot = snapshot;
         this.backend = backend;
     }
@@ -56,7 +56,7 @@ final class SnapshotRestore {
             List<ClusterMember> members,
             RevisionBump revisionBump)
             throws IOException {
-        try (LmdbBackend backend = LmdbBackend.open(directory, config)) {
+        try (RocksBackend backend = RocksBackend.open(directory, config)) {
             SnapshotRestore restore = new SnapshotRestore(snapshot, backend);
             CopiedRecords copied = snapshot.copyTo(backend);
             restore.lastRevision = copied.lastRevision();

@@ -19,6 +19,7 @@ import dev.binnacle.raft.Input;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.Output;
 import dev.binnacle.raft.SnapshotMeta;
+import dev.binnacle.store.storage.StorageBackend;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -189,8 +190,8 @@ public final class SnapshotWorker implements AutoCloseable {
         retention.onSnapshotOpened(agent.keySpace().appliedIndex(), clock.nowNs());
         Membership membership =
                 MembershipCodec.membershipOf(agent.keySpace().view().members());
-        byte[] header =
-                MembershipCodec.encode(membership, agent.backend().size().usedBytes());
+        StorageBackend.Size size = agent.backend().size();
+        byte[] header = MembershipCodec.encode(membership, Math.min(size.fileBytes(), size.usedBytes()));
         var unused = agent.backend()
                 .openSnapshot(header)
                 .whenComplete((copy, failure) ->

@@ -2,7 +2,7 @@ package dev.binnacle.node.storage;
 
 import dev.binnacle.backend.BackendConfig;
 import dev.binnacle.backend.DurableBackend;
-import dev.binnacle.backend.LmdbBackend;
+import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.node.config.DataDir;
 import dev.binnacle.node.config.MemberConfig;
@@ -57,7 +57,7 @@ public final class DiskFiles implements MemberFiles {
      * starts again on a disk that they have filled.
      */
     private static void deleteLeftovers(DataDir dataDir) throws IOException {
-        LmdbBackend.cleanUp(dataDir.database());
+        RocksBackend.cleanUp(dataDir.database());
         Path snapshots = dataDir.member().resolve("snapshots"); // of earlier releases
         if (Files.isDirectory(snapshots)) {
             DurableFiles.deleteAll(snapshots, "*");
@@ -85,7 +85,7 @@ public final class DiskFiles implements MemberFiles {
 
     @Override
     public DurableBackend openDatabase() {
-        return LmdbBackend.open(dataDir.database(), backendConfig(config));
+        return RocksBackend.open(dataDir.database(), backendConfig(config));
     }
 
     @Override
@@ -94,14 +94,14 @@ public final class DiskFiles implements MemberFiles {
     }
 
     public static BackendConfig backendConfig(MemberConfig config) {
-        BackendConfig defaults = BackendConfig.forQuota(config.storage().quotaBytes());
+        long bufferBytes = MemoryLimits.ofHeap(Runtime.getRuntime().maxMemory()).writeBufferSizeBytesMax();
         return new BackendConfig(
-                defaults.mapSizeBytes(),
                 config.storage().backend().commitIntervalMs(),
                 config.storage().backend().commitCount(),
-                MemoryLimits.ofHeap(Runtime.getRuntime().maxMemory()).writeBufferSizeBytesMax(),
-                defaults.readersMax(),
-                defaults.stallTimeoutMs());
+                BackendConfig.DEFAULT.flushIntervalMs(),
+                bufferBytes,
+                2 * bufferBytes,
+                BackendConfig.DEFAULT.stallTimeoutMs());
     }
 
     public static void createPrivateDirectory(Path directory) throws IOException {

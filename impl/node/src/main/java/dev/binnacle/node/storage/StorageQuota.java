@@ -1,6 +1,5 @@
 package dev.binnacle.node.storage;
 
-import dev.binnacle.backend.BackendConfig;
 import dev.binnacle.node.agent.Clock;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.command.Command;
@@ -40,8 +39,7 @@ public final class StorageQuota {
         this.clock = clock;
         this.memberId = memberId;
         this.quotaBytes = quotaBytes;
-        long fileSizeBytesMax = BackendConfig.forQuota(quotaBytes).fileSizeBytesMax();
-        this.limitBytes = quotaBytes < 0 ? fileSizeBytesMax : Math.min(quotaBytes, fileSizeBytesMax);
+        this.limitBytes = quotaBytes < 0 ? Long.MAX_VALUE : quotaBytes;
         this.size = size;
         this.proposer = proposer;
         this.sizeCheckedNs = clock.nowNs() - SIZE_CHECK_INTERVAL_NS;
@@ -76,7 +74,7 @@ public final class StorageQuota {
         boolean isNearlyFull = fileBytes + costBytes > limitBytes - limitBytes / 16;
         if (isNearlyFull || nowNs - sizeCheckedNs >= SIZE_CHECK_INTERVAL_NS) {
             sizeCheckedNs = nowNs;
-            fileBytes = size.get().fileBytes();
+            fileBytes = size.get().usedBytes();
         }
         return fileBytes;
     }

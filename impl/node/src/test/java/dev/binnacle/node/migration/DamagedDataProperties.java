@@ -28,7 +28,9 @@ class DamagedDataProperties {
             Map<String, Integer> before = etcd.files();
             try {
                 StoppedMember.open(etcd.config()).close();
-                assertThat(etcd.files()).containsAllEntriesOf(before);
+                Map<String, Integer> after = etcd.files();
+                before.forEach((path, hash) ->
+                        assertThat(after).containsEntry(path.replace("/snap/", "/snap-before-move/"), hash));
             } catch (StartException e) {
                 assertThat(e.getMessage()).startsWith("cannot take over").doesNotContain("\n");
                 assertThat(etcd.files()).isEqualTo(before);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.backend.BackendConfig;
-import dev.binnacle.backend.LmdbBackend;
+import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.cli.Main;
 import dev.binnacle.node.storage.StoppedMember;
 import dev.binnacle.store.ClusterMember;
@@ -51,7 +51,7 @@ class ExportCommandTest {
         assertThat(run("restore", snapshot.toString(), "--data-dir=" + restored))
                 .as(output)
                 .isZero();
-        try (LmdbBackend backend = LmdbBackend.open(restored.resolve("member/kv"), BackendConfig.forQuota(64L << 20))) {
+        try (RocksBackend backend = RocksBackend.open(restored.resolve("member/kv"), BackendConfig.DEFAULT)) {
             View view = KeySpace.open(backend, StoreConfig.DEFAULT).view();
             assertThat(view.hashKv(0).hash()).isEqualTo((int) etcd.expectedNumber("hash"));
             assertThat(view.leases()).hasSize(2);
@@ -63,8 +63,7 @@ class ExportCommandTest {
     private EtcdDataDir movedWithOneLaterWrite() throws Exception {
         EtcdDataDir etcd = EtcdDataDir.unpack("etcd-3.7", directory);
         StoppedMember.open(etcd.config()).close();
-        try (LmdbBackend backend =
-                LmdbBackend.open(directory.resolve("member/kv"), BackendConfig.forQuota(64L << 20))) {
+        try (RocksBackend backend = RocksBackend.open(directory.resolve("member/kv"), BackendConfig.DEFAULT)) {
             long revision = etcd.expectedNumber("revision") + 1;
             backend.append(revision, 0, new MvccKeyValue(new byte[] {'x'}, revision, revision, 1, new byte[0], 0));
             backend.markApplied(backend.appliedIndex(), backend.appliedTerm());

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.backend.BackendConfig;
 import dev.binnacle.backend.CopyStream;
-import dev.binnacle.backend.LmdbBackend;
+import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.cli.Main;
 import dev.binnacle.store.AuthRole;
 import dev.binnacle.store.AuthUser;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RestoreCommandTest {
-    private static final BackendConfig CONFIG = BackendConfig.forQuota(64L << 20);
+    private static final BackendConfig CONFIG = BackendConfig.DEFAULT;
 
     @TempDir
     Path directory;
@@ -52,8 +52,8 @@ class RestoreCommandTest {
     }
 
     /** Writes a snapshot as {@code etcdctl snapshot save} does, of a store with ten puts of one key. */
-    private void backUp(java.util.function.Consumer<LmdbBackend> change) throws IOException, NoSuchAlgorithmException {
-        try (LmdbBackend backend = LmdbBackend.open(Files.createTempDirectory(directory, "kv"), CONFIG)) {
+    private void backUp(java.util.function.Consumer<RocksBackend> change) throws IOException, NoSuchAlgorithmException {
+        try (RocksBackend backend = RocksBackend.open(Files.createTempDirectory(directory, "kv"), CONFIG)) {
             for (int revision = 2; revision <= 11; revision++) {
                 backend.append(
                         revision, 0, new MvccKeyValue(utf8("k"), 2, revision, revision - 1, utf8("v" + revision), 0));
@@ -88,7 +88,7 @@ class RestoreCommandTest {
         assertThat(restore()).as(output).isZero();
 
         assertThat(output).isEqualTo("restored 10 records up to revision 11 into " + dataDir + System.lineSeparator());
-        try (LmdbBackend backend = LmdbBackend.open(dataDir.resolve("member/kv"), CONFIG)) {
+        try (RocksBackend backend = RocksBackend.open(dataDir.resolve("member/kv"), CONFIG)) {
             View view = KeySpace.open(backend, StoreConfig.DEFAULT).view();
             assertThat(view.revision()).isEqualTo(11);
             assertThat(view.members()).extracting(ClusterMember::name).containsExactly("default");
@@ -116,7 +116,7 @@ class RestoreCommandTest {
 
         assertThat(restore()).isEqualTo(1);
 
-        assertThat(output).contains("the database file of a member is DATA_DIR/member/kv/data.mdb");
+        assertThat(output).contains("the database of a member, which is DATA_DIR/member/kv");
     }
 
     @Test
@@ -125,7 +125,7 @@ class RestoreCommandTest {
                 .as(output)
                 .isZero();
 
-        try (LmdbBackend backend = LmdbBackend.open(dataDir.resolve("member/kv"), CONFIG)) {
+        try (RocksBackend backend = RocksBackend.open(dataDir.resolve("member/kv"), CONFIG)) {
             View view = KeySpace.open(backend, StoreConfig.DEFAULT).view();
             assertThat(view.revision()).isEqualTo(1011);
             assertThat(view.compactRevision()).isEqualTo(1011);
@@ -176,7 +176,7 @@ class RestoreCommandTest {
 
         assertThat(restore()).as(output).isZero();
 
-        try (LmdbBackend backend = LmdbBackend.open(dataDir.resolve("member/kv"), CONFIG)) {
+        try (RocksBackend backend = RocksBackend.open(dataDir.resolve("member/kv"), CONFIG)) {
             AuthState access =
                     KeySpace.open(backend, StoreConfig.DEFAULT).view().authState();
             assertThat(access.isEnabled()).isTrue();

@@ -3,7 +3,7 @@ package dev.binnacle.node.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.backend.BackendConfig;
-import dev.binnacle.backend.LmdbBackend;
+import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.node.agent.Clock;
 import dev.binnacle.node.agent.WakeupSignal;
 import dev.binnacle.node.background.LeaderLeases;
@@ -34,7 +34,7 @@ class LeasesOfNewLeaderTest {
     @BeforeEach
     void open(@TempDir Path directory) {
         store = new StoreAgent(
-                LmdbBackend.open(directory, BackendConfig.forQuota(1L << 26)),
+                RocksBackend.open(directory, BackendConfig.DEFAULT),
                 new StoreConfig(1),
                 new PendingProposals(MEMBER, 0, 1 << 16, 1 << 20),
                 new WakeupSignal(),

@@ -31,20 +31,6 @@ class StorageQuotaTest {
     }
 
     @Test
-    void without_a_quota_the_alarm_is_raised_before_the_database_reaches_its_largest_size() {
-        assertThat(quota(-1, 100L << 30).hasRoomFor(1)).isTrue();
-
-        assertThat(quota(-1, 1000L << 30).hasRoomFor(1)).isFalse();
-
-        assertThat(proposed).hasSize(1);
-    }
-
-    @Test
-    void a_quota_above_the_largest_size_counts_as_that_size() {
-        assertThat(quota(Long.MAX_VALUE, 1000L << 30).hasRoomFor(1)).isFalse();
-    }
-
-    @Test
     void deletes_are_always_accepted() {
         assertThat(quota(1000, 2000).hasRoomFor(0)).isTrue();
     }

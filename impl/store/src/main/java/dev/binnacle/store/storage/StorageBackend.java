@@ -4,7 +4,7 @@ import dev.binnacle.store.MvccKeyValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the records and tables of the key space. Implemented on disk (LMDB) and in memory.
+ * Stores the records and tables of the key space. Implemented on disk (RocksDB) and in memory.
  *
  * <p>One thread writes; all other methods are thread-safe. A write is visible to readers at once and becomes durable
  * later. Writes become durable in order and in whole log entries, which {@link #markApplied} ends: after a crash, the
@@ -44,8 +44,7 @@ public interface StorageBackend {
     void scan(long fromMain, long throughMain, RecordVisitor visitor);
 
     /**
-     * As {@link #scan}, without the values; used to rebuild the index at the start. An implementation on disk still
-     * verifies the checksum of each whole record.
+     * As {@link #scan}, without the values; used to rebuild the index at the start, and by compactions.
      */
     default void scanKeys(long fromMain, long throughMain, KeyVisitor visitor) {
         scan(
@@ -60,10 +59,15 @@ public interface StorageBackend {
     /** Visits the entries of a table in unsigned byte order of their keys. */
     void forEach(Table table, EntryVisitor visitor);
 
-    /** The size of the database file, which the quota limits, and the part of it that is in use. */
+    /** The size of the files, and that of the contents before compression, which the quota limits. */
     Size size();
 
-    record Size(long fileBytes, long usedBytes) {}
+    record Size(long fileBytes, long usedBytes) {
+        /** What etcd calls the size of the database. Its tools expect that it is not below the bytes in use. */
+        public long totalBytes() {
+            return Math.max(fileBytes, usedBytes);
+        }
+    }
 
     /** Receives each record; returns whether to continue. */
     @FunctionalInterface

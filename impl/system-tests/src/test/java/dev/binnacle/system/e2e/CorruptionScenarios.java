@@ -3,7 +3,7 @@ package dev.binnacle.system.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.backend.BackendConfig;
-import dev.binnacle.backend.LmdbBackend;
+import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.etcd.api.AlarmRequest;
 import dev.binnacle.etcd.api.AlarmResponse;
 import dev.binnacle.etcd.api.CompactionRequest;
@@ -52,8 +52,8 @@ class CorruptionScenarios {
     }
 
     private void loseRecord(int member) {
-        try (LmdbBackend backend = LmdbBackend.open(
-                cluster.dataDir(member).resolve("member").resolve("kv"), BackendConfig.forQuota(1 << 20))) {
+        try (RocksBackend backend =
+                RocksBackend.open(cluster.dataDir(member).resolve("member").resolve("kv"), BackendConfig.DEFAULT)) {
             backend.remove(backend.lastRevision() - 1, 0);
             backend.markApplied(backend.appliedIndex(), backend.appliedTerm());
             backend.flush();

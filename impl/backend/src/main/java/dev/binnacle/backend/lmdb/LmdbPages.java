@@ -1,7 +1,8 @@
-package dev.binnacle.backend.file;
+package dev.binnacle.backend.lmdb;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.binnacle.backend.file.DamagedFileException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -11,7 +12,7 @@ import java.nio.file.StandardOpenOption;
 
 /**
  * Reads the named trees of an LMDB file that no process has open. LMDB itself maps a file into memory and trusts it, so
- * that a damaged or truncated file crashes the process. Here, any inconsistency causes an {@link IOException} that
+ * that a damaged or truncated file crashes the process. Here, any inconsistency causes a {@link DamagedFileException} that
  * describes it.
  *
  * <p>Little-endian. Pages 0 and 1 are the meta pages; the one of the later transaction is used.
@@ -91,15 +92,11 @@ final class LmdbPages implements AutoCloseable {
         }
     }
 
+    /** The file may end before its last page, because LMDB never writes pages that it frees at once. */
     private Meta newestMeta() throws IOException {
         Meta first = meta(0);
         Meta second = meta(first.pageSizeBytes);
-        Meta newest = second.transaction > first.transaction ? second : first;
-        long sizeBytes = (newest.lastPage + 1) * newest.pageSizeBytes;
-        if (sizeBytes > file.size()) {
-            throw new IOException("it is truncated: it has " + file.size() + " of " + sizeBytes + " bytes");
-        }
-        return newest;
+        return second.transaction > first.transaction ? second : first;
     }
 
     private Meta meta(long offset) throws IOException {
@@ -120,14 +117,21 @@ final class LmdbPages implements AutoCloseable {
         ByteBuffer bytes = ByteBuffer.allocate(sizeBytes).order(ByteOrder.LITTLE_ENDIAN);
         while (bytes.hasRemaining()) {
             if (file.read(bytes, offset + bytes.position()) < 0) {
-                throw new IOException("it is truncated");
+                throw new DamagedFileException(
+                        "it is truncated: it has " + file.size() + " of at least " + (offset + sizeBytes) + " bytes");
             }
         }
         return bytes.flip();
     }
 
-    /** Visits the entries of the named tree; none if there is no such tree. */
-    void forEach(String tree, Visitor visitor) throws IOException {
+    /** The number of the last committed transaction. */
+    long transaction() {
+        return meta.transaction;
+    }
+
+    /** Visits the entries of the named tree; returns false if there is no such tree. */
+    boolean forEach(String tree, Visitor visitor) throws IOException {
+        boolean[] exists = {false};
         walk(meta.trees, (flags, name, value) -> {
             if ((flags & IS_TREE) != 0 && new String(name, UTF_8).equals(tree)) {
                 if (value.length != TREE_BYTES) {
@@ -135,8 +139,10 @@ final class LmdbPages implements AutoCloseable {
                 }
                 Tree found = Tree.at(ByteBuffer.wrap(value).order(ByteOrder.LITTLE_ENDIAN), 0);
                 walk(found, (entryFlags, key, entryValue) -> visitor.visit(key, entryValue));
+                exists[0] = true;
             }
         });
+        return exists[0];
     }
 
     private void walk(Tree tree, NodeVisitor visitor) throws IOException {
@@ -184,7 +190,7 @@ final class LmdbPages implements AutoCloseable {
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .getLong();
         long pageCount = ((long) sizeBytes + PAGE_HEADER_BYTES + meta.pageSizeBytes - 1) / meta.pageSizeBytes;
-        if (sizeBytes < 0 || sizeBytes > VALUE_BYTES_MAX) {
+        if (sizeBytes < 0 || sizeBytes > Math.min(VALUE_BYTES_MAX, file.size())) {
             throw damaged("a value of " + sizeBytes + " bytes");
         }
         ByteBuffer overflow = page(id, pageCount);
@@ -195,7 +201,7 @@ final class LmdbPages implements AutoCloseable {
     }
 
     private ByteBuffer page(long id, long count) throws IOException {
-        if (id < 2 || id + count - 1 > meta.lastPage) {
+        if (id < 2 || id > Integer.MAX_VALUE || id + count - 1 > meta.lastPage) {
             throw damaged("a reference to page " + id + " of " + (meta.lastPage + 1));
         }
         ByteBuffer page = read(id * meta.pageSizeBytes, Math.toIntExact(count * meta.pageSizeBytes));
@@ -214,8 +220,8 @@ final class LmdbPages implements AutoCloseable {
         return bytes;
     }
 
-    static IOException damaged(String what) {
-        return new IOException("it is damaged: " + what);
+    private static IOException damaged(String what) {
+        return DamagedFileException.of(what);
     }
 
     @Override

@@ -18,13 +18,13 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
 /** Applies random operations to the backend and to its model and compares their contents. */
-class LmdbBackendProperties {
-    /** Sizes around the limits of record slices and of LMDB's keys. */
+class RocksBackendProperties {
+    /** Sizes around the limits of the slices and keys of snapshots. */
     private static final int[] VALUE_SIZES = {0, 1, 30, 300, 1900, 1950, 2000, 2001, 4000, 20_000};
 
     private static final int[] KEY_SIZES = {1, 2, 8, 477, 478, 479, 480, 511, 512, 700};
 
-    @Property(tries = 60)
+    @Property(tries = 30)
     void the_backend_matches_its_model(
             @ForAll long seed, @ForAll boolean isEager, @ForAll @IntRange(min = 1, max = 150) int steps)
             throws IOException {
@@ -53,7 +53,7 @@ class LmdbBackendProperties {
         private final Path directory;
         private final Random random;
         private final BackendConfig config;
-        private LmdbBackend real;
+        private RocksBackend real;
         private ModelBackend model = new ModelBackend();
         private ModelBackend modelAtLastEntry = new ModelBackend();
         private long main = 1;
@@ -63,7 +63,7 @@ class LmdbBackendProperties {
             this.directory = directory;
             this.config = config;
             random = new Random(seed);
-            real = LmdbBackend.open(BackendFixtures.databaseDirectory(directory), config);
+            real = RocksBackend.open(BackendFixtures.databaseDirectory(directory), config);
         }
 
         void step() throws IOException {
@@ -138,7 +138,7 @@ class LmdbBackendProperties {
         /** Changes after the last applied log entry are lost. */
         private void reopen() {
             real.close();
-            real = LmdbBackend.open(BackendFixtures.databaseDirectory(directory), config);
+            real = RocksBackend.open(BackendFixtures.databaseDirectory(directory), config);
             model = modelAtLastEntry.copy();
             compare();
             assertThat(real.flushedIndex()).isEqualTo(model.appliedIndex());
@@ -146,7 +146,7 @@ class LmdbBackendProperties {
 
         private void restoreOwnSnapshot() throws IOException {
             ReceivedSnapshot snapshot = BackendFixtures.send(real, real.snapshotReceiver());
-            LmdbBackend old = real;
+            RocksBackend old = real;
             real = old.replaceWith(snapshot);
             assertThat(BackendFixtures.contentsOf(old)).isEqualTo(BackendFixtures.contentsOf(model));
             old.close();

@@ -1,9 +1,10 @@
 package dev.binnacle.backend;
 
+import dev.binnacle.backend.RocksFiles.Family;
 import dev.binnacle.backend.bolt.BoltWriter;
 import dev.binnacle.backend.file.AppliedPosition;
 import dev.binnacle.backend.file.DurableFiles;
-import dev.binnacle.backend.file.RecordBuffer;
+import dev.binnacle.backend.file.RecordCodec;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.backend.file.TableEntry;
 import dev.binnacle.store.MvccKeyValue;
@@ -20,23 +21,19 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.lmdbjava.Meta;
 
 /**
- * Stores records and tables in LMDB.
+ * Stores records and tables in RocksDB.
  *
- * <p>Writes go to a {@link WriteBuffer} in memory. {@link GroupCommit} commits them to the {@link Database} later, on
+ * <p>Writes go to a {@link WriteBuffer} on the heap. {@link GroupCommit} passes them to the {@link Database} later, on
  * its own thread. The applying thread waits for the disk only if the buffer is full. Readers look into the buffer, then
- * into the database, and never wait for the two threads. A visitor is called while a read transaction is open: it
- * should be fast, and may read from the backend. Byte arrays that are passed in are not copied, so callers must not
- * modify them.
- *
- * <p>The log must keep every entry above {@link #flushedIndex}: a crash loses their writes, and they must be applied
- * again.
+ * into the database, and never wait for the two threads. A visitor may read from the backend. Byte arrays that are
+ * passed in are not copied, so callers must not modify them.
  */
-public final class LmdbBackend implements DurableBackend {
-    /** Each needs a thread and one of the readers that {@link LmdbEnvironment} reserves. */
+public final class RocksBackend implements DurableBackend {
+    /** Each needs a thread. */
     private static final int MEASUREMENTS_MAX = 12;
 
     private final Semaphore measurements = new Semaphore(MEASUREMENTS_MAX);
@@ -45,43 +42,32 @@ public final class LmdbBackend implements DurableBackend {
     private final WriteBuffer writeBuffer;
     private final GroupCommit commits;
 
-    /** Used only by the applying thread, to check that the revisions of appended records ascend. */
-    private Revision lastAppended;
-
     private volatile boolean isClosing;
 
-    private LmdbBackend(BackendConfig config, Database database, CompletableFuture<BackendException> failure) {
+    private RocksBackend(BackendConfig config, Database database) {
         this.config = config;
         this.database = database;
-        try (ReadSnapshot snapshot = database.openSnapshot(() -> false)) {
-            writeBuffer = new WriteBuffer(snapshot.appliedPosition());
-            lastAppended = snapshot.lastRecord();
-        }
-        commits = new GroupCommit(writeBuffer, database, config, failure);
+        writeBuffer = new WriteBuffer(database.state());
+        commits = new GroupCommit(writeBuffer, database, config);
     }
 
     /**
-     * Opens the database in {@code directory} or creates an empty one. Checksums are verified when records are read, so
-     * rebuilding an index with {@link #scanKeys} verifies all of them.
+     * Opens the database in {@code directory}, converts one of an earlier release, or creates an empty one.
      *
+     * @throws DatabaseDamagedException if a file is missing, truncated, or damaged where it is read now
      * @throws BackendException if the database cannot be opened; the message contains the reason and the remedy
      */
-    public static LmdbBackend open(Path directory, BackendConfig config) {
+    public static RocksBackend open(Path directory, BackendConfig config) {
         return open(config, new Database(directory, config, DurableFiles.DISK));
     }
 
     /** Loads the native library, which the first {@link #open} does otherwise. Thread-safe. */
     public static void loadLibrary() {
-        var unused = Meta.version();
+        NativeLibrary.load();
     }
 
-    static LmdbBackend open(BackendConfig config, Database database) {
-        return start(config, database, new CompletableFuture<>());
-    }
-
-    private static LmdbBackend start(
-            BackendConfig config, Database database, CompletableFuture<BackendException> failure) {
-        LmdbBackend backend = new LmdbBackend(config, database, failure);
+    static RocksBackend open(BackendConfig config, Database database) {
+        RocksBackend backend = new RocksBackend(config, database);
         backend.commits.start();
         return backend;
     }
@@ -90,12 +76,17 @@ public final class LmdbBackend implements DurableBackend {
     public void append(long main, int sub, MvccKeyValue record) {
         Revision at = new Revision(main, sub);
         require(main >= 0 && sub >= 0, "a revision must not be negative: %s", at);
-        require(at.compareTo(lastAppended) > 0, "the revisions of appended records must ascend: %s", at);
+        require(at.compareTo(writeBuffer.lastRecord()) > 0, "the revisions of appended records must ascend: %s", at);
         require(record.modRevision() == main, "the mod revision of a record must equal its main revision: %s", at);
-        require(RecordBuffer.fits(record), "a record must not exceed 131,070,000 bytes: %s", at);
+        require(
+                RecordCodec.sizeBytes(record) <= RecordCodec.SIZE_BYTES_MAX,
+                "a record must not exceed 131,070,000 bytes: %s",
+                at);
         commits.checkOpen();
-        lastAppended = at;
         writeBuffer.append(at, record);
+        if (writeBuffer.hasLargePart(config.writeBufferSizeBytesMax() / 4)) {
+            commits.entryEnded(writeBuffer.endPart());
+        }
     }
 
     private static void require(boolean holds, String rule, Revision at) {
@@ -155,52 +146,72 @@ public final class LmdbBackend implements DurableBackend {
         if (buffered != null) {
             return buffered.record;
         }
-        try (LmdbReadTxn txn = database.read()) {
-            return txn.record(main, sub);
+        Revision at = new Revision(main, sub);
+        byte[] stored = readStored(Family.RECORDS, at.encode());
+        return stored == null ? null : RecordCodec.decode(at, database.files().verified(at, stored));
+    }
+
+    private byte @Nullable [] readStored(Family family, byte[] key) {
+        RocksFiles files = database.files();
+        files.acquire();
+        try {
+            return files.get(family, key);
+        } finally {
+            files.release();
         }
     }
 
     @Override
     public void scan(long fromMain, long throughMain, RecordVisitor visitor) {
-        merge(fromMain, throughMain, visitor, (main, sub, stored) -> visitor.visit(main, sub, stored.record()));
+        merge(Family.RECORDS, fromMain, throughMain, visitor, stored -> {
+            Revision at = stored.revision();
+            return visitor.visit(at.main(), at.sub(), RecordCodec.decode(at, stored.stored()));
+        });
     }
 
     @Override
     public void scanKeys(long fromMain, long throughMain, KeyVisitor visitor) {
-        merge(
-                fromMain,
-                throughMain,
-                (main, sub, record) -> visitor.visit(
-                        main, sub, record.key(), record.createRevision(), record.version(), record.lease()),
-                (main, sub, stored) -> visitor.visit(
-                        main, sub, stored.key(), stored.createRevision(), stored.version(), stored.lease()));
-    }
-
-    @FunctionalInterface
-    private interface StoredVisitor {
-        boolean visit(long main, int sub, RecordBuffer stored);
+        RecordVisitor ofBuffered = (main, sub, record) ->
+                visitor.visit(main, sub, record.key(), record.createRevision(), record.version(), record.lease());
+        merge(Family.HEADS, fromMain, throughMain, ofBuffered, stored -> {
+            byte[] head = stored.head();
+            return visitor.visit(
+                    stored.revision().main(),
+                    stored.revision().sub(),
+                    RecordCodec.key(head),
+                    RecordCodec.createRevision(head),
+                    RecordCodec.version(head),
+                    RecordCodec.lease(head));
+        });
     }
 
     /**
      * Visits buffered and stored records in one ascending order. A buffered write hides the stored record it changes.
      */
-    private void merge(long fromMain, long throughMain, RecordVisitor bufferedVisitor, StoredVisitor storedVisitor) {
+    private void merge(
+            Family family,
+            long fromMain,
+            long throughMain,
+            RecordVisitor ofBuffered,
+            Predicate<RecordCursor> ofStored) {
+        Revision start = new Revision(Math.max(0, fromMain), 0);
+        if (throughMain < start.main()) {
+            return;
+        }
         List<BufferedWrite.RecordWrite> buffered = writeBuffer.records(fromMain, throughMain);
+        Revision end = new Revision(throughMain, Integer.MAX_VALUE);
         int next = 0;
-        try (LmdbReadTxn txn = database.read();
-                RecordCursor stored = txn.records(fromMain)) {
-            boolean hasStored = stored.next() && stored.main() <= throughMain;
+        try (RecordCursor stored = RangeCursor.records(database.files(), null, family, start, end)) {
+            boolean hasStored = stored.next();
             boolean continues = true;
             while (continues && (hasStored || next < buffered.size())) {
-                int order =
-                        next == buffered.size() ? -1 : hasStored ? stored.compareTo(buffered.get(next).revision) : 1;
-                if (order < 0) {
-                    continues = storedVisitor.visit(stored.main(), stored.sub(), stored.record());
-                } else {
-                    continues = visit(buffered.get(next++), bufferedVisitor);
+                int order = hasStored ? -1 : 1;
+                if (hasStored && next < buffered.size()) {
+                    order = stored.revision().compareTo(buffered.get(next).revision);
                 }
+                continues = order < 0 ? ofStored.test(stored) : visit(buffered.get(next++), ofBuffered);
                 if (order <= 0) {
-                    hasStored = continues && stored.next() && stored.main() <= throughMain;
+                    hasStored = continues && stored.next();
                 }
             }
         }
@@ -217,18 +228,15 @@ public final class LmdbBackend implements DurableBackend {
         if (buffered != null) {
             return buffered.value;
         }
-        try (LmdbReadTxn txn = database.read()) {
-            return txn.value(table, key);
-        }
+        byte[] stored = readStored(Family.TABLES, RocksFiles.keyOf(table, key));
+        return stored == null ? null : database.files().verified(table, stored).value();
     }
 
     @Override
     public void forEach(Table table, EntryVisitor visitor) {
         NavigableMap<byte[], byte[]> entries = new TreeMap<>(Arrays::compareUnsigned);
         List<BufferedWrite.TableWrite> buffered = writeBuffer.entries(table);
-        try (LmdbReadTxn txn = database.read()) {
-            txn.forEach(table, entry -> entries.put(entry.key(), entry.value()));
-        }
+        RangeCursor.forEach(database.files(), null, table, entry -> entries.put(entry.key(), entry.value()));
         for (BufferedWrite.TableWrite write : buffered) {
             if (write.value == null) {
                 entries.remove(write.key);
@@ -239,12 +247,11 @@ public final class LmdbBackend implements DurableBackend {
         entries.forEach(visitor::visit);
     }
 
-    /** {@inheritDoc} Both numbers include the buffered writes. */
+    /** {@inheritDoc} The bytes in use include an estimate for the buffered writes. */
     @Override
     public Size size() {
         Size stored = database.size();
-        long bufferedBytes = writeBuffer.sizeBytes();
-        return new Size(stored.fileBytes() + bufferedBytes, stored.usedBytes() + bufferedBytes);
+        return new Size(stored.fileBytes(), stored.usedBytes() + writeBuffer.sizeBytes());
     }
 
     @Override
@@ -254,12 +261,12 @@ public final class LmdbBackend implements DurableBackend {
 
     @Override
     public int openReadCount() {
-        return database.openReadCount();
+        return Math.max(0, database.files().readerCount() - 1); // without the reference of the housekeeping
     }
 
     @Override
     public long flushedIndex() {
-        return writeBuffer.flushedBoundary().applied().index();
+        return database.flushedIndex();
     }
 
     @Override
@@ -269,21 +276,21 @@ public final class LmdbBackend implements DurableBackend {
 
     @Override
     public CompletableFuture<Long> flushAsync() {
-        return commits.request(this::flushedIndex);
+        return commits.request(true, this::flushedIndex);
     }
 
     @Override
     public CompletionStage<BackendException> failure() {
-        return commits.failure();
+        return database.failure();
     }
 
     @Override
     public CompletableFuture<CopyStream> openSnapshot(byte[] membership) {
         OpenCopies copies = database.copies();
-        return commits.request(() -> copies.open(
-                database.openSnapshot(copies::isClosed),
-                0,
-                state -> target -> new SnapshotEncoder(state, membership, target)));
+        return commits.request(
+                false,
+                () -> copies.open(
+                        database.openSnapshot(), 0, state -> target -> new SnapshotEncoder(state, membership, target)));
     }
 
     @Override
@@ -293,7 +300,7 @@ public final class LmdbBackend implements DurableBackend {
             return CompletableFuture.failedFuture(new IOException(
                     "cannot copy the database: " + MEASUREMENTS_MAX + " copies are being prepared; try again later"));
         }
-        return commits.request(() -> database.openSnapshot(copies::isClosed))
+        return commits.request(false, () -> database.openSnapshot())
                 .<CopyStream>thenCompose(state -> runOnNewThread(() -> {
                     BoltWriter.Layout layout = measure(state);
                     return copies.open(
@@ -341,15 +348,7 @@ public final class LmdbBackend implements DurableBackend {
 
     @Override
     public CompletableFuture<Void> defragment() {
-        try {
-            await(commits.request(() -> {
-                database.defragment(() -> isClosing);
-                return flushedIndex();
-            }));
-            return CompletableFuture.completedFuture(null);
-        } catch (UncheckedIOException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        return flushAsync().thenCompose(flushedIndex -> database.housekeeping().defragment());
     }
 
     private static void await(CompletableFuture<Long> done) {
@@ -371,11 +370,10 @@ public final class LmdbBackend implements DurableBackend {
     }
 
     @Override
-    public LmdbBackend replaceWith(ReceivedSnapshot snapshot) {
+    public RocksBackend replaceWith(ReceivedSnapshot snapshot) {
         commits.checkOpen();
-        commits.stop(writeBuffer.flushedBoundary());
-        LmdbBackend replacement = start(
-                config, database.replaceWith(((FileSnapshotReceiver.ReceivedFile) snapshot).file()), commits.failure());
+        commits.stop(false);
+        RocksBackend replacement = open(config, database.replaceWithReceived());
         replacement.observeCommits(commits.commitObserver());
         return replacement;
     }
@@ -387,7 +385,7 @@ public final class LmdbBackend implements DurableBackend {
             return;
         }
         isClosing = true;
-        commits.stop(writeBuffer.lastBoundary());
+        commits.stop(true);
         database.close();
     }
 }

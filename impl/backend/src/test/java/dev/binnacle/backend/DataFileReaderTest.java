@@ -1,13 +1,10 @@
-package dev.binnacle.backend.file;
+package dev.binnacle.backend;
 
 import static dev.binnacle.backend.BackendFixtures.bytes;
 import static dev.binnacle.backend.BackendFixtures.commitOnFlush;
-import static dev.binnacle.backend.BackendFixtures.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.binnacle.backend.BackendFixtures;
-import dev.binnacle.backend.LmdbBackend;
 import dev.binnacle.backend.bolt.BoltReader;
 import dev.binnacle.backend.bolt.BucketSource;
 import dev.binnacle.store.storage.EtcdRecordCodec;
@@ -23,6 +20,8 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DataFileReaderTest {
     private static final long SEED = 7;
@@ -37,20 +36,9 @@ class DataFileReaderTest {
     @BeforeEach
     void write_a_database() throws IOException {
         Path database = BackendFixtures.databaseDirectory(directory);
-        dataFile = database.resolve("data.mdb");
-        try (LmdbBackend backend = LmdbBackend.open(database, commitOnFlush())) {
-            for (int main = 1; main <= 500; main++) {
-                backend.append(main, 0, record(main, 0, main % 100 == 0 ? 50_000 : main));
-            }
-            backend.put(Table.AUTH_ROLES, bytes("role"), new byte[20_000]);
-            backend.put(Table.AUTH_USERS, bytes("u".repeat(600)), bytes("a user with a long name"));
-            backend.put(Table.AUTH_USERS, bytes("z"), bytes("another user"));
-            backend.markApplied(42, 7);
-            backend.flush();
-            for (int main = 1; main <= 400; main++) {
-                backend.remove(main, 0);
-            }
-            backend.markApplied(43, 7);
+        dataFile = Files.write(directory.resolve("copy.mdb"), BackendFixtures.recorded("format-1.mdb"));
+        try (RocksBackend backend = RocksBackend.open(database, commitOnFlush())) {
+            BackendFixtures.writeSample(backend);
             Path copy = BackendFixtures.export(backend, directory.resolve("copy.db"));
             try (BoltReader reader = new BoltReader(copy, Files.size(copy))) {
                 exported = contentsOf(reader);
@@ -73,18 +61,19 @@ class DataFileReaderTest {
         return HexFormat.of().formatHex(bytes);
     }
 
-    @Test
-    void a_data_file_has_the_same_contents_as_a_snapshot() throws IOException {
-        assertThat(DataFileReader.accepts(dataFile)).isTrue();
-        try (DataFileReader reader = DataFileReader.open(dataFile)) {
+    @ParameterizedTest
+    @ValueSource(strings = {"kv", "kv/data.mdb", "copy.mdb"})
+    void a_database_of_either_format_has_the_same_contents_as_a_snapshot(String name) throws IOException {
+        assertThat(DataFileReader.accepts(directory.resolve(name))).isTrue();
+        try (DataFileReader reader = DataFileReader.open(directory.resolve(name))) {
             assertThat(contentsOf(reader)).hasSizeGreaterThan(100).isEqualTo(exported);
         }
     }
 
     @Test
     void the_file_of_a_running_member_is_refused() {
-        try (LmdbBackend running = LmdbBackend.open(BackendFixtures.databaseDirectory(directory), commitOnFlush())) {
-            assertThatThrownBy(() -> DataFileReader.open(dataFile))
+        try (RocksBackend running = RocksBackend.open(BackendFixtures.databaseDirectory(directory), commitOnFlush())) {
+            assertThatThrownBy(() -> DataFileReader.open(directory.resolve("kv")))
                     .hasMessage("its member is running: use 'etcdctl snapshot save', or stop the member first");
             assertThat(running.appliedIndex()).isEqualTo(43);
         }
@@ -118,6 +107,8 @@ class DataFileReaderTest {
         byte[] whole = Files.readAllBytes(dataFile);
         Files.write(dataFile, Arrays.copyOf(whole, whole.length / 2));
 
-        assertThatThrownBy(() -> DataFileReader.open(dataFile)).hasMessageStartingWith("it is truncated: it has ");
+        try (DataFileReader reader = DataFileReader.open(dataFile)) {
+            assertThatThrownBy(() -> contentsOf(reader)).hasMessageStartingWith("it is truncated: it has ");
+        }
     }
 }

@@ -1,0 +1,104 @@
+package dev.binnacle.backend;
+
+import dev.binnacle.backend.RocksFiles.Family;
+import dev.binnacle.backend.file.AppliedPosition;
+import dev.binnacle.backend.file.RecordCodec;
+import dev.binnacle.backend.file.Revision;
+import dev.binnacle.backend.file.TableEntry;
+import dev.binnacle.store.storage.StorageBackend.Table;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
+
+/** Writes that reach the database together or not at all. It keeps the count of the bytes in use. */
+final class Commit implements AutoCloseable {
+    private final RocksFiles files;
+    private final WriteBatch batch = new WriteBatch();
+    private final Map<ByteBuffer, Integer> entrySizes = new HashMap<>(); // of the table entries in this commit
+    private long usedBytes;
+    private long removedBytes;
+
+    /** @param usedBytes before this commit */
+    Commit(RocksFiles files, long usedBytes) {
+        this.files = files;
+        this.usedBytes = usedBytes;
+    }
+
+    void append(Revision at, byte[] stored) {
+        byte[] key = at.encode();
+        set(Family.RECORDS, key, stored);
+        set(Family.HEADS, key, RecordCodec.head(stored));
+        usedBytes += stored.length;
+    }
+
+    /** Removes a record of an earlier commit, if it exists. */
+    void remove(Revision at) {
+        byte[] head = files.get(Family.HEADS, at.encode());
+        if (head != null) {
+            remove(at, RecordCodec.sizeBytes(head));
+        }
+    }
+
+    /** Removes a record that exists with this size, in this commit or an earlier one. */
+    void remove(Revision at, long sizeBytes) {
+        byte[] key = at.encode();
+        set(Family.RECORDS, key, null);
+        set(Family.HEADS, key, null);
+        usedBytes -= sizeBytes;
+        removedBytes += sizeBytes;
+    }
+
+    /** @param value null to delete the entry */
+    void set(Table table, byte[] key, byte @Nullable [] value) {
+        byte[] databaseKey = RocksFiles.keyOf(table, key);
+        byte[] stored = value == null ? null : new TableEntry(key, value).encode();
+        Integer sizeBefore = entrySizes.put(ByteBuffer.wrap(databaseKey), sizeOf(stored));
+        usedBytes += sizeOf(stored) - (sizeBefore != null ? sizeBefore : sizeOf(files.get(Family.TABLES, databaseKey)));
+        set(Family.TABLES, databaseKey, stored);
+    }
+
+    private static int sizeOf(byte @Nullable [] stored) {
+        return stored == null ? 0 : stored.length;
+    }
+
+    private void set(Family family, byte[] key, byte @Nullable [] value) {
+        try {
+            if (value == null) {
+                batch.delete(files.family(family), key);
+            } else {
+                batch.put(files.family(family), key, value);
+            }
+        } catch (RocksDBException e) {
+            throw files.failed("write to", e);
+        }
+    }
+
+    long usedBytes() {
+        return usedBytes;
+    }
+
+    /** The size of the records that this commit removes. */
+    long removedBytes() {
+        return removedBytes;
+    }
+
+    /** Makes the writes visible. They are durable after the next {@link RocksFiles#flush}. */
+    StoredState finish(AppliedPosition applied, Revision lastRecord) {
+        StoredState state = new StoredState(applied, lastRecord, usedBytes);
+        set(Family.TABLES, StoredState.KEY, state.encode());
+        try {
+            files.write(batch);
+        } catch (RocksDBException e) {
+            throw files.failed("write to", e);
+        }
+        return state;
+    }
+
+    @Override
+    public void close() {
+        batch.close();
+    }
+}

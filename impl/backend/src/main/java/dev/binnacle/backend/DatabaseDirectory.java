@@ -1,0 +1,167 @@
+package dev.binnacle.backend;
+
+import dev.binnacle.backend.RocksFiles.Family;
+import dev.binnacle.backend.file.AppliedPosition;
+import dev.binnacle.backend.file.DamagedFileException;
+import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.backend.lmdb.LmdbFile;
+import dev.binnacle.store.storage.StorageBackend.Table;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The directory of a member's database. Only the holder of the {@link DatabaseLock} may change it.
+ *
+ * <pre>
+ * db-N        a directory of RocksDB; the highest number is the database
+ * unfinished  the next one, until it is complete and durable; then it is renamed
+ * data.mdb    as a file: a database of format 1, which is converted
+ *             as a directory: says that there must be a db-N, and keeps earlier releases from starting empty
+ * </pre>
+ *
+ * So after a crash at any point, the directory has either the old database or the new one.
+ */
+final class DatabaseDirectory {
+    static final String DATA_FILE = "data.mdb";
+
+    private static final Logger LOG = LoggerFactory.getLogger(DatabaseDirectory.class);
+    private static final String PREFIX = "db-";
+    private static final Pattern NUMBERED = Pattern.compile(PREFIX + "[0-9]{1,18}");
+    private static final String NOTE = """
+            The database is the directory db-N beside this one. To copy it, use 'etcdctl snapshot save' or
+            'binnacle export'. This directory keeps releases that read a file data.mdb from starting without data.
+            """;
+
+    private final Path path;
+    private final DurableFiles files;
+
+    DatabaseDirectory(Path path, DurableFiles files) {
+        this.path = path;
+        this.files = files;
+    }
+
+    Path path() {
+        return path;
+    }
+
+    Path unfinished() {
+        return path.resolve("unfinished");
+    }
+
+    /** The directory of RocksDB with the highest number. */
+    Optional<Path> newest() throws IOException {
+        return numbered().stream().max(Comparator.comparingLong(DatabaseDirectory::numberOf));
+    }
+
+    private List<Path> numbered() throws IOException {
+        try (Stream<Path> entries = Files.list(path)) {
+            return entries.filter(entry -> NUMBERED.matcher(String.valueOf(entry.getFileName()))
+                            .matches())
+                    .toList();
+        }
+    }
+
+    private static long numberOf(Path numbered) {
+        return Long.parseLong(String.valueOf(numbered.getFileName()).substring(PREFIX.length()));
+    }
+
+    /** Deletes what a crash left behind, also of earlier releases. */
+    void deleteLeftovers() throws IOException {
+        DurableFiles.deleteTree(unfinished());
+        DurableFiles.deleteAll(path, "{new.mdb*,received.mdb*,copy-*,data.mdb-lock}");
+        Optional<Path> newest = newest();
+        for (Path each : numbered()) {
+            if (!each.equals(newest.orElseThrow())) {
+                DurableFiles.deleteTree(each);
+            }
+        }
+    }
+
+    /** Converts or creates the database if necessary, and returns its directory. */
+    Path prepare(BackendConfig config) throws IOException {
+        deleteLeftovers();
+        Path dataFile = path.resolve(DATA_FILE);
+        if (Files.isRegularFile(dataFile)) {
+            convert(dataFile, config);
+            Files.delete(dataFile);
+            deleteLeftovers();
+        } else if (newest().isEmpty()) {
+            if (Files.exists(dataFile)) {
+                throw DatabaseDamagedException.of(path, "its directory " + PREFIX + "N is missing", null);
+            }
+            createEmpty(config);
+        }
+        if (!Files.exists(dataFile)) {
+            files.createDirectories(dataFile);
+            Files.writeString(dataFile.resolve("README"), NOTE);
+        }
+        return newest().orElseThrow();
+    }
+
+    private void createEmpty(BackendConfig config) throws IOException {
+        try (DatabaseBuilder builder = new DatabaseBuilder(unfinished(), config)) {
+            builder.finish(AppliedPosition.NONE);
+        }
+        acceptUnfinished();
+    }
+
+    private void convert(Path dataFile, BackendConfig config) throws IOException {
+        try (LmdbFile old = new LmdbFile(dataFile)) {
+            AppliedPosition applied = old.applied();
+            // After a crash, both can exist, and an earlier release may have used the file since. Both are states of
+            // the same log, so the later one has everything.
+            if (newest().isPresent() && appliedIndexOf(newest().orElseThrow(), config) >= applied.index()) {
+                return;
+            }
+            LOG.atInfo().addKeyValue("size-bytes", Files.size(dataFile)).log("converting the database " + dataFile);
+            try (DatabaseBuilder builder = new DatabaseBuilder(unfinished(), config)) {
+                old.readRecords(builder);
+                for (Table table : Table.values()) {
+                    old.readTable(table, builder);
+                }
+                builder.finish(applied);
+            }
+            acceptUnfinished();
+            LOG.atInfo().addKeyValue("applied-index", applied.index()).log("converted the database");
+        } catch (DamagedFileException e) {
+            throw DatabaseDamagedException.of(dataFile, String.valueOf(e.getMessage()), e);
+        } catch (DiskFullException e) {
+            throw new BackendException(
+                    "cannot convert the database " + dataFile + ", which is unchanged: the disk is full; free up to "
+                            + (Files.size(dataFile) / 1_000_000 + 1) + " MB and start again",
+                    e);
+        } finally {
+            DurableFiles.deleteTree(unfinished());
+        }
+    }
+
+    private static long appliedIndexOf(Path directory, BackendConfig config) {
+        RocksFiles converted = new RocksFiles(directory, config, RocksFiles.Mode.READ);
+        try {
+            return converted
+                    .state(converted.get(Family.TABLES, StoredState.KEY))
+                    .applied()
+                    .index();
+        } finally {
+            converted.release();
+        }
+    }
+
+    /** Makes {@link #unfinished}, which is complete, durable and closed, the database. Returns its new directory. */
+    Path acceptUnfinished() throws IOException {
+        Path next =
+                path.resolve(PREFIX + (newest().map(DatabaseDirectory::numberOf).orElse(0L) + 1));
+        files.forceDirectory(unfinished());
+        files.rename(unfinished(), next);
+        files.forceDirectory(path);
+        return next;
+    }
+}

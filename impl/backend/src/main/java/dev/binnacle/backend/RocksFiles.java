@@ -1,0 +1,219 @@
+package dev.binnacle.backend;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.binnacle.backend.file.RecordCodec;
+import dev.binnacle.backend.file.Revision;
+import dev.binnacle.backend.file.TableEntry;
+import dev.binnacle.store.storage.StorageBackend.Table;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
+import org.rocksdb.WriteBatch;
+
+/**
+ * An open directory of RocksDB. It turns RocksDB's errors into {@link DatabaseDamagedException}, {@link
+ * DiskFullException} and {@link BackendException}.
+ *
+ * <p>Using a closed handle would crash the process. So this class counts references, one of which belongs to its owner,
+ * and closes when the last one is released. Every other method needs a reference.
+ */
+final class RocksFiles {
+    /** The column families. */
+    enum Family {
+        /** The {@link StoredState}, and each {@link TableEntry} under the name of its table and its key. */
+        TABLES,
+        /** Each record under its {@link Revision}, as {@link RecordCodec} encodes it. */
+        RECORDS,
+        /** The same without the values. A start and a compaction read only these. */
+        HEADS
+    }
+
+    enum Mode {
+        CREATE,
+        WRITE,
+        READ
+    }
+
+    private final Path directory;
+    private final RocksOptions options;
+    private final List<ColumnFamilyHandle> families = new ArrayList<>();
+    private final RocksDB db;
+    private final AtomicInteger references = new AtomicInteger(1);
+    private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
+    private volatile Consumer<DatabaseDamagedException> damageObserver = damage -> {};
+
+    RocksFiles(Path directory, BackendConfig config, Mode mode) {
+        NativeLibrary.load();
+        this.directory = directory;
+        this.options = new RocksOptions(config, mode == Mode.CREATE);
+        try {
+            String path = directory.toString();
+            db = mode == Mode.READ
+                    ? RocksDB.openReadOnly(options.database, path, options.families, families)
+                    : RocksDB.open(options.database, path, options.families, families);
+        } catch (RocksDBException e) {
+            options.close();
+            // Files and column families that do not exist are invalid arguments to RocksDB.
+            boolean isIncomplete = codeOf(e) == Status.Code.InvalidArgument || codeOf(e) == Status.Code.NotFound;
+            throw isIncomplete && mode != Mode.CREATE ? damaged(String.valueOf(e.getMessage()), e) : failed("open", e);
+        }
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    RocksDB db() {
+        return db;
+    }
+
+    ColumnFamilyHandle family(Family family) {
+        return families.get(family.ordinal());
+    }
+
+    /** The observer hears of all damage before the exception is thrown. */
+    void observeDamage(Consumer<DatabaseDamagedException> observer) {
+        damageObserver = observer;
+    }
+
+    byte @Nullable [] get(Family family, byte[] key) {
+        try {
+            return db.get(family(family), key);
+        } catch (RocksDBException e) {
+            throw failed("read", e);
+        }
+    }
+
+    /** The bytes of a record whose checksum is right. */
+    byte[] verified(Revision at, byte[] stored) {
+        if (!RecordCodec.isValid(at, stored)) {
+            throw damaged("the checksum of the record at revision " + at.main() + " does not match", null);
+        }
+        return stored;
+    }
+
+    TableEntry verified(Table table, byte[] stored) {
+        TableEntry entry = TableEntry.decode(stored);
+        if (entry == null) {
+            throw damaged("the checksum of an entry in table " + table + " does not match", null);
+        }
+        return entry;
+    }
+
+    StoredState state(byte @Nullable [] stored) {
+        if (stored == null) {
+            throw damaged("the applied index is missing", null);
+        }
+        if (stored[0] != StoredState.FORMAT) {
+            throw new BackendException(
+                    "database " + directory + " has format " + stored[0] + ", but this release reads formats 1 and "
+                            + StoredState.FORMAT + "; use the release that wrote it",
+                    null);
+        }
+        return StoredState.decode(stored);
+    }
+
+    /** The keys of a table begin with this. */
+    static byte[] prefixOf(Table table) {
+        return (table.bucket() + "/").getBytes(UTF_8);
+    }
+
+    static byte[] keyOf(Table table, byte[] key) {
+        byte[] prefix = prefixOf(table);
+        byte[] shortKey = TableEntry.databaseKey(key);
+        return ByteBuffer.allocate(prefix.length + shortKey.length)
+                .put(prefix)
+                .put(shortKey)
+                .array();
+    }
+
+    void write(WriteBatch batch) throws RocksDBException {
+        db.write(options.write, batch);
+    }
+
+    /** Makes all earlier writes durable, in all column families at once. */
+    void flush() {
+        try (FlushOptions flush = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
+            db.flush(flush, families);
+        } catch (RocksDBException e) {
+            throw failed("write to", e);
+        }
+    }
+
+    /** The size of the files with data. */
+    long fileBytes() {
+        try {
+            return db.getAggregatedLongProperty("rocksdb.live-sst-files-size");
+        } catch (RocksDBException e) {
+            throw failed("read", e);
+        }
+    }
+
+    /** @param action what could not be done, as in "cannot read database" */
+    RuntimeException failed(String action, RocksDBException cause) {
+        String reason = String.valueOf(cause.getMessage());
+        String message = "cannot " + action + " database " + directory + ": " + reason;
+        if (reason.contains("No space left") || reason.contains("Disk quota exceeded")) {
+            return new DiskFullException(message, cause);
+        }
+        boolean isUnreadable = reason.contains("No such file")
+                || (reason.contains("While pread") && reason.contains("Input/output error"));
+        if (isUnreadable || codeOf(cause) == Status.Code.Corruption) {
+            return damaged(reason, cause);
+        }
+        return new BackendException(
+                message + "; check the disk and the permissions of the files, then restart the member", cause);
+    }
+
+    private static Status.Code codeOf(RocksDBException exception) {
+        Status status = exception.getStatus();
+        return status == null ? Status.Code.Undefined : status.getCode();
+    }
+
+    DatabaseDamagedException damaged(String what, @Nullable Throwable cause) {
+        DatabaseDamagedException damage = DatabaseDamagedException.of(directory, what, cause);
+        damageObserver.accept(damage);
+        return damage;
+    }
+
+    boolean tryAcquire() {
+        return references.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
+    }
+
+    void acquire() {
+        if (!tryAcquire()) {
+            throw new IllegalStateException("the backend is closed");
+        }
+    }
+
+    /** Writes that are not flushed are lost with the last reference. */
+    void release() {
+        if (references.decrementAndGet() == 0) {
+            families.forEach(ColumnFamilyHandle::close);
+            db.close();
+            options.close();
+            closed.complete(true);
+        }
+    }
+
+    /** References beside that of the owner. */
+    int readerCount() {
+        return Math.max(0, references.get() - 1);
+    }
+
+    /** Completes when the last reference is released. */
+    CompletableFuture<Boolean> closed() {
+        return closed;
+    }
+}

@@ -1,0 +1,99 @@
+package dev.binnacle.backend.file;
+
+import dev.binnacle.store.MvccKeyValue;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.zip.CRC32C;
+
+/**
+ * The bytes of a record, in the database and in snapshots. Big-endian:
+ *
+ * <pre>
+ * crc32c:4 | createRevision:8 | version:8 | lease:8 | sizeBytes:4 | keySizeBytes:4 | key | value
+ * </pre>
+ *
+ * The checksum covers the revision and all bytes after the checksum, and travels with the record from member to member.
+ * The mod revision equals the main revision and is not stored. The <i>head</i> of a record is all but its value; the
+ * methods that read a single field accept a head.
+ */
+public final class RecordCodec {
+    /** What the slices of a snapshot can hold. */
+    public static final int SIZE_BYTES_MAX = 2000 * 0xFFFF;
+
+    private static final int CREATE_REVISION_OFFSET = Integer.BYTES;
+    private static final int VERSION_OFFSET = CREATE_REVISION_OFFSET + Long.BYTES;
+    private static final int LEASE_OFFSET = VERSION_OFFSET + Long.BYTES;
+    private static final int SIZE_OFFSET = LEASE_OFFSET + Long.BYTES;
+    private static final int KEY_SIZE_OFFSET = SIZE_OFFSET + Integer.BYTES;
+    public static final int KEY_OFFSET = KEY_SIZE_OFFSET + Integer.BYTES;
+
+    private RecordCodec() {}
+
+    public static long sizeBytes(MvccKeyValue record) {
+        return (long) KEY_OFFSET + record.key().length + record.value().length;
+    }
+
+    public static byte[] encode(Revision at, MvccKeyValue record) {
+        int sizeBytes = Math.toIntExact(sizeBytes(record));
+        ByteBuffer stored = ByteBuffer.allocate(sizeBytes)
+                .putInt(0)
+                .putLong(record.createRevision())
+                .putLong(record.version())
+                .putLong(record.lease())
+                .putInt(sizeBytes)
+                .putInt(record.key().length)
+                .put(record.key())
+                .put(record.value());
+        return stored.putInt(0, checksum(at, stored.array())).array();
+    }
+
+    /** Whether the sizes and the checksum are those of a record of this revision. */
+    public static boolean isValid(Revision at, byte[] stored) {
+        return stored.length >= KEY_OFFSET
+                && sizeBytes(stored) == stored.length
+                && keyEnd(stored) >= KEY_OFFSET
+                && keyEnd(stored) <= stored.length
+                && ByteBuffer.wrap(stored).getInt(0) == checksum(at, stored);
+    }
+
+    private static int checksum(Revision at, byte[] stored) {
+        CRC32C crc = new CRC32C();
+        crc.update(at.encode());
+        crc.update(stored, Integer.BYTES, stored.length - Integer.BYTES);
+        return (int) crc.getValue();
+    }
+
+    public static MvccKeyValue decode(Revision at, byte[] stored) {
+        byte[] value = Arrays.copyOfRange(stored, keyEnd(stored), stored.length);
+        return new MvccKeyValue(key(stored), createRevision(stored), at.main(), version(stored), value, lease(stored));
+    }
+
+    public static byte[] head(byte[] stored) {
+        return Arrays.copyOf(stored, keyEnd(stored));
+    }
+
+    public static byte[] key(byte[] head) {
+        return Arrays.copyOfRange(head, KEY_OFFSET, keyEnd(head));
+    }
+
+    public static long createRevision(byte[] head) {
+        return ByteBuffer.wrap(head).getLong(CREATE_REVISION_OFFSET);
+    }
+
+    public static long version(byte[] head) {
+        return ByteBuffer.wrap(head).getLong(VERSION_OFFSET);
+    }
+
+    public static long lease(byte[] head) {
+        return ByteBuffer.wrap(head).getLong(LEASE_OFFSET);
+    }
+
+    /** The size of the whole record. */
+    public static int sizeBytes(byte[] head) {
+        return ByteBuffer.wrap(head).getInt(SIZE_OFFSET);
+    }
+
+    private static int keyEnd(byte[] head) {
+        return KEY_OFFSET + ByteBuffer.wrap(head).getInt(KEY_SIZE_OFFSET);
+    }
+}

@@ -1,0 +1,164 @@
+package dev.binnacle.backend;
+
+import static dev.binnacle.backend.BackendFixtures.bytes;
+import static dev.binnacle.backend.BackendFixtures.commitOnFlush;
+import static dev.binnacle.backend.BackendFixtures.contentsOf;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.binnacle.backend.file.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Damaged files cause one type of exception, and never wrong data or the end of the process. */
+class DamageTest {
+    private static final long SEED = 11;
+    private static final int ENTRY_COUNT = 200;
+
+    @TempDir
+    Path directory;
+
+    private Path database;
+    private int copyCount;
+
+    private interface Damage {
+        void applyTo(Path file) throws IOException;
+    }
+
+    @BeforeEach
+    void write_a_database() {
+        database = directory.resolve("kv");
+        try (RocksBackend backend = RocksBackend.open(database, commitOnFlush())) {
+            for (int index = 1; index <= ENTRY_COUNT; index++) {
+                BackendFixtures.applyEntry(backend, index);
+            }
+        }
+        RocksBackend.open(database, commitOnFlush()).close(); // leaves a manifest with only the last state
+    }
+
+    /** The files that RocksDB reads, relative to the database, the largest first. */
+    private List<Path> files() throws IOException {
+        try (Stream<Path> files = Files.list(database.resolve("db-1"))) {
+            return files.filter(file -> file.toString().matches(".*(\\.sst|CURRENT|MANIFEST-\\d+)"))
+                    .sorted(Comparator.comparingLong(file -> -file.toFile().length()))
+                    .map(database::relativize)
+                    .toList();
+        }
+    }
+
+    /** Returns whether the damage was reported; if not, it must have no effect. */
+    private boolean isReported(Path file, Damage damage) throws IOException {
+        Path copy = BackendFixtures.copyTree(database, directory.resolve("copy-" + copyCount++));
+        damage.applyTo(copy.resolve(file));
+        try (RocksBackend backend = RocksBackend.open(copy, commitOnFlush())) {
+            assertThat(contentsOf(backend))
+                    .as("after damage to " + file)
+                    .isEqualTo(BackendFixtures.contentsAfter(ENTRY_COUNT));
+            return false;
+        } catch (DatabaseDamagedException e) {
+            assertThat(e).hasMessageContaining(copy.toString()).hasMessageContaining("restore a backup");
+            return true;
+        }
+    }
+
+    private static void flip(Path file, double position) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[(int) (position * bytes.length)] ^= 4;
+        Files.write(file, bytes);
+    }
+
+    private static void truncate(Path file, double share) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        Files.write(file, Arrays.copyOf(bytes, (int) (share * bytes.length)));
+    }
+
+    @Test
+    void every_missing_or_truncated_file_is_reported() throws IOException {
+        assertThat(files()).hasSizeGreaterThan(4);
+        for (Path file : files()) {
+            assertThat(isReported(file, Files::delete)).as("missing " + file).isTrue();
+            assertThat(isReported(file, damaged -> truncate(damaged, 0)))
+                    .as("empty " + file)
+                    .isTrue();
+            assertThat(isReported(file, damaged -> truncate(damaged, 0.5)))
+                    .as("half of " + file)
+                    .isTrue();
+        }
+        assertThat(isReported(Path.of("db-1"), DurableFiles::deleteTree)).isTrue();
+    }
+
+    @Test
+    void a_flipped_bit_is_reported_or_harmless() throws IOException {
+        Random random = new Random(SEED);
+        int flipCount = 0;
+        int reportedCount = 0;
+        for (Path file : files()) {
+            for (int flip = 0; flip < 8; flip++, flipCount++) {
+                double position = random.nextDouble();
+                reportedCount += isReported(file, damaged -> flip(damaged, position)) ? 1 : 0;
+            }
+        }
+        assertThat(reportedCount).isGreaterThan(flipCount / 2);
+    }
+
+    @Test
+    void a_read_of_a_damaged_record_fails_the_backend_and_no_copy_gets_past_it() throws IOException {
+        flip(database.resolve(files().get(0)), 0.3);
+
+        try (RocksBackend backend = RocksBackend.open(database, commitOnFlush());
+                CopyStream copy = backend.openSnapshot(bytes("members")).join()) {
+            assertThatThrownBy(copy::readAllBytes).hasMessageContaining("is damaged");
+            assertThatThrownBy(copy::readAllBytes).hasMessageContaining("is damaged");
+            assertThatThrownBy(() -> {
+                        for (int main = 1; main <= ENTRY_COUNT; main++) {
+                            for (int sub = 0; sub < 4; sub++) {
+                                backend.read(main, sub);
+                            }
+                        }
+                    })
+                    .isInstanceOf(DatabaseDamagedException.class);
+            assertThat(backend.failure().toCompletableFuture().getNow(null))
+                    .isInstanceOf(DatabaseDamagedException.class);
+            assertThatThrownBy(() -> backend.markApplied(999, 1)).isInstanceOf(DatabaseDamagedException.class);
+        }
+    }
+
+    @Test
+    void the_check_of_the_files_finds_damage_that_nobody_reads() throws IOException {
+        List<Damage> damages = List.of(file -> flip(file, 0.3), file -> truncate(file, 0.5), Files::delete);
+        for (Damage damage : damages) {
+            assertFoundByCheck(files().get(0), damage);
+        }
+        assertFoundByCheck(Path.of("db-1/CURRENT"), Files::delete);
+    }
+
+    private void assertFoundByCheck(Path file, Damage damage) throws IOException {
+        Path copy = BackendFixtures.copyTree(database, directory.resolve("copy-" + copyCount++));
+        Database open = new Database(copy, commitOnFlush(), DurableFiles.DISK);
+        try {
+            checkAll(open);
+            damage.applyTo(copy.resolve(file));
+
+            assertThatThrownBy(() -> checkAll(open)).isInstanceOf(DatabaseDamagedException.class);
+            assertThat(open.failure().getNow(null)).isInstanceOf(DatabaseDamagedException.class);
+        } finally {
+            open.close();
+        }
+    }
+
+    private static void checkAll(Database open) {
+        FileCheck check = new FileCheck(open.files());
+        do {
+            check.checkNext();
+        } while (!check.isBetweenPasses());
+    }
+}

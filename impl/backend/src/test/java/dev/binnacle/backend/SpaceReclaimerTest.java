@@ -1,0 +1,83 @@
+package dev.binnacle.backend;
+
+import static dev.binnacle.backend.BackendFixtures.commitOnFlush;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.store.MvccKeyValue;
+import java.nio.file.Path;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SpaceReclaimerTest {
+    private static final int VALUE_BYTES = 4_000;
+
+    @TempDir
+    Path directory;
+
+    private final Random random = new Random(1);
+    private Database database;
+    private RocksBackend backend;
+
+    @BeforeEach
+    void open() {
+        database = new Database(directory, commitOnFlush(), DurableFiles.DISK);
+        backend = RocksBackend.open(commitOnFlush(), database);
+    }
+
+    @AfterEach
+    void close() {
+        backend.close();
+    }
+
+    private void appendRandom(long main) {
+        byte[] value = new byte[VALUE_BYTES];
+        random.nextBytes(value);
+        backend.append(main, 0, new MvccKeyValue(new byte[] {1}, 1, main, main, value, 0));
+        backend.markApplied(main, 1);
+    }
+
+    private void reclaim() {
+        try (SpaceReclaimer reclaimer =
+                new SpaceReclaimer(database.files(), () -> backend.size().usedBytes())) {
+            reclaimer.reclaimIfWorthIt(0);
+        }
+    }
+
+    @Test
+    void an_idle_store_returns_the_space_of_removed_records() {
+        for (int main = 1; main <= 1_000; main++) {
+            appendRandom(main);
+        }
+        backend.flush();
+        assertThat(backend.size().fileBytes()).isGreaterThan(1_000L * VALUE_BYTES);
+        for (int main = 1; main <= 1_000; main++) {
+            if (main % 3 != 0) {
+                backend.remove(main, 0);
+            }
+        }
+        backend.markApplied(1_000, 1);
+        backend.flush();
+
+        reclaim();
+
+        assertThat(database.files().fileBytes()).isLessThan(400L * VALUE_BYTES);
+        assertThat(BackendFixtures.records(backend, 0, 1_000)).hasSize(333);
+    }
+
+    @Test
+    void the_small_files_of_a_store_with_few_writes_are_merged() {
+        for (int main = 1; main <= 60; main++) {
+            appendRandom(main);
+            backend.flush();
+        }
+
+        reclaim();
+
+        assertThat(database.files().db().getLiveFilesMetaData()).hasSizeLessThan(20);
+        assertThat(BackendFixtures.records(backend, 0, 1_000)).hasSize(60);
+    }
+}
