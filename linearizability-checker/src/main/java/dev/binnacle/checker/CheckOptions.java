@@ -1,14 +1,18 @@
 package dev.binnacle.checker;
 
+import dev.binnacle.checker.cycles.ConsistencyModel;
 import dev.binnacle.checker.search.Progress;
 import dev.binnacle.checker.search.Reductions;
+import java.time.Duration;
 
 /**
- * What a history is checked against, the limits of the check, and how it searches.
+ * What a history is checked against, and the limits of the check. Start with {@link #defaults} and use the methods that
+ * begin with {@code with}; the components are the form in which the search reads them. An option that cannot apply to a
+ * history makes the check throw {@link IllegalArgumentException}.
  *
- * @param timeLimitNs nanoseconds from the start of the check
- * @param frontierBytesMax memory for the configurations of all threads, in addition to the history
- * @param reductions the optimizations of the search; tests disable some
+ * @param timeLimitNs see {@link #withTimeLimit}
+ * @param frontierBytesMax see {@link #withMemoryLimitBytes}
+ * @param reductions the optimizations of the search; only the checker's own tests disable some
  * @param progress receives the number of processed events
  */
 public record CheckOptions(
@@ -39,12 +43,29 @@ public record CheckOptions(
                 60 * SECOND_NS, Runtime.getRuntime().maxMemory() / 3, 1, Reductions.all(), Progress.NONE);
     }
 
-    public CheckOptions withTimeLimitNs(long limitNs) {
+    /** Limits the duration of the check, after which the verdict is {@link Verdict#UNDECIDED}. */
+    public CheckOptions withTimeLimit(Duration limit) {
+        long limitNs = limit.compareTo(Duration.ofNanos(Long.MAX_VALUE)) > 0 ? Long.MAX_VALUE : limit.toNanos();
         return new CheckOptions(limitNs, frontierBytesMax, threads, reductions, progress, expectation);
     }
 
-    public CheckOptions withFrontierBytesMax(long bytes) {
+    /** @deprecated use {@link #withTimeLimit} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public CheckOptions withTimeLimitNs(long limitNs) {
+        return withTimeLimit(Duration.ofNanos(limitNs));
+    }
+
+    /** Limits the memory that the search takes in addition to the history. */
+    public CheckOptions withMemoryLimitBytes(long bytes) {
         return new CheckOptions(timeLimitNs, bytes, threads, reductions, progress, expectation);
+    }
+
+    /** @deprecated use {@link #withMemoryLimitBytes} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public CheckOptions withFrontierBytesMax(long bytes) {
+        return withMemoryLimitBytes(bytes);
     }
 
     public CheckOptions withThreads(int count) {
@@ -65,16 +86,30 @@ public record CheckOptions(
 
     /** Names the model instead of inferring it; {@code binnacle check --models} lists them. */
     public CheckOptions withModel(String model) {
-        return withExpectation(new Expectation(model, expectation.initial(), expectation.consistency()));
+        return withExpectation(new Expectation(
+                model, expectation.initial(), expectation.consistency(), expectation.countsReadsOfNil()));
     }
 
     /** Names the value that registers start with. */
     public CheckOptions withInitial(Object initial) {
-        return withExpectation(new Expectation(expectation.model(), initial, expectation.consistency()));
+        return withExpectation(new Expectation(
+                expectation.model(), initial, expectation.consistency(), expectation.countsReadsOfNil()));
     }
 
     /** Names the consistency model that transactions must satisfy, for example {@code snapshot-isolation}. */
     public CheckOptions withConsistency(String consistency) {
-        return withExpectation(new Expectation(expectation.model(), expectation.initial(), consistency));
+        return withExpectation(new Expectation(
+                expectation.model(), expectation.initial(), consistency, expectation.countsReadsOfNil()));
+    }
+
+    /** Sets the consistency model that transactions must satisfy. */
+    public CheckOptions withConsistency(ConsistencyModel consistency) {
+        return withConsistency(consistency.toString());
+    }
+
+    /** Makes a read of nil in a history of Jepsen say that the register was absent, instead of matching every value. */
+    public CheckOptions withReadsOfNilCounted() {
+        return withExpectation(
+                new Expectation(expectation.model(), expectation.initial(), expectation.consistency(), true));
     }
 }

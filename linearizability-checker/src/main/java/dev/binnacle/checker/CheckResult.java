@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The result of {@link Checker#check}: the verdict, and what explains it. */
+@SuppressWarnings("deprecation") // the implementation has the earlier name of this interface
 public sealed interface CheckResult<S> permits Judgement {
     History history();
 
@@ -32,6 +33,11 @@ public sealed interface CheckResult<S> permits Judgement {
             worst = worst.worse(verdictOf(part));
         }
         return worst;
+    }
+
+    /** Whether the history is linearizable. An undecided result is not valid. */
+    default boolean isValid() {
+        return verdict() == Verdict.LINEARIZABLE;
     }
 
     private static Verdict verdictOf(PartVerdict part) {

@@ -6,7 +6,12 @@ import dev.binnacle.checker.search.SplitHistory;
 import dev.binnacle.history.History;
 import java.util.List;
 
-/** The only implementation of {@link CheckResult}, under the name that the interface had first; new code names the interface. */
+/**
+ * An earlier name, kept for programs that use it.
+ *
+ * @deprecated use {@link CheckResult}, which has no other implementation
+ */
+@Deprecated
 public record Judgement<S>(
         History history,
         Specification<S> specification,

@@ -43,6 +43,7 @@ final class ParallelCheck<S> {
         this.budget = budget;
     }
 
+    @SuppressWarnings("deprecation") // the only implementation of CheckResult
     Judgement<S> run() {
         Specification<S> tailored = specification.tailoredTo(history);
         SplitHistory<S> split = SplitHistory.of(tailored.distinguish(history), tailored);

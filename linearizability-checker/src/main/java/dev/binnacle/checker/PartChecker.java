@@ -12,6 +12,7 @@ import dev.binnacle.checker.search.Progress;
 import dev.binnacle.checker.search.Reductions;
 import dev.binnacle.checker.search.SearchResult;
 import dev.binnacle.checker.search.SplitHistory;
+import dev.binnacle.history.History;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,9 @@ final class PartChecker {
             return new PartVerdict.Violation(partIndex, operationAt(part, violation.event()));
         }
         SearchResult.Undecided undecided = (SearchResult.Undecided) result;
-        int reached = part.events().length == 0 ? -1 : operationAt(part, undecided.event());
+        int reached = part.events().length == 0
+                ? -1
+                : operationAt(part, Math.min(undecided.event(), part.events().length - 1));
         return new PartVerdict.Undecided(partIndex, undecided.cause(), reached);
     }
 
@@ -71,6 +74,6 @@ final class PartChecker {
     }
 
     private static int operationAt(CompiledPart part, int event) {
-        return part.operations().ids()[part.events()[event] >> 1];
+        return part.operations().ids()[History.operationOf(part.events()[event])];
     }
 }

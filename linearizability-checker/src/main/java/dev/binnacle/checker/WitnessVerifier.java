@@ -43,7 +43,7 @@ public final class WitnessVerifier<S> {
         Arrays.fill(positionOfReturn, Integer.MAX_VALUE);
         for (int position = 0; position < history.eventCount(); position++) {
             int event = history.event(position);
-            ((event & 1) == 0 ? positionOfCall : positionOfReturn)[event >> 1] = position;
+            (History.isReturn(event) ? positionOfReturn : positionOfCall)[History.operationOf(event)] = position;
         }
     }
 

@@ -41,10 +41,10 @@ final class EventPlaces {
         ordered.indexes = new int[indexes.length == 0 ? 0 : 2 * operations.length];
         for (int number = 0; number < operations.length; number++) {
             for (int side = 0; side < 2; side++) {
-                int event = (operations[number] << 1) | side;
-                ordered.lines[(number << 1) | side] = line(event);
+                int event = History.eventOf(operations[number], side == 1);
+                ordered.lines[History.eventOf(number, side == 1)] = line(event);
                 if (indexes.length > 0) {
-                    ordered.indexes[(number << 1) | side] = index(event) + 1;
+                    ordered.indexes[History.eventOf(number, side == 1)] = index(event) + 1;
                 }
             }
         }

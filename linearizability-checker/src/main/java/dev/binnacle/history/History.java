@@ -2,15 +2,19 @@ package dev.binnacle.history;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A history in columns: about 40 bytes for each operation and one {@link Shape} for equal ones. Operations are numbered in the
  * order of their calls.
  *
- * <p>{@code events} holds the real-time order, the only order that linearizability depends on: {@code operation << 1} for a
- * call, {@code operation << 1 | 1} for a return. An operation of unknown outcome has no return. Where a call and a return have
+ * <p>{@code events} holds the real-time order, the only order that linearizability depends on: a call or a return in each
+ * number. An operation of unknown outcome has no return. Where a call and a return have
  * the same time, the call comes first: the two operations then count as concurrent, which is the weaker assumption.
  */
 public final class History {
@@ -23,6 +27,7 @@ public final class History {
     private final HistorySource source;
     private final EventPlaces places;
     private final String[] clientNames;
+    private @Nullable History withReadsOfNil; // set once, by the reader that leaves them out
 
     History(
             HistoryColumns columns,
@@ -72,12 +77,12 @@ public final class History {
 
     /** The line of the file with the call or the return of an operation; 0 if it is not known. */
     public int line(int operation, boolean isReturn) {
-        return places.line((operation << 1) | (isReturn ? 1 : 0));
+        return places.line(eventOf(operation, isReturn));
     }
 
     /** The {@code :index} of the call or the return in the file; -1 if it has none. */
     public int index(int operation, boolean isReturn) {
-        return places.index((operation << 1) | (isReturn ? 1 : 0));
+        return places.index(eventOf(operation, isReturn));
     }
 
     /**
@@ -104,13 +109,41 @@ public final class History {
         int[] kept = new int[Math.min(events.length, 2 * operations.length)];
         int count = 0;
         for (int event : events) {
-            int number = numberAfter[event >> 1];
+            int number = numberAfter[operationOf(event)];
             if (number >= 0) {
-                kept[count++] = (number << 1) | (event & 1);
+                kept[count++] = eventOf(number, isReturn(event));
             }
         }
         return new History(
                 selected, Arrays.copyOf(kept, count), shapes, source, places.inOrder(operations), clientNames);
+    }
+
+    /** Returns the history without the reads that returned nil, which {@link #withReadsOfNil} brings back. */
+    History withoutReadsOfNil() {
+        int[] kept = new int[size()];
+        int count = 0;
+        for (int operation = 0; operation < kept.length; operation++) {
+            Shape shape = shape(operation);
+            if (shape.result() != Nil.NIL
+                    || shape.outcome() != Outcome.OK
+                    || !shape.function().equals("read")) {
+                kept[count++] = operation;
+            }
+        }
+        if (count == size()) {
+            return this;
+        }
+        History without = select(Arrays.copyOf(kept, count));
+        without.withReadsOfNil = this;
+        return without;
+    }
+
+    /**
+     * Returns the history with the reads that returned nil. The readers of Jepsen's formats leave them out, because in a
+     * test of registers such a read matches every value, as in knossos.
+     */
+    public History withReadsOfNil() {
+        return withReadsOfNil == null ? this : withReadsOfNil;
     }
 
     /** Returns the same history with another call or result of one operation. */
@@ -175,9 +208,37 @@ public final class History {
         return events.length;
     }
 
-    /** {@code operation << 1}, plus one for a return. */
+    /** Returns an event, which {@link #operationOf} and {@link #isReturn} take apart. */
     public int event(int position) {
         return events[position];
+    }
+
+    /** Returns the event for the call or the return of an operation. */
+    public static int eventOf(int operation, boolean isReturn) {
+        return operation << 1 | (isReturn ? 1 : 0);
+    }
+
+    /** Returns the operation that an event belongs to. */
+    public static int operationOf(int event) {
+        return event >> 1;
+    }
+
+    /** Whether an event is a return and not a call. */
+    public static boolean isReturn(int event) {
+        return (event & 1) != 0;
+    }
+
+    /** Returns the operations of each key in the order of calls, with the keys in the order of their first calls. */
+    public List<int[]> operationsByKey() {
+        Map<Object, IntStream.Builder> byKey = new LinkedHashMap<>();
+        for (int operation = 0; operation < size(); operation++) {
+            Object key = shape(operation).key();
+            byKey.computeIfAbsent(
+                            key instanceof Integer number ? (Object) number.longValue() : key,
+                            each -> IntStream.builder())
+                    .add(operation);
+        }
+        return byKey.values().stream().map(each -> each.build().toArray()).toList();
     }
 
     public Operation operation(int id) {

@@ -1,6 +1,7 @@
 package dev.binnacle.history;
 
 import dev.binnacle.history.input.Numbers;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -31,9 +32,9 @@ public final class HistoryBuilder {
     private EventPlaces places = EventPlaces.NONE;
     private @Nullable Map<Object, Integer> namedClients; // those whose name is not a small whole number
 
-    /** Changes a recorded shape to what it means, or to {@code null} if operations of this shape carry no information. */
+    /** Changes a recorded shape to what it means. */
     interface ShapeChange {
-        @Nullable
+        /** @throws IllegalArgumentException if it has no meaning */
         Shape change(Shape recorded);
     }
 
@@ -76,7 +77,7 @@ public final class HistoryBuilder {
         if (places == EventPlaces.NONE) {
             places = new EventPlaces();
         }
-        places.set((operation << 1) | (isReturn ? 1 : 0), line, index);
+        places.set(History.eventOf(operation, isReturn), line, index);
     }
 
     public int size() {
@@ -87,7 +88,7 @@ public final class HistoryBuilder {
     public int invoke(int client, long atNs, String function, Object key, Object argument) {
         int operation = addRow(client, atNs, Operation.NEVER);
         openCalls.put(operation, new Shape(function, key, argument, Nil.NIL, Outcome.UNKNOWN));
-        addEvent(operation << 1);
+        addEvent(History.eventOf(operation, false));
         return operation;
     }
 
@@ -97,7 +98,7 @@ public final class HistoryBuilder {
         shapeOf[operation] = intern(new Shape(call.function(), call.key(), call.argument(), result, outcome));
         if (outcome != Outcome.UNKNOWN) {
             returnNs[operation] = atNs;
-            addEvent((operation << 1) | 1);
+            addEvent(History.eventOf(operation, true));
         }
     }
 
@@ -123,16 +124,14 @@ public final class HistoryBuilder {
     }
 
     /** Changes all shapes recorded so far. */
-    void changeShapes(ShapeChange change) {
+    void changeShapes(Path file, ShapeChange change) throws MalformedHistoryException {
         closeOpenCalls();
-        int[] indexAfter = new int[shapes.size()];
-        for (int index = 0; index < indexAfter.length; index++) {
-            Shape changed = change.change(shapes.get(index));
-            indexAfter[index] = changed == null ? -1 : index;
-            shapes.set(index, changed == null ? shapes.get(index) : changed);
-        }
-        for (int operation = 0; operation < size; operation++) {
-            shapeOf[operation] = shapeOf[operation] < 0 ? -1 : indexAfter[shapeOf[operation]];
+        try {
+            for (int index = 0; index < shapes.size(); index++) {
+                shapes.set(index, change.change(shapes.get(index)));
+            }
+        } catch (IllegalArgumentException e) {
+            throw new MalformedHistoryException(file, 0, String.valueOf(e.getMessage()));
         }
         indexOfShape.clear();
     }
@@ -164,9 +163,9 @@ public final class HistoryBuilder {
         int[] keptEvents = new int[eventCount];
         int keptEventCount = 0;
         for (int position = 0; position < eventCount; position++) {
-            int operation = renumbered[events[position] >> 1];
+            int operation = renumbered[History.operationOf(events[position])];
             if (operation >= 0) {
-                keptEvents[keptEventCount++] = (operation << 1) | (events[position] & 1);
+                keptEvents[keptEventCount++] = History.eventOf(operation, History.isReturn(events[position]));
             }
         }
         return new History(
@@ -191,10 +190,10 @@ public final class HistoryBuilder {
         for (int rank : byReturn) {
             long returnAt = returns[rank];
             while (nextCall < size && (callNs[byCall[nextCall]] <= returnAt || nextCall <= rank)) {
-                merged[count++] = nextCall++ << 1;
+                merged[count++] = History.eventOf(nextCall++, false);
             }
             if (returnAt != Operation.NEVER) {
-                merged[count++] = (rank << 1) | 1;
+                merged[count++] = History.eventOf(rank, true);
             }
         }
         return new History(

@@ -12,15 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the events of a Jepsen history, whatever it was written in: maps with {@code :process}, {@code :type}, {@code :f} and
- * {@code :value}. {@code :fail} means that the operation did not happen, {@code :info} that its outcome is unknown, and a read of
- * {@code nil} matches any state (as in knossos). Events of the nemesis are skipped, and so is everything that is not an event.
- *
- * <p>{@code jepsen.independent} writes each value as a tuple {@code [key value]}. A pair may also be an ordinary value; the calls
- * decide it, because only a tuple can have a key and no value: {@code [key nil]}.
+ * {@code :value}. {@code :fail} means that the operation did not happen, {@code :info} that its outcome is unknown. Events of the nemesis are skipped, and so is everything that is not an event.
  */
-final class JepsenEvents implements HistoryBuilder.ShapeChange {
-    private static final Set<String> FUNCTIONS_WITH_ARGUMENT =
-            Set.of("write", "add", "enqueue", "put", "append", "insert", "transfer", "set");
+final class JepsenEvents {
     /** Those of the models. */
     private static final Set<String> FUNCTIONS = Set.of(
             "read",
@@ -49,6 +43,7 @@ final class JepsenEvents implements HistoryBuilder.ShapeChange {
             "keepalive",
             "expire",
             "alive",
+            "drain",
             "read-init");
 
     private static final Set<String> MICRO_OPERATIONS = Set.of("append", "r", "w", "read", "write");
@@ -58,7 +53,7 @@ final class JepsenEvents implements HistoryBuilder.ShapeChange {
     private final OpenCalls calls = new OpenCalls(builder);
     private boolean hasKeys; // a field :key, as in porcupine's key-value histories
     private boolean hasKeyValueFunctions;
-    private boolean isIndependent;
+    private final JepsenValues values = new JepsenValues();
     private boolean hasClock;
     private boolean hasUnusualNames; // of fields: with a namespace, or in another letter case
     private int nemesisEvents;
@@ -98,7 +93,10 @@ final class JepsenEvents implements HistoryBuilder.ShapeChange {
         builder.locate(call.operation(), !isCall, line, index == null ? -1 : index);
         switch (type) {
             case "invoke" -> {}
-            case "ok" -> builder.complete(call.operation(), timeNs, Outcome.OK, field(event, "value"));
+            case "ok" -> {
+                values.noteResult(call.function(), field(event, "value"));
+                builder.complete(call.operation(), timeNs, Outcome.OK, field(event, "value"));
+            }
             case "fail" -> completeFailed(call, timeNs);
             case "info" -> builder.complete(call.operation(), timeNs, Outcome.UNKNOWN, Nil.NIL);
             default -> throw new IOException("unknown :type '" + type + "'; there are :invoke :ok :fail :info");
@@ -111,7 +109,7 @@ final class JepsenEvents implements HistoryBuilder.ShapeChange {
         String function = function(field(event, "f"), value);
         hasKeys |= key != Nil.NIL;
         hasKeyValueFunctions |= function.equals("get") || function.equals("append") || function.equals("put");
-        isIndependent |= isTupleWithoutValue(function, value);
+        values.noteCall(function, value);
         return calls.invoke(client, timeNs, new OpenCalls.Call(0, function, value), key);
     }
 
@@ -139,18 +137,6 @@ final class JepsenEvents implements HistoryBuilder.ShapeChange {
         return FUNCTIONS.contains(plain) ? plain : name;
     }
 
-    private static boolean isTupleWithoutValue(String function, Object value) {
-        if (!(value instanceof List<?> pair) || pair.size() != 2) {
-            return false;
-        }
-        Object second = pair.get(1);
-        return switch (function) {
-            case "txn" -> !(pair.get(0) instanceof List) && second instanceof List;
-            case "cas" -> second instanceof List<?> change && change.size() == 2;
-            default -> second == Nil.NIL && !FUNCTIONS_WITH_ARGUMENT.contains(function);
-        };
-    }
-
     /** A failed transaction is kept, because no read may return its writes. Other failures carry no information. */
     private void completeFailed(OpenCalls.Call call, long timeNs) {
         if (call.function().equals("txn")) {
@@ -158,34 +144,6 @@ final class JepsenEvents implements HistoryBuilder.ShapeChange {
         } else {
             builder.drop(call.operation());
         }
-    }
-
-    /** From the recorded values to the key, the argument and the result. */
-    @Override
-    public @Nullable Shape change(Shape recorded) {
-        Object key = recorded.key();
-        Object argument = recorded.argument();
-        Object result = recorded.result();
-        if (isIndependent && argument instanceof List<?> tuple && tuple.size() == 2) {
-            key = tuple.get(0);
-            argument = tuple.get(1);
-            boolean isTuple = result instanceof List<?> pair
-                    && pair.size() == 2
-                    && pair.get(0).equals(key);
-            result = isTuple ? ((List<?>) result).get(1) : result;
-        }
-        boolean isRead = recorded.function().equals("read");
-        if (isRead && recorded.outcome() == Outcome.OK && result == Nil.NIL && !hasKeys) {
-            return null;
-        }
-        boolean isEcho = !isRead && !recorded.function().equals("txn") && result.equals(argument);
-        boolean hasNoArgument = (isRead || recorded.function().equals("get")) && !(argument instanceof List);
-        return new Shape(
-                recorded.function(),
-                key,
-                hasNoArgument ? Nil.NIL : argument,
-                isEcho ? Nil.NIL : result,
-                recorded.outcome());
     }
 
     /**
@@ -197,10 +155,11 @@ final class JepsenEvents implements HistoryBuilder.ShapeChange {
         if (builder.size() == 0) {
             throw new MalformedHistoryException(file, 0, describeContent(file));
         }
-        builder.changeShapes(this);
+        builder.changeShapes(file, values);
         HistorySource source = HistorySource.of(file.toString(), hasKeys ? "porcupine-kv" : format)
                 .withClock(hasClock);
-        return builder.build(hasKeys && hasKeyValueFunctions ? source.withModel("key-value") : source);
+        History history = builder.build(hasKeys && hasKeyValueFunctions ? source.withModel("key-value") : source);
+        return hasKeys ? history : history.withoutReadsOfNil();
     }
 
     private String describeContent(Path file) {

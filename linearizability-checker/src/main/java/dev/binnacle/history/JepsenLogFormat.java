@@ -18,6 +18,8 @@ final class JepsenLogFormat {
 
     private final HistoryBuilder builder = new HistoryBuilder();
     private final OpenCalls calls = new OpenCalls(builder);
+    private final JepsenValues values = new JepsenValues();
+    private boolean hasOnlyRegisters = true;
     private final EdnReader reader = new EdnReader(Nil.NIL);
 
     private JepsenLogFormat() {}
@@ -40,8 +42,9 @@ final class JepsenLogFormat {
         if (format.builder.size() == 0) {
             throw new MalformedHistoryException(file, 0, "the log has no operation of a client");
         }
-        return format.builder.build(
-                HistorySource.of(file.toString(), "jepsen-log").withModel("cas-register"));
+        format.builder.changeShapes(file, format.values);
+        return format.builder.build(HistorySource.of(file.toString(), "jepsen-log")
+                .withModel(format.hasOnlyRegisters ? "cas-register" : ""));
     }
 
     private static boolean beginsWithDigit(byte[] entry) {
@@ -82,10 +85,16 @@ final class JepsenLogFormat {
         int operation = call.operation();
         builder.locate(operation, !isCall, lineNumber, -1);
         switch (type) {
-            case "invoke" -> {}
-            case "ok" -> builder.complete(operation, lineNumber, Outcome.OK, function.equals("read") ? value : Nil.NIL);
+            case "invoke" -> {
+                values.noteCall(function, value);
+                hasOnlyRegisters &= function.equals("read") || function.equals("write") || function.equals("cas");
+            }
+            case "ok" -> {
+                values.noteResult(function, value);
+                builder.complete(operation, lineNumber, Outcome.OK, value);
+            }
             case "fail" -> {
-                if (function.equals("cas")) {
+                if (function.equals("cas") || function.equals("txn")) {
                     builder.complete(operation, lineNumber, Outcome.REFUSED, Nil.NIL);
                 } else {
                     builder.drop(operation);

@@ -7,17 +7,24 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads Jepsen's {@code history.txt}, with the process, the type, the function and the value of an event in each line, and the same
- * columns in {@code jepsen.log}. Columns are separated by tabs or, after a spreadsheet, by semicolons or commas. Other lines are
+ * columns in {@code jepsen.log} and on the console. Columns are separated by tabs or, after a spreadsheet, by semicolons or commas. Other lines are
  * skipped.
  */
 final class JepsenTextFormat {
-    private static final byte[] MARKER = "jepsen.util: ".getBytes(StandardCharsets.US_ASCII);
+    /** The loggers of events, as {@code jepsen.log} and the console name them. */
+    private static final List<byte[]> MARKERS = Stream.of(
+                    "jepsen.util: ", "jepsen.print: ", "jepsen.util ", "jepsen.print ")
+            .map(marker -> marker.getBytes(StandardCharsets.US_ASCII))
+            .toList();
+
     private static final Set<String> TYPES = Set.of("invoke", "ok", "fail", "info");
 
     private final JepsenEvents events = new JepsenEvents();
@@ -33,7 +40,7 @@ final class JepsenTextFormat {
         int eventCount = 0;
         while (lines.next()) {
             lineNumber++;
-            byte[] entry = isLog ? lines.textAfter(MARKER) : lines.text();
+            byte[] entry = isLog ? logEntry(lines) : lines.text();
             try {
                 SmallMap<String> event = entry == null ? null : format.event(entry);
                 if (event != null) {
@@ -53,19 +60,25 @@ final class JepsenTextFormat {
     private static final String NO_EVENT =
             "the log has no operation of a client; Jepsen writes them to history.edn as well";
 
+    private static byte @Nullable [] logEntry(ByteLineReader lines) {
+        byte[] entry = null;
+        for (int index = 0; entry == null && index < MARKERS.size(); index++) {
+            entry = lines.textAfter(MARKERS.get(index));
+        }
+        return entry;
+    }
+
     /** Returns {@code null} if the line is not an event. */
     private @Nullable SmallMap<String> event(byte[] entry) throws IOException {
         replaceSemicolons(entry);
         Object process;
         Object type;
         Object function;
-        Object value;
         try {
             reader.reset(entry);
             process = next();
             type = next();
             function = next();
-            value = next();
         } catch (IOException e) {
             return null; // text with brackets or quotes
         }
@@ -78,6 +91,8 @@ final class JepsenTextFormat {
             }
             return null;
         }
+        // The nemesis prints anything; a client's value that cannot be read must not be skipped.
+        Object value = process.toString().toLowerCase(Locale.ROOT).contains("nemesis") ? Nil.NIL : next();
         SmallMap<String> event = new SmallMap<>();
         event.add("process", process);
         event.add("type", type);

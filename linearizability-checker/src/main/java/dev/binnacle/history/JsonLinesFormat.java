@@ -99,12 +99,15 @@ final class JsonLinesFormat {
     }
 
     private void readInterval(int client, Map<?, ?> record, long line) throws IOException {
-        Optional<Outcome> outcome = outcome(text(record, "outcome"));
+        Optional<Outcome> outcome = outcome(text(record, "outcome"), field(record, "f"));
         if (outcome.isEmpty()) {
             return;
         }
         long call = instant(record, "call");
-        long returned = outcome.get() == Outcome.UNKNOWN ? Operation.NEVER : instant(record, "return");
+        boolean isOpenFailure =
+                !record.containsKey("return") && text(record, "outcome").equalsIgnoreCase("fail");
+        long returned =
+                outcome.get() == Outcome.UNKNOWN ? Operation.NEVER : isOpenFailure ? call : instant(record, "return");
         if (returned < call) {
             throw new IOException("the operation returns at " + returned + ", before its call at " + call);
         }
@@ -129,9 +132,10 @@ final class JsonLinesFormat {
                     calls.invoke(client, timeNs, call, field(record, "key")).operation(), false, line, -1);
             return;
         }
-        int operation = calls.take(client).operation();
+        OpenCalls.Call open = calls.take(client);
+        int operation = open.operation();
         builder.locate(operation, true, line, -1);
-        Optional<Outcome> outcome = outcome(type);
+        Optional<Outcome> outcome = outcome(type, open.function());
         if (outcome.isEmpty()) {
             builder.drop(operation);
         } else {
@@ -139,12 +143,13 @@ final class JsonLinesFormat {
         }
     }
 
-    private static Optional<Outcome> outcome(String word) throws IOException {
+    /** A failed transaction is kept, because no read may return its writes. Other failures carry no information. */
+    private static Optional<Outcome> outcome(String word, Object function) throws IOException {
         return switch (word.toLowerCase(Locale.ROOT)) {
             case "ok" -> Optional.of(Outcome.OK);
             case "refused" -> Optional.of(Outcome.REFUSED);
             case "info" -> Optional.of(Outcome.UNKNOWN);
-            case "fail" -> Optional.empty();
+            case "fail" -> function.equals("txn") ? Optional.of(Outcome.REFUSED) : Optional.empty();
             default ->
                 throw new IOException(
                         "unknown outcome \"" + word + "\"; there are " + List.of("ok", "refused", "fail", "info"));

@@ -15,6 +15,7 @@ import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -138,7 +139,7 @@ public final class BenchmarkCommand {
 
     private CheckResult<Object> check(History history) {
         // This limit is wall-clock time, of which a busy machine gives the process only a part.
-        CheckOptions options = CheckOptions.defaults().withTimeLimitNs(10L * seconds * 1_000_000_000L);
+        CheckOptions options = CheckOptions.defaults().withTimeLimit(Duration.ofNanos(10L * seconds * 1_000_000_000L));
         return Checker.check(history, CasRegister.absent(), options);
     }
 

@@ -4,6 +4,7 @@ import dev.binnacle.checker.CheckOptions;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.input.Numbers;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,8 @@ final class CheckArguments {
               --initial VALUE      initial value of registers and counters, total of a bank (default: absent)
               --consistency MODEL  for transactions: such as snapshot-isolation or serializable (default:
                                    strict-serializable); all anomalies are reported
+              --count-nil-reads    in Jepsen's formats: a read of nil says that the register was absent
+                                   (default: it matches every value, as in knossos)
               --time-limit TIME    for each file, such as 500ms, 60s or 5m (default: 60s)
               --memory-limit SIZE  for the search, such as 512m (default: a third of the heap)
               --threads N          number of threads (default: the number of processors)
@@ -65,6 +68,7 @@ final class CheckArguments {
     private Optional<Path> junit = Optional.empty();
     private boolean isGithub;
     private boolean isQuiet;
+    private boolean countsReadsOfNil;
     private boolean wantsHelp;
     private boolean wantsModels;
 
@@ -97,6 +101,9 @@ final class CheckArguments {
         if (arguments.files.isEmpty() && !arguments.wantsHelp && !arguments.wantsModels) {
             throw new IllegalArgumentException("no file given");
         }
+        if (!arguments.classPath.isEmpty() && !ModelClasses.isClassName(arguments.model)) {
+            throw new IllegalArgumentException("--class-path applies only if --model names a class with its package");
+        }
         return arguments;
     }
 
@@ -106,6 +113,7 @@ final class CheckArguments {
             case "--models" -> wantsModels = true;
             case "--github" -> isGithub = true;
             case "--quiet" -> isQuiet = true;
+            case "--count-nil-reads" -> countsReadsOfNil = true;
             default -> {
                 return false;
             }
@@ -167,7 +175,12 @@ final class CheckArguments {
             case 'k' -> number << 10;
             case 'm' -> number << 20;
             case 'g' -> number << 30;
-            default -> number;
+            default -> {
+                if (!Character.isDigit(unit) && unit != 'b') {
+                    throw new IllegalArgumentException("expected " + expected + ", not '" + text + "'");
+                }
+                yield number;
+            }
         };
     }
 
@@ -196,13 +209,14 @@ final class CheckArguments {
     }
 
     CheckOptions options() {
-        return CheckOptions.defaults()
-                .withTimeLimitNs(timeLimitNs)
-                .withFrontierBytesMax(memoryLimitBytes)
+        CheckOptions options = CheckOptions.defaults()
+                .withTimeLimit(Duration.ofNanos(timeLimitNs))
+                .withMemoryLimitBytes(memoryLimitBytes)
                 .withThreads(threads)
-                .withModel(model)
+                .withModel(ModelClasses.isClassName(model) ? "" : model)
                 .withInitial(initial)
                 .withConsistency(consistency);
+        return countsReadsOfNil ? options.withReadsOfNilCounted() : options;
     }
 
     Optional<Path> report() {

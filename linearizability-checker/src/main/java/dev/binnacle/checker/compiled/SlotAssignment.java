@@ -1,5 +1,6 @@
 package dev.binnacle.checker.compiled;
 
+import dev.binnacle.history.History;
 import java.util.Arrays;
 
 /**
@@ -19,8 +20,8 @@ public record SlotAssignment(int[] slotOf, int count) {
         int freeCount = 0;
         int count = 0;
         for (int event : events) {
-            int operation = event >> 1;
-            if ((event & 1) != 0) {
+            int operation = History.operationOf(event);
+            if (History.isReturn(event)) {
                 if (freeCount == freeSlots.length) {
                     freeSlots = Arrays.copyOf(freeSlots, freeCount * 2);
                 }

@@ -4,6 +4,7 @@ import dev.binnacle.checker.compiled.CompiledPart;
 import dev.binnacle.checker.compiled.PartOperations;
 import dev.binnacle.checker.compiled.UnknownOperationClasses;
 import dev.binnacle.checker.model.Effect;
+import dev.binnacle.history.History;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
@@ -112,8 +113,8 @@ public final class SearchPosition {
 
     public void moveForward() {
         int event = part.events()[position];
-        int operation = event >> 1;
-        if ((event & 1) != 0) {
+        int operation = History.operationOf(event);
+        if (History.isReturn(event)) {
             removeOpen(operation);
         } else if (part.slots().slotOf()[operation] >= 0) {
             addOpen(operation);
@@ -133,8 +134,8 @@ public final class SearchPosition {
             undoExpiry(classesByExpiry[--nextExpiry]);
         }
         int event = part.events()[position];
-        int operation = event >> 1;
-        if ((event & 1) != 0) {
+        int operation = History.operationOf(event);
+        if (History.isReturn(event)) {
             addOpen(operation);
         } else if (part.slots().slotOf()[operation] >= 0) {
             removeOpen(operation);

@@ -1,6 +1,7 @@
 package dev.binnacle.checker.cycles;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -12,10 +13,10 @@ import java.util.Set;
  */
 @SuppressWarnings("ImmutableEnumChecker") // List.of and Set.of create immutable collections
 public enum ConsistencyModel {
-    READ_UNCOMMITTED(List.of(), "G0", "duplicate-elements"),
-    READ_COMMITTED(List.of(READ_UNCOMMITTED), "G1a", "G1b", "G1c", "garbage-read", "incompatible-order"),
-    MONOTONIC_ATOMIC_VIEW(List.of(READ_COMMITTED)),
-    READ_ATOMIC(List.of(MONOTONIC_ATOMIC_VIEW), "internal"),
+    READ_UNCOMMITTED(List.of(), "G0", "duplicate-elements", "garbage-read"),
+    READ_COMMITTED(List.of(READ_UNCOMMITTED), "G1a", "G1b", "G1c", "future-read", "incompatible-order"),
+    MONOTONIC_ATOMIC_VIEW(List.of(READ_COMMITTED), AtomicVisibility.VANISHED),
+    READ_ATOMIC(List.of(MONOTONIC_ATOMIC_VIEW), "internal", AtomicVisibility.FRACTURED_READ),
     CURSOR_STABILITY(List.of(READ_COMMITTED), "lost-update"),
     CONSISTENT_VIEW(List.of(CURSOR_STABILITY), "G-single"),
     REPEATABLE_READ(List.of(CURSOR_STABILITY, MONOTONIC_ATOMIC_VIEW), "G-single", "G-nonadjacent", "G2-item"),
@@ -95,8 +96,19 @@ public enum ConsistencyModel {
         return false;
     }
 
-    private boolean implies(ConsistencyModel other) {
-        return implied.contains(other) || implied.stream().anyMatch(weaker -> weaker.implies(other));
+    /** Whether every history that satisfies this model satisfies the other one too. */
+    public boolean implies(ConsistencyModel other) {
+        return this == other || implied.stream().anyMatch(weaker -> weaker.implies(other));
+    }
+
+    /** Returns the names of the anomalies that the model forbids, sorted. */
+    public List<String> forbiddenAnomalies() {
+        return Arrays.stream(values())
+                .filter(this::implies)
+                .flatMap(model -> model.forbidden.stream())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Returns the weakest models that the anomalies rule out. All stronger ones are ruled out too. */

@@ -10,6 +10,9 @@ final class DependencyGraph {
     static final int PROCESS = 8;
     static final int REAL_TIME = 16;
 
+    /** The reasons that come from keys and values. */
+    static final int DATA = WW | WR | RW;
+
     private int[] firstEdges; // by node: the last edge added, or -1
     private int nodeCount;
     private int[] nextEdges = new int[64];

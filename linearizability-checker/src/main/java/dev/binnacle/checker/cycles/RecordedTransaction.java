@@ -1,59 +1,50 @@
 package dev.binnacle.checker.cycles;
 
-import dev.binnacle.checker.model.Values;
-import dev.binnacle.history.Nil;
+import dev.binnacle.checker.model.MicroOperation;
+import dev.binnacle.history.History;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
-/** A transaction of a history with its micro-operations in order. */
-record RecordedTransaction(int operation, Outcome outcome, List<MicroOperation> microOperations) {
-    /** What a micro-operation does. */
-    enum MicroOperationKind {
-        READ,
-        APPEND,
-        WRITE
-    }
+/**
+ * A transaction of a history. Only one that committed for certain has its reads.
+ *
+ * @param callAt the position of its call among the events
+ * @param returnAt the position of its return, {@link #NEVER} without one
+ */
+record RecordedTransaction(
+        int operation, int client, int callAt, int returnAt, Outcome outcome, List<MicroOperation> steps) {
+    static final int NEVER = Integer.MAX_VALUE;
 
-    /**
-     * A micro-operation.
-     *
-     * @param value what was read (a list or a register's value), appended or written; {@link Nil} for a read without a
-     *     result or of the initial value
-     */
-    record MicroOperation(MicroOperationKind kind, Object key, Object value) {
-        /** A list as it was read, empty for an absent key. */
-        List<?> list() {
-            return value instanceof List<?> list ? list : List.of();
+    /** Returns all transactions of a history, in the order of calls. */
+    static List<RecordedTransaction> allOf(History history, boolean isList) {
+        int[] callAt = new int[history.size()];
+        int[] returnAt = new int[history.size()];
+        Arrays.fill(returnAt, NEVER);
+        for (int position = 0; position < history.eventCount(); position++) {
+            int event = history.event(position);
+            (History.isReturn(event) ? returnAt : callAt)[History.operationOf(event)] = position;
         }
-    }
-
-    RecordedTransaction {
-        microOperations = List.copyOf(microOperations);
-    }
-
-    /** @param initial the value that registers start with */
-    static RecordedTransaction of(int operation, Shape shape, Object initial) {
-        boolean isOk = shape.outcome() == Outcome.OK;
-        Object reported = isOk && shape.result() instanceof List<?> ? shape.result() : shape.argument();
-        List<MicroOperation> microOperations = new ArrayList<>();
-        if (reported instanceof List<?> list) {
-            for (Object each : list) {
-                if (!(each instanceof List<?> parts) || parts.size() != 3) {
-                    throw new IllegalArgumentException("a micro-operation is [append|w|r key value], not " + each);
-                }
-                String function = parts.get(0).toString();
-                MicroOperationKind kind = function.startsWith("r")
-                        ? MicroOperationKind.READ
-                        : function.startsWith("a") ? MicroOperationKind.APPEND : MicroOperationKind.WRITE;
-                Object value = isOk || kind != MicroOperationKind.READ ? Values.canonical(parts.get(2)) : Nil.NIL;
-                boolean isInitial = kind == MicroOperationKind.READ && value.equals(initial);
-                microOperations.add(
-                        new MicroOperation(kind, Values.canonical(parts.get(1)), isInitial ? Nil.NIL : value));
-            }
+        List<RecordedTransaction> all = new ArrayList<>(history.size());
+        for (int operation = 0; operation < history.size(); operation++) {
+            Shape shape = history.shape(operation);
+            List<MicroOperation> steps = new ArrayList<>(MicroOperation.of(shape, isList));
+            steps.removeIf(step -> step.isRead() && shape.outcome() != Outcome.OK);
+            all.add(new RecordedTransaction(
+                    operation,
+                    history.client(operation),
+                    callAt[operation],
+                    returnAt[operation],
+                    shape.outcome(),
+                    steps));
         }
-        return new RecordedTransaction(operation, shape.outcome(), microOperations);
+        return all;
+    }
+
+    RecordedTransaction with(List<MicroOperation> others) {
+        return new RecordedTransaction(operation, client, callAt, returnAt, outcome, others);
     }
 
     boolean isOk() {

@@ -1,6 +1,5 @@
 package dev.binnacle.checker.cycles;
 
-import dev.binnacle.history.History;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,11 +9,12 @@ import java.util.TreeMap;
 
 /** Orders reads by the values of registers that only grow, and by the clients that made them. */
 public final class ValueOrders {
-    private final History history;
+    private final int[] clients; // by operation
     private final Map<Object, TreeMap<Long, List<Integer>>> readsByKey = new HashMap<>();
 
-    public ValueOrders(History history) {
-        this.history = history;
+    /** @param clients the client of each operation, in the order of calls */
+    public ValueOrders(int[] clients) {
+        this.clients = clients.clone();
     }
 
     public void add(int operation, Object key, long value) {
@@ -26,9 +26,9 @@ public final class ValueOrders {
 
     /** Returns reads each of which must precede the next one, and the last one the first. */
     public Optional<List<Integer>> findCycle() {
-        DependencyGraph graph = new DependencyGraph(history.size());
+        DependencyGraph graph = new DependencyGraph(clients.length);
         Map<Integer, Integer> lastOfClient = new HashMap<>();
-        boolean[] isRead = new boolean[history.size()];
+        boolean[] isRead = new boolean[clients.length];
         for (TreeMap<Long, List<Integer>> reads : readsByKey.values()) {
             int instant = -1; // a node between the reads of one value and those of the next
             for (List<Integer> equal : reads.values()) {
@@ -42,9 +42,9 @@ public final class ValueOrders {
                 instant = next;
             }
         }
-        for (int operation = 0; operation < history.size(); operation++) {
+        for (int operation = 0; operation < clients.length; operation++) {
             if (isRead[operation]) {
-                Integer before = lastOfClient.put(history.client(operation), operation);
+                Integer before = lastOfClient.put(clients[operation], operation);
                 graph.add(before == null ? -1 : before, operation, DependencyGraph.PROCESS);
             }
         }
@@ -52,7 +52,7 @@ public final class ValueOrders {
         return cycles.isEmpty()
                 ? Optional.empty()
                 : Optional.of(cycles.get(0).nodes().stream()
-                        .filter(node -> node < history.size())
+                        .filter(node -> node < clients.length)
                         .toList());
     }
 }

@@ -150,15 +150,35 @@ public final class EtcdJsonLines {
             EtcdJsonFields fields = EtcdJsonFields.of(each);
             String target = fields.text("target").toUpperCase(Locale.ROOT);
             String relation = fields.text("op");
+            if (!fields.text("end").isEmpty()) {
+                throw new IOException("a compare of a range of keys cannot be checked");
+            }
             boolean isText = target.equals("VALUE");
             compares.add(new Compare(
                     fields.text("key"),
                     target(target),
-                    relation.isEmpty() ? '=' : relation.charAt(0),
+                    relation(relation),
                     isText ? 0 : fields.number("value", 0),
                     isText ? fields.text("value") : ""));
         }
         return compares;
+    }
+
+    private static char relation(String name) throws IOException {
+        return switch (name) {
+            case "", "=", "==" -> '=';
+            case "!", "!=" -> '!';
+            case "<", ">" -> name.charAt(0);
+            default -> throw new IOException("unknown compare op \"" + name + "\"; there are =, !=, < and >");
+        };
+    }
+
+    private static boolean isPut(EtcdJsonFields event) throws IOException {
+        String type = keyword(event, "type");
+        if (!type.equals("put") && !type.equals("delete")) {
+            throw new IOException("unknown event type \"" + type + "\"; there are put and delete");
+        }
+        return type.equals("put");
     }
 
     private static EtcdRequest.Target target(String name) throws IOException {
@@ -233,7 +253,7 @@ public final class EtcdJsonLines {
             for (Object recorded : response.list("events")) {
                 EtcdJsonFields event = EtcdJsonFields.of(recorded);
                 events.add(new Watch.Event(
-                        event.text("type").equals("put"),
+                        isPut(event),
                         keyValue(event.object("kv")),
                         event.has("create") ? (Boolean) event.flag("create") : null,
                         event.has("prev") ? keyValue(event.object("prev")) : null));

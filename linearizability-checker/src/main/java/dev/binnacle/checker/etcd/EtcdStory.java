@@ -4,7 +4,12 @@ import dev.binnacle.checker.report.Story;
 import dev.binnacle.checker.revisions.EtcdReport;
 import dev.binnacle.history.History;
 
-/** The first name of {@link EtcdReport}, kept for programs that use it. */
+/**
+ * An earlier name, kept for programs that use it.
+ *
+ * @deprecated use {@link dev.binnacle.checker.revisions.EtcdReport}
+ */
+@Deprecated
 public final class EtcdStory {
     private EtcdStory() {}
 

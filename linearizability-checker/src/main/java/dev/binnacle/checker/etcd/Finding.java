@@ -3,7 +3,12 @@ package dev.binnacle.checker.etcd;
 import dev.binnacle.checker.Verdict;
 import java.util.List;
 
-/** The first name of {@link dev.binnacle.checker.revisions.EtcdFinding}, kept for programs that use it. */
+/**
+ * An earlier name, kept for programs that use it.
+ *
+ * @deprecated use {@link dev.binnacle.checker.revisions.EtcdFinding}
+ */
+@Deprecated
 public record Finding(Verdict verdict, String name, List<String> sentences, List<Integer> operations) {
     public Finding {
         sentences = List.copyOf(sentences);

@@ -4,7 +4,12 @@ import dev.binnacle.checker.revisions.EtcdFinding;
 import dev.binnacle.checker.revisions.RevisionChecker;
 import dev.binnacle.history.History;
 
-/** The first name of {@link RevisionChecker}, kept for programs that use it. */
+/**
+ * An earlier name, kept for programs that use it.
+ *
+ * @deprecated use {@link RevisionChecker}
+ */
+@Deprecated
 public final class RevisionJudge {
 
     /** See {@link RevisionChecker.RevisionCheckResult}. */

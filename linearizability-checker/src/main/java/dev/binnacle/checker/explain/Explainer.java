@@ -39,7 +39,9 @@ public final class Explainer<S> {
         return new Explainer<>(checkResult, violation).explain();
     }
 
-    /** Explains a violation of a {@link Judgement}; programs may be compiled with this signature. */
+    /** @deprecated pass the result as a {@link CheckResult} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public static <S> Explanation explain(Judgement<S> judgement, PartVerdict.Violation violation) {
         return explain((CheckResult<S>) judgement, violation);
     }

@@ -46,8 +46,8 @@ final class PartHistory<S> {
         int count = 0;
         for (int position = 0; position < history.eventCount(); position++) {
             int event = history.event(position);
-            int index = indexOf[event >> 1];
-            if (index >= 0 && (event & 1) == 0) {
+            int index = indexOf[History.operationOf(event)];
+            if (index >= 0 && !History.isReturn(event)) {
                 callAt[index] = position;
             } else if (index >= 0) {
                 returnAt[index] = position;

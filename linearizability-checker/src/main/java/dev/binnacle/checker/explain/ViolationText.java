@@ -1,6 +1,10 @@
 package dev.binnacle.checker.explain;
 
+import dev.binnacle.checker.Checker;
+import dev.binnacle.checker.Verdict;
+import dev.binnacle.checker.model.CasRegister;
 import dev.binnacle.checker.model.Guarded;
+import dev.binnacle.checker.model.KeyValueModel;
 import dev.binnacle.checker.model.Specification;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
@@ -8,8 +12,10 @@ import dev.binnacle.history.Operation;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +26,8 @@ final class ViolationText<S> {
     private static final int STATES_MAX = 6;
     private static final int LISTED_MAX = 12;
     private static final int VALUE_LENGTH_MAX = 200;
+    private static final long STEPS_MIN = 200_000;
+    private static final long STEPS_PER_OPERATION = 20;
 
     private final PartHistory<S> part;
     private final History history;
@@ -87,9 +95,7 @@ final class ViolationText<S> {
         sentences.add((size == 1
                         ? "This operation alone is not possible"
                         : "These " + size + " operations alone fit no order")
-                + (core.isAnywhere()
-                        ? ", whatever the state was before:"
-                        : ", from the state " + core.describeStarts() + ":"));
+                + describeStarts() + ":");
         for (Operation each : core.operations().subList(0, Math.min(LISTED_MAX, size))) {
             sentences.add("  " + history.clientName(each.id()) + ": "
                     + shorten(each.shape().describe()) + " ("
@@ -98,6 +104,30 @@ final class ViolationText<S> {
         if (size > LISTED_MAX) {
             sentences.add("  and " + (size - LISTED_MAX) + " others");
         }
+    }
+
+    private String describeStarts() {
+        if (core.isViolationFromEveryState()) {
+            return ", whatever the state was before";
+        }
+        boolean isKnown = !core.isAnywhere() || core.starts().equals(List.of(specification.initial()));
+        return isKnown
+                ? ", from the state " + join(new LinkedHashSet<>(core.starts()))
+                : ", from any state that was possible before";
+    }
+
+    /** A register that nobody wrote may have had the value from the start. */
+    private String initialValueHint(S wanted) {
+        if (!(specification instanceof CasRegister || specification instanceof KeyValueModel)) {
+            return "";
+        }
+        History ofKey =
+                history.select(IntStream.range(0, part.size()).map(part::id).toArray());
+        Verdict verdict = Checker.verdict(
+                ofKey, specification.startingWith(wanted), STEPS_MIN + STEPS_PER_OPERATION * part.size());
+        return verdict == Verdict.LINEARIZABLE
+                ? " If that is the value at the start, name it with --initial; this violation is then gone."
+                : "";
     }
 
     private static String capitalized(String text) {
@@ -156,7 +186,8 @@ final class ViolationText<S> {
         }
         String needed = "It needed the state " + shorten(specification.describe(wanted));
         if (!isWritten) {
-            return needed + ", which no operation called before its return can have produced.";
+            return needed + ", which no operation called before its return can have produced."
+                    + initialValueHint(wanted);
         }
         if (missed < 0 || latestWriterReturn >= part.callAt(missed)) {
             return "";

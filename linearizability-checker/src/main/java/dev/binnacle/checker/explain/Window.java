@@ -3,12 +3,15 @@ package dev.binnacle.checker.explain;
 import dev.binnacle.checker.Checker;
 import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.WitnessVerifier;
+import dev.binnacle.checker.model.Guarded;
 import dev.binnacle.checker.model.Specification;
 import dev.binnacle.history.HistoryBuilder;
 import dev.binnacle.history.HistorySource;
 import dev.binnacle.history.Operation;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Some operations of a part and all states in which the object may have been before them. If no order of the operations is possible
@@ -70,6 +73,26 @@ record Window<S>(Specification<S> specification, List<Operation> operations, Lis
             }
         }
         return true;
+    }
+
+    /** Whether no order exists from any state at all, and not only from those that were possible. */
+    boolean isViolationFromEveryState() {
+        if (!isAnywhere) {
+            return false;
+        }
+        Set<S> named = new LinkedHashSet<>();
+        boolean fitsOtherStates = false;
+        for (Operation operation : operations) {
+            if (specification.action(operation.shape()).orElse(null) instanceof Guarded<S> rule
+                    && rule.state() != null) {
+                named.add(rule.state());
+                fitsOtherStates |= rule.when() == Guarded.When.EXCEPT_IN;
+            }
+        }
+        boolean hasOtherState = !named.containsAll(starts);
+        starts.forEach(named::remove);
+        return (hasOtherState || !fitsOtherStates)
+                && (named.isEmpty() || new Window<>(specification, operations, List.copyOf(named), true).isViolation());
     }
 
     /** Returns the longest legal orders, from each state. */

@@ -4,6 +4,7 @@ import dev.binnacle.checker.compiled.CompiledPart;
 import dev.binnacle.checker.compiled.GuardedSpecification;
 import dev.binnacle.checker.configuration.SearchPath;
 import dev.binnacle.checker.search.SearchResult;
+import dev.binnacle.history.History;
 import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -56,9 +57,9 @@ final class FailedCasPlacement {
     private boolean placeAll() {
         int earliest = 0; // the earliest place for an operation called now
         for (int event : part.events()) {
-            int operation = event >> 1;
+            int operation = History.operationOf(event);
             boolean isFailed = isFailedCas(operation);
-            if ((event & 1) == 1) {
+            if (History.isReturn(event)) {
                 earliest = Math.max(earliest, positionOf[operation] + (isFailed ? 0 : 1));
             } else if (isFailed) {
                 boolean mustWait = stateAfter[earliest] == specification.guard(part.action(operation));

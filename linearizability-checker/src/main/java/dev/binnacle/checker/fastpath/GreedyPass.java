@@ -58,10 +58,10 @@ final class GreedyPass {
                 return false;
             }
             int event = history.event(position);
-            int operation = event >> 1;
+            int operation = History.operationOf(event);
             int shape = shapes[operation];
             int kind = compiledHistory.kind(shape);
-            boolean isCall = (event & 1) == 0;
+            boolean isCall = !History.isReturn(event);
             calledCount += isCall ? 1 : 0;
             if (kind != CompiledHistory.IRRELEVANT && !isStuck[compiledHistory.part(shape)]) {
                 int part = compiledHistory.part(shape);

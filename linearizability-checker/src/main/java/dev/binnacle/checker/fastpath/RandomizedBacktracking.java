@@ -3,6 +3,7 @@ package dev.binnacle.checker.fastpath;
 import dev.binnacle.checker.compiled.CompiledHistory;
 import dev.binnacle.checker.search.Budget;
 import dev.binnacle.checker.search.SplitHistory;
+import dev.binnacle.history.History;
 import java.util.Optional;
 
 /**
@@ -100,8 +101,8 @@ public final class RandomizedBacktracking {
         }
 
         private boolean passEvent(int event) {
-            int operation = event >> 1;
-            if ((event & 1) == 0) {
+            int operation = History.operationOf(event);
+            if (!History.isReturn(event)) {
                 calledCount++;
                 linearization.call(0, operation);
                 return true;
@@ -114,7 +115,7 @@ public final class RandomizedBacktracking {
             int position = from;
             while (position > 0 && from - position < distance) {
                 position--;
-                calledCount -= 1 - (events[position] & 1);
+                calledCount -= History.isReturn(events[position]) ? 0 : 1;
             }
             linearization.undoTo(undoMarks[position]);
             return position;

@@ -41,12 +41,12 @@ final class UnsourcedReadCheck {
     private Optional<PartVerdict.Violation> find() {
         for (int position = 0; position < history.eventCount(); position++) {
             int event = history.event(position);
-            int operation = event >> 1;
+            int operation = History.operationOf(event);
             int shape = history.shapeIndex(operation);
             int kind = compiledHistory.kind(shape);
             if (kind == CompiledHistory.IRRELEVANT) {
-                calledCount += 1 - (event & 1);
-            } else if ((event & 1) == 0) {
+                calledCount += History.isReturn(event) ? 0 : 1;
+            } else if (!History.isReturn(event)) {
                 call(operation, shape, kind);
             } else if (isUnsourced(operation, shape, kind)) {
                 return Optional.of(new PartVerdict.Violation(compiledHistory.part(shape), operation));

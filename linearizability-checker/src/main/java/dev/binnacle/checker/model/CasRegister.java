@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A register for each key, with {@code read}, {@code write v} and {@code cas [from to]}. A refused {@code cas} means that the
+ * A register for each key, with {@code read}, {@code write v} and {@code cas [from to]}. A {@code cas} that is refused or returns false means that the
  * register had another value. Also the model of plain registers, whose histories have no {@code cas}.
  */
 public record CasRegister(String name, Object initial) implements Specification<Object> {
@@ -45,7 +45,7 @@ public record CasRegister(String name, Object initial) implements Specification<
         }
         Object from = Values.canonical(pair.get(0));
         Object to = Values.canonical(pair.get(1));
-        return switch (shape.outcome()) {
+        return switch (Boolean.FALSE.equals(shape.result()) ? Outcome.REFUSED : shape.outcome()) {
             case OK -> Optional.of(Guarded.move(from, to));
             case REFUSED -> Optional.of(Guarded.observeNot(from));
             case UNKNOWN -> from.equals(to) ? Optional.empty() : Optional.of(Guarded.move(from, to));

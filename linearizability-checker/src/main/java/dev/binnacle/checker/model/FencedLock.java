@@ -79,7 +79,7 @@ public record FencedLock() implements Specification<FencedLock.State> {
     }
 
     private static long token(Object value) {
-        if (value instanceof Long token && token > 0) {
+        if (Values.canonical(value) instanceof Long token && token > 0) {
             return token;
         }
         throw new IllegalArgumentException("a fencing token is a positive whole number, not " + value);

@@ -48,11 +48,12 @@ public record FifoQueue() implements Specification<List<Object>> {
 
     @Override
     public Optional<Action<List<Object>>> action(Shape shape) {
-        if (shape.outcome() == Outcome.REFUSED) {
-            return shape.function().equals("dequeue") ? Optional.of(Guarded.observe(List.of())) : Optional.empty();
-        }
+
         return switch (shape.function()) {
-            case "enqueue" -> Optional.of(new Enqueue(Values.canonical(shape.argument())));
+            case "enqueue" ->
+                shape.outcome() == Outcome.REFUSED
+                        ? Optional.empty()
+                        : Optional.of(new Enqueue(Values.canonical(shape.argument())));
             case "dequeue" -> Optional.of(dequeue(shape));
             default -> throw unknownFunction(shape);
         };
@@ -68,6 +69,8 @@ public record FifoQueue() implements Specification<List<Object>> {
         if (shape.outcome() == Outcome.UNKNOWN) {
             return new DequeueUnknown();
         }
-        return shape.result() == Nil.NIL ? Guarded.observe(List.of()) : new Dequeue(Values.canonical(shape.result()));
+        return shape.result() == Nil.NIL || shape.outcome() == Outcome.REFUSED
+                ? Guarded.observe(List.of())
+                : new Dequeue(Values.canonical(shape.result()));
     }
 }

@@ -4,7 +4,12 @@ import dev.binnacle.history.Shape;
 import java.util.Optional;
 import java.util.Set;
 
-/** The first name of {@link SetModel}, kept for programs that use it. */
+/**
+ * An earlier name, kept for programs that use it.
+ *
+ * @deprecated use {@link SetModel}
+ */
+@Deprecated
 public record GrowingSet() implements Specification<Set<Object>> {
     private static final SetModel MODEL = new SetModel();
 

@@ -3,7 +3,12 @@ package dev.binnacle.checker.model;
 import dev.binnacle.history.Shape;
 import java.util.Optional;
 
-/** The first name of {@link KeyValueModel}, kept for programs that use it. */
+/**
+ * An earlier name, kept for programs that use it.
+ *
+ * @deprecated use {@link KeyValueModel}
+ */
+@Deprecated
 public record KeyValue() implements Specification<String> {
     private static final KeyValueModel MODEL = new KeyValueModel();
 

@@ -49,16 +49,14 @@ public record KeyValueModel(String initial) implements Specification<String> {
 
     @Override
     public Optional<Action<String>> action(Shape shape) {
-        if (shape.outcome() == Outcome.REFUSED) {
-            return Optional.empty();
-        }
-        return switch (shape.function()) {
+        Optional<Action<String>> action = switch (shape.function()) {
             case "get" ->
                 shape.outcome() == Outcome.OK ? Optional.of(Guarded.observe(text(shape.result()))) : Optional.empty();
             case "put" -> Optional.of(Guarded.set(text(shape.argument())));
             case "append" -> Optional.of(new Append(text(shape.argument())));
             default -> throw unknownFunction(shape);
         };
+        return shape.outcome() == Outcome.REFUSED ? Optional.empty() : action;
     }
 
     @Override

@@ -36,7 +36,7 @@ public record LeaseTable() implements Specification<String> {
                         ? Optional.of(Guarded.observeNot(ALIVE))
                         : Optional.of(Guarded.move(ALIVE, ENDED));
             case "keepalive" -> observation(shape, shape.outcome() == Outcome.OK);
-            case "alive" -> observation(shape, Boolean.TRUE.equals(shape.result()));
+            case "alive" -> observation(shape, shape.outcome() == Outcome.OK && Values.truth(shape));
             default -> throw unknownFunction(shape);
         };
     }

@@ -3,7 +3,6 @@ package dev.binnacle.checker.model;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,19 +21,17 @@ public record MultiRegister(Object initialValue) implements Specification<Map<Ob
         this(Nil.NIL);
     }
 
-    private record RegisterMicroOperation(boolean isRead, Object key, Object value) {}
-
-    private record RegisterTransaction(List<RegisterMicroOperation> steps, boolean hasResult, Object initialValue)
+    private record RegisterTransaction(List<MicroOperation> steps, boolean hasResult, Object initialValue)
             implements Action<Map<Object, Object>> {
         @Override
         public @Nullable Map<Object, Object> apply(Map<Object, Object> state) {
             Map<Object, Object> next = state;
-            for (RegisterMicroOperation step : steps) {
-                if (!step.isRead) {
+            for (MicroOperation step : steps) {
+                if (!step.isRead()) {
                     next = next == state ? new HashMap<>(state) : next;
-                    next.put(step.key, step.value);
+                    next.put(step.key(), step.value());
                 } else if (hasResult
-                        && !next.getOrDefault(step.key, initialValue).equals(step.value)) {
+                        && !next.getOrDefault(step.key(), initialValue).equals(step.value())) {
                     return null;
                 }
             }
@@ -43,7 +40,7 @@ public record MultiRegister(Object initialValue) implements Specification<Map<Ob
 
         @Override
         public Effect effect() {
-            return steps.stream().allMatch(RegisterMicroOperation::isRead) ? Effect.OBSERVES : Effect.CHANGES;
+            return steps.stream().allMatch(MicroOperation::isRead) ? Effect.OBSERVES : Effect.CHANGES;
         }
     }
 
@@ -63,37 +60,17 @@ public record MultiRegister(Object initialValue) implements Specification<Map<Ob
             throw unknownFunction(shape);
         }
         boolean isOk = shape.outcome() == Outcome.OK;
-        List<RegisterMicroOperation> steps =
-                steps(isOk && shape.result() instanceof List<?> ? shape.result() : shape.argument());
-        boolean isIrrelevant = !isOk && steps.stream().allMatch(RegisterMicroOperation::isRead);
+        List<MicroOperation> steps = MicroOperation.of(shape, false);
+        boolean isIrrelevant = !isOk && steps.stream().allMatch(MicroOperation::isRead);
         return shape.outcome() == Outcome.REFUSED || isIrrelevant
                 ? Optional.empty()
                 : Optional.of(new RegisterTransaction(steps, isOk, Values.canonical(initialValue)));
     }
 
-    private static List<RegisterMicroOperation> steps(Object value) {
-        List<RegisterMicroOperation> steps = new ArrayList<>();
-        if (value instanceof List<?> list) {
-            for (Object item : list) {
-                if (!(item instanceof List<?> step) || step.size() != 3) {
-                    throw new IllegalArgumentException("a micro-operation is [r|w key value], not " + item);
-                }
-                String kind = step.get(0).toString();
-                steps.add(new RegisterMicroOperation(
-                        kind.startsWith("r"), Values.canonical(step.get(1)), Values.canonical(step.get(2))));
-            }
-        }
-        return List.copyOf(steps);
-    }
-
     /** A transaction without reads cannot have a wrong result. */
     @Override
     public boolean observes(Shape shape) {
-        return shape.outcome() == Outcome.OK && steps(shape.result()).stream().anyMatch(RegisterMicroOperation::isRead);
-    }
-
-    @Override
-    public Object part(Shape shape) {
-        return WHOLE;
+        return shape.outcome() == Outcome.OK
+                && MicroOperation.of(shape, false).stream().anyMatch(MicroOperation::isRead);
     }
 }

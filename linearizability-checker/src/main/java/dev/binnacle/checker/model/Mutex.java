@@ -24,13 +24,11 @@ public record Mutex() implements Specification<String> {
 
     @Override
     public Optional<Action<String>> action(Shape shape) {
-        if (shape.outcome() == Outcome.REFUSED) {
-            return Optional.empty();
-        }
-        return switch (shape.function()) {
+        Optional<Action<String>> action = switch (shape.function()) {
             case "acquire", "lock" -> Optional.of(Guarded.move(FREE, HELD));
             case "release", "unlock" -> Optional.of(Guarded.move(HELD, FREE));
             default -> throw unknownFunction(shape);
         };
+        return shape.outcome() == Outcome.REFUSED ? Optional.empty() : action;
     }
 }

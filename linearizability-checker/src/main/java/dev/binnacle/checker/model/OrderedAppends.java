@@ -57,16 +57,16 @@ final class OrderedAppends implements Specification<String> {
         int[] returnAt = new int[history.size()];
         Arrays.fill(returnAt, KeyTexts.NEVER);
         for (int position = 0; position < history.eventCount(); position++) {
-            if ((history.event(position) & 1) == 1) {
-                returnAt[history.event(position) >> 1] = position;
+            if (History.isReturn(history.event(position))) {
+                returnAt[History.operationOf(history.event(position))] = position;
             }
         }
         Map<Object, KeyTexts> byKey = new HashMap<>();
         @Nullable Text[] texts = new @Nullable Text[history.shapes().size()];
         for (int position = 0; position < history.eventCount(); position++) {
-            int operation = history.event(position) >> 1;
+            int operation = History.operationOf(history.event(position));
             Shape shape = history.shape(operation);
-            if ((history.event(position) & 1) == 1 || shape.outcome() == Outcome.REFUSED) {
+            if (History.isReturn(history.event(position)) || shape.outcome() == Outcome.REFUSED) {
                 continue;
             }
             KeyTexts key = byKey.get(part(shape));

@@ -63,20 +63,17 @@ public record SetModel() implements Specification<Set<Object>> {
     @Override
     public Optional<Action<Set<Object>>> action(Shape shape) {
         boolean isOk = shape.outcome() == Outcome.OK;
-        if (shape.outcome() == Outcome.REFUSED) {
-            return Optional.empty();
-        }
-        return switch (shape.function()) {
+        Optional<Action<Set<Object>>> action = switch (shape.function()) {
             case "add" -> Optional.of(new AddElement(Values.canonical(shape.argument())));
             case "remove" -> Optional.of(new RemoveElement(Values.canonical(shape.argument())));
             case "contains" ->
                 isOk
-                        ? Optional.of(new ContainsElement(
-                                Values.canonical(shape.argument()), Boolean.TRUE.equals(shape.result())))
+                        ? Optional.of(new ContainsElement(Values.canonical(shape.argument()), Values.truth(shape)))
                         : Optional.empty();
             case "read" -> isOk ? Optional.of(Guarded.observe(elements(shape.result()))) : Optional.empty();
             default -> throw unknownFunction(shape);
         };
+        return shape.outcome() == Outcome.REFUSED ? Optional.empty() : action;
     }
 
     private static Set<Object> elements(Object value) {

@@ -89,7 +89,7 @@ public final class Specifications {
     private static final List<Hint> HINTS = List.of(
             new Hint("cas-register", "", Set.of("read", "write", "cas")),
             new Hint("key-value", "", Set.of("get", "put", "append")),
-            new Hint("queue", "", Set.of("enqueue", "dequeue")),
+            new Hint("queue", "", Set.of("enqueue", "dequeue", "drain")),
             new Hint("fenced-lock", "write", Set.of("acquire", "release", "expire", "write")),
             new Hint("mutex", "", Set.of("acquire", "release", "lock", "unlock")),
             new Hint("lease", "grant", Set.of("grant", "revoke", "expire", "keepalive", "alive")),
@@ -104,7 +104,7 @@ public final class Specifications {
                 for (Object step : steps) {
                     if (step instanceof List<?> parts
                             && !parts.isEmpty()
-                            && parts.get(0).toString().equals("append")) {
+                            && parts.get(0).toString().equalsIgnoreCase("append")) {
                         return true;
                     }
                 }

@@ -1,6 +1,7 @@
 package dev.binnacle.checker.model;
 
 import dev.binnacle.history.Nil;
+import dev.binnacle.history.Shape;
 import dev.binnacle.history.input.Numbers;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -53,5 +54,17 @@ public final class Values {
             items.add(canonical(item));
         }
         return collection instanceof Set ? new HashSet<>(items) : List.copyOf(items);
+    }
+
+    /**
+     * Returns the result of an operation that answers yes or no.
+     *
+     * @throws IllegalArgumentException if it is anything else
+     */
+    static boolean truth(Shape shape) {
+        if (shape.result() instanceof Boolean answer) {
+            return answer;
+        }
+        throw new IllegalArgumentException("'" + shape.call() + "' returns true or false, not " + shape.result());
     }
 }

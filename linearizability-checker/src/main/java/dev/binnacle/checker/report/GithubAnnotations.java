@@ -23,7 +23,9 @@ public final class GithubAnnotations {
         return "::error file=" + property(file) + "::" + data(reason);
     }
 
-    /** Returns the line for a {@link Story}. */
+    /** @deprecated pass a {@link Report} instead */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public static Optional<String> of(Story story) {
         return of(story.toReport());
     }

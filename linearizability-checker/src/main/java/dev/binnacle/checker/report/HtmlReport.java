@@ -41,7 +41,9 @@ public final class HtmlReport {
         }
     }
 
-    /** Writes the page of a {@link Story}. */
+    /** @deprecated pass a {@link Report} instead */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public static void write(Path file, Story story, OpenOption... options) throws IOException {
         write(file, story.toReport(), options);
     }

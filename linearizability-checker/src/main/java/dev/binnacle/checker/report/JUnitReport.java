@@ -63,7 +63,9 @@ public final class JUnitReport {
                         + "</testsuite>\n");
     }
 
-    /** Writes the verdicts of {@link Story}s. */
+    /** @deprecated pass {@link Report}s instead */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public static void write(Path file, List<Story> stories) throws IOException {
         write(file, Story.toReports(stories));
     }

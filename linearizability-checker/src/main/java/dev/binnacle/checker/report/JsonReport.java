@@ -27,6 +27,8 @@ public final class JsonReport {
                     .append(JsonStrings.quote(header.title()))
                     .append(",\"model\":")
                     .append(JsonStrings.quote(header.model()))
+                    .append(",\"guarantee\":")
+                    .append(JsonStrings.quote(header.guarantee().isEmpty() ? "linearizable" : header.guarantee()))
                     .append(",\"verdict\":")
                     .append(JsonStrings.quote(header.word()))
                     .append(",\"operations\":")
@@ -56,7 +58,9 @@ public final class JsonReport {
         Files.writeString(file, json.append("\n]}\n"));
     }
 
-    /** Writes the verdicts of {@link Story}s. */
+    /** @deprecated pass {@link Report}s instead */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public static void write(Path file, List<Story> stories) throws IOException {
         write(file, Story.toReports(stories));
     }

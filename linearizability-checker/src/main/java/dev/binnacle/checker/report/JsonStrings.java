@@ -1,9 +1,6 @@
 package dev.binnacle.checker.report;
 
-/**
- * Quotes strings for JSON. The checker has no dependencies, so that it can be used as a single file, and a library would be
- * the larger part of it.
- */
+/** Quotes strings for JSON. Loading a library for this would take longer than a small check. */
 final class JsonStrings {
     private JsonStrings() {}
 

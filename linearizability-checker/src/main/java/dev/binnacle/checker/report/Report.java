@@ -67,6 +67,11 @@ public record Report(ReportHeader header, Timeline timeline, Supplier<Findings> 
         return header.verdict();
     }
 
+    /** Whether the history passed: it is linearizable, or satisfies the consistency model or workload that was named. */
+    public boolean isValid() {
+        return verdict() == Verdict.LINEARIZABLE;
+    }
+
     /** The verdict in one line. */
     public String headline() {
         return header.word() + "  " + header.title() + "  (" + timeline.size()

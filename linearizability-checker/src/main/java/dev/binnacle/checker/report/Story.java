@@ -5,7 +5,12 @@ import dev.binnacle.checker.explain.Attempt;
 import java.util.Collection;
 import java.util.List;
 
-/** The form that {@link Report} had first, kept for programs that use it. */
+/**
+ * An earlier name, kept for programs that use it.
+ *
+ * @deprecated use {@link Report}
+ */
+@Deprecated
 public record Story(Headline headline, Timeline timeline, List<String> sentences, Core core, Placing placing) {
 
     /** See {@link Report.ReportHeader}. */

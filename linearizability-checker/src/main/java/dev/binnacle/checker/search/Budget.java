@@ -63,4 +63,10 @@ public final class Budget {
         }
         return isExhausted;
     }
+
+    /** Like {@link #isExhausted}, after a long step: it looks at the clock at once. */
+    public boolean isExhaustedNow() {
+        untilPoll = 0;
+        return isExhausted();
+    }
 }

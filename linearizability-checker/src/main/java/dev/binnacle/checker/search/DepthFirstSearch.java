@@ -9,6 +9,7 @@ import dev.binnacle.checker.configuration.Frontier;
 import dev.binnacle.checker.configuration.SearchPath;
 import dev.binnacle.checker.configuration.SearchPosition;
 import dev.binnacle.checker.model.Effect;
+import dev.binnacle.history.History;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -100,10 +101,10 @@ final class DepthFirstSearch implements SearchEngine {
             }
             int event = position.event();
             boolean isPossible = true;
-            if ((event & 1) == 0) {
-                call(event >> 1);
+            if (!History.isReturn(event)) {
+                call(History.operationOf(event));
             } else {
-                isPossible = returnOperation(event >> 1);
+                isPossible = returnOperation(History.operationOf(event));
             }
             if (!isPossible && !backtrack()) {
                 return isComplete
@@ -267,7 +268,7 @@ final class DepthFirstSearch implements SearchEngine {
                 position.moveBackward();
             }
             if (choicePoint.alternatives == null) {
-                choicePoint.alternatives = remainingAlternatives(choicePoint, position.event() >> 1);
+                choicePoint.alternatives = remainingAlternatives(choicePoint, History.operationOf(position.event()));
             }
             if (takeNextAlternative(choicePoint)) {
                 return true;

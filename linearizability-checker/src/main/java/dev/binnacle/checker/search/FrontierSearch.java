@@ -8,6 +8,7 @@ import dev.binnacle.checker.configuration.Frontier;
 import dev.binnacle.checker.configuration.SearchPath;
 import dev.binnacle.checker.configuration.SearchPosition;
 import dev.binnacle.checker.model.Effect;
+import dev.binnacle.history.History;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -81,19 +82,19 @@ final class FrontierSearch implements SearchEngine {
     @Override
     public @Nullable SearchResult advance(int steps) {
         for (int step = 0; step < steps; step++) {
-            if (position.isAtEnd()) {
+            if (position.isAtEnd() && !frontier.isEmpty()) { // it is empty if time ran out in the last step
                 return new SearchResult.Linearizable(frontier.get(0).path);
             }
             if (context.budget().isExhausted()) {
                 return null;
             }
             int event = position.event();
-            if ((event & 1) == 0) {
-                call(event >> 1);
+            if (!History.isReturn(event)) {
+                call(History.operationOf(event));
                 continue;
             }
             step += frontier.size();
-            returnOperation(event >> 1);
+            returnOperation(History.operationOf(event));
             if (frontier.isEmpty() && !context.budget().isExhausted()) {
                 if (isComplete) {
                     return new SearchResult.Violation(position.position() - 1);

@@ -83,12 +83,12 @@ public final class SplitHistory<S> {
         int[] counts = new int[events.length];
         for (int position = 0; position < history.eventCount(); position++) {
             int event = history.event(position);
-            int operation = event >> 1;
+            int operation = History.operationOf(event);
             int shape = history.shapeIndex(operation);
             int part = compiledHistory.part(shape);
             if (part != NONE && events[part] != UNSPLIT) {
                 ids[part][local[operation]] = operation;
-                events[part][counts[part]++] = (local[operation] << 1) | (event & 1);
+                events[part][counts[part]++] = History.eventOf(local[operation], History.isReturn(event));
             }
         }
         for (int part = 0; part < counts.length; part++) {
@@ -142,7 +142,7 @@ public final class SplitHistory<S> {
         Arrays.fill(returnAt, PartOperations.NEVER);
         for (int position = 0; position < events[part].length; position++) {
             int event = events[part][position];
-            ((event & 1) == 0 ? callAt : returnAt)[event >> 1] = position;
+            (History.isReturn(event) ? returnAt : callAt)[History.operationOf(event)] = position;
         }
         PartOperations operations = new PartOperations(ids[part], operationActions, callAt, returnAt);
         StateLiveness liveness = liveness(compiled, operations, reductions);

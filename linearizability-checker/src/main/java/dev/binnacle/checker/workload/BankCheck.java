@@ -3,80 +3,98 @@ package dev.binnacle.checker.workload;
 import dev.binnacle.checker.model.Values;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
+import dev.binnacle.history.Shape;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
- * Transfers between accounts must never change their total, which every {@code read} shows, and no balance may become negative. Without
- * a given total, the most frequent one is taken as correct.
+ * Transfers between accounts must never change their total, which every {@code read} shows, and no balance may become
+ * negative. Without a given total, reads can only be compared with each other.
  */
 final class BankCheck {
+    static final List<String> FUNCTIONS = List.of("read", "transfer");
+
     private static final int SHOWN_MAX = 3;
 
     private BankCheck() {}
 
-    static WorkloadResult check(History history, Object total) {
-        Map<Integer, Long> totals = new HashMap<>(); // by read
-        Map<Long, Integer> counts = new HashMap<>();
+    static Optional<WorkloadResult> check(History history, int[] operations, Object total) {
+        if (total != Nil.NIL && !(Values.canonical(total) instanceof Long)) {
+            throw new IllegalArgumentException("the total of a bank is a whole number, not " + total);
+        }
+        Map<Integer, Long> totals = new LinkedHashMap<>(); // by read
+        for (int operation : operations) {
+            if (Workload.isOk(history, operation, "read")) {
+                Collection<?> balances = balances(history.shape(operation));
+                if (balances.stream().anyMatch(each -> !(each instanceof Long amount) || amount < 0)) {
+                    return Optional.of(WorkloadResult.violation(
+                            List.of(shows(history, operation, "a balance that is negative or missing")),
+                            List.of(operation)));
+                }
+                totals.put(
+                        operation, balances.stream().mapToLong(Long.class::cast).sum());
+            }
+        }
+        if (totals.size() < (total == Nil.NIL ? 2 : 1)) {
+            return Optional.empty();
+        }
+        long expected = Values.canonical(total) instanceof Long given
+                ? given
+                : totals.values().iterator().next();
+        List<Integer> different = totals.entrySet().stream()
+                .filter(each -> each.getValue() != expected)
+                .map(Map.Entry::getKey)
+                .toList();
+        if (different.isEmpty()) {
+            return Optional.of(
+                    WorkloadResult.valid("All " + totals.size() + " reads show a total of " + expected + "."));
+        }
+        return Optional.of(
+                total == Nil.NIL
+                        ? disagreement(history, totals, different)
+                        : wrongReads(history, totals, different, expected));
+    }
+
+    private static Collection<?> balances(Shape read) {
+        Object result = Values.canonical(read.result());
+        if (result instanceof Map<?, ?> byAccount) {
+            return byAccount.values();
+        }
+        if (result != Nil.NIL && !(result instanceof List)) {
+            throw new IllegalArgumentException("a read of a bank returns a map or a list of balances, not " + result);
+        }
+        return result instanceof List<?> list ? list : List.of(Nil.NIL);
+    }
+
+    private static WorkloadResult wrongReads(
+            History history, Map<Integer, Long> totals, List<Integer> wrong, long expected) {
+        List<Integer> shown = wrong.subList(0, Math.min(SHOWN_MAX, wrong.size()));
         List<String> sentences = new ArrayList<>();
-        List<Integer> wrong = new ArrayList<>();
-        for (int operation = 0; operation < history.size(); operation++) {
-            if (Workload.isOk(history, operation, "read")
-                    && history.shape(operation).result() instanceof Map<?, ?> balances) {
-                long sum = 0;
-                boolean isWrong = false;
-                for (Object balance : balances.values()) {
-                    isWrong |= !(Values.canonical(balance) instanceof Long amount) || amount < 0;
-                    sum += Values.canonical(balance) instanceof Long amount ? amount : 0;
-                }
-                totals.put(operation, sum);
-                counts.merge(sum, 1, Integer::sum);
-                if (isWrong) {
-                    add(history, operation, "a balance that is negative or missing", wrong, sentences);
-                }
-            }
-        }
-        long expected = expected(counts, total);
-        for (int operation = 0; operation < history.size(); operation++) {
-            Long found = totals.get(operation);
-            if (found != null && found != expected) {
-                add(history, operation, "a total of " + found + " instead of " + expected, wrong, sentences);
-            }
-        }
-        if (wrong.isEmpty()) {
-            return WorkloadResult.valid("All " + totals.size() + " reads show a total of " + expected + ".");
-        }
+        shown.forEach(read ->
+                sentences.add(shows(history, read, "a total of " + totals.get(read) + " instead of " + expected)));
         if (wrong.size() > SHOWN_MAX) {
             sentences.add("There are " + (wrong.size() - SHOWN_MAX) + " more wrong reads.");
         }
-        return new WorkloadResult(sentences, wrong.subList(0, Math.min(SHOWN_MAX, wrong.size())));
+        return WorkloadResult.violation(sentences, shown);
     }
 
-    private static long expected(Map<Long, Integer> counts, Object total) {
-        if (Values.canonical(total) instanceof Long given && !counts.isEmpty()) {
-            return given;
-        }
-        int reads = counts.values().stream().mapToInt(Integer::intValue).sum();
-        if (reads < 2 || total != Nil.NIL) {
-            throw Workload.nothingToJudge("two reads of all balances; name the total as initial value to judge one");
-        }
-        long expected = 0;
-        int most = 0;
-        for (Map.Entry<Long, Integer> entry : counts.entrySet()) {
-            boolean isMore = entry.getValue() > most || (entry.getValue() == most && entry.getKey() < expected);
-            expected = isMore ? entry.getKey() : expected;
-            most = Math.max(most, entry.getValue());
-        }
-        return expected;
+    /** Money that is lost stays lost, so the more frequent total need not be the right one. */
+    private static WorkloadResult disagreement(History history, Map<Integer, Long> totals, List<Integer> different) {
+        List<Integer> pair = List.of(totals.keySet().iterator().next(), different.get(0));
+        List<String> sentences = new ArrayList<>();
+        sentences.add("The total changes: " + different.size() + " of " + totals.size()
+                + " reads differ from the first one.");
+        pair.forEach(read -> sentences.add("  " + shows(history, read, "a total of " + totals.get(read))));
+        sentences.add("Name the right total with --initial to see which reads are wrong.");
+        return WorkloadResult.violation(sentences, pair);
     }
 
-    private static void add(History history, int operation, String what, List<Integer> wrong, List<String> sentences) {
-        wrong.add(operation);
-        if (wrong.size() <= SHOWN_MAX) {
-            sentences.add("A read by " + Workload.subject(history, operation) + " shows " + what + ": "
-                    + history.shape(operation).result() + ".");
-        }
+    private static String shows(History history, int read, String what) {
+        return "A read by " + Workload.subject(history, read) + " shows " + what + ": "
+                + history.shape(read).result() + ".";
     }
 }

@@ -1,202 +1,103 @@
 package dev.binnacle.checker.workload;
 
+import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.model.Values;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
- * Causal consistency of registers whose values are written once each (Bouajjani et al. 2017): the operations of a client, and each write
- * and its reads, are in causal order. That order must have no cycle, and no read may return a value that another write has replaced in
- * it.
+ * Causal consistency of registers (Bouajjani et al. 2017): the operations of a client, and each write and its reads, are
+ * in causal order. That order must have no cycle, and no read may return a value that another write has replaced in it.
+ * If a value was written more than once, some choice of the write for each read must pass.
  */
 final class CausalCheck {
-    private static final long CLOCK_ENTRIES_MAX = 1L << 27;
+    static final List<String> FUNCTIONS = List.of("read", "read-init", "r", "write", "w");
 
-    /** A value of a register. */
-    private record Version(Object key, Object value) {}
+    /** The limit of operations checked, over all choices. */
+    private static final long WORK_MAX = 5_000_000;
 
-    private final History history;
-    private final Object initial;
-    private final Map<Integer, Integer> clientNumbers = new HashMap<>();
-    private final List<List<Integer>> byClient = new ArrayList<>();
-    private final int[] rank; // by operation: its position among those of its client
-    private final int[] client; // by operation: the number of its client
-    private final Map<Version, Integer> writers = new HashMap<>();
-    private final int[] source; // by operation: the write that a read returned, or -1
-    private final int[][] clocks; // by operation: how many operations of each client precede it, with itself
-
-    private CausalCheck(History history, Object initial) {
-        this.history = history;
-        this.initial = initial;
-        this.rank = new int[history.size()];
-        this.client = new int[history.size()];
-        this.source = new int[history.size()];
-        this.clocks = new int[history.size()][];
-        Arrays.fill(source, -1);
-    }
+    private CausalCheck() {}
 
     static WorkloadResult check(History history, Object initial) {
-        return new CausalCheck(history, Values.canonical(initial)).check();
-    }
-
-    private WorkloadResult check() {
-        collectWrites();
-        int reads = 0;
+        Map<List<Object>, List<Integer>> writers = new HashMap<>(); // by key and value
+        List<Integer> reads = new ArrayList<>();
         for (int operation = 0; operation < history.size(); operation++) {
-            if (isRead(operation) && !isInitial(value(operation))) {
-                Integer writer = writers.get(new Version(key(operation), value(operation)));
-                if (writer == null) {
-                    return violation("returned a value that was never written", operation, operation);
-                }
-                source[operation] = writer;
+            Shape shape = history.shape(operation);
+            if (CausalOrder.isWrite(shape) && shape.outcome() != Outcome.REFUSED) {
+                writers.computeIfAbsent(version(shape, shape.argument()), each -> new ArrayList<>(1))
+                        .add(operation);
+            } else if (shape.outcome() == Outcome.OK) {
+                reads.add(operation);
             }
-            reads += isRead(operation) ? 1 : 0;
         }
-        if (reads == 0) {
+        if (reads.isEmpty()) {
             throw Workload.nothingToJudge("read with a result");
         }
-        if ((long) history.size() * byClient.size() > CLOCK_ENTRIES_MAX) {
-            throw new IllegalArgumentException("the history has too many clients for this check: " + byClient.size());
-        }
-        int unreachable = computeClocks();
-        if (unreachable >= 0) {
-            return violation(
-                    "depends on itself: it precedes a write whose value it depends on", unreachable, unreachable);
-        }
-        for (int operation = 0; operation < history.size(); operation++) {
-            int newer = isRead(operation) ? replacement(operation) : -1;
-            if (newer >= 0) {
-                return violation(
-                        "returned " + value(operation) + " although it depends on '"
-                                + history.shape(newer).call() + "' by " + Workload.subject(history, newer)
-                                + ", which replaced that value",
-                        newer,
-                        operation);
+        List<List<Integer>> sources = new ArrayList<>();
+        for (int read : reads) {
+            Shape shape = history.shape(read);
+            sources.add(new ArrayList<>(writers.getOrDefault(version(shape, shape.result()), List.of())));
+            if (isInitial(Values.canonical(shape.result()), Values.canonical(initial))) {
+                sources.get(sources.size() - 1).add(CausalOrder.NONE);
+            }
+            if (sources.get(sources.size() - 1).isEmpty()) {
+                return CausalOrder.violation(history, "returned a value that was never written", read, read);
             }
         }
-        return WorkloadResult.valid("All " + reads + " reads respect the causal order.");
+        return tryChoices(history, reads, sources);
     }
 
-    private WorkloadResult violation(String what, int other, int operation) {
-        String sentence = "'" + history.shape(operation).call() + "' by " + Workload.subject(history, operation) + " "
-                + what + ".";
-        return new WorkloadResult(
-                List.of(sentence), other == operation ? List.of(operation) : List.of(other, operation));
-    }
-
-    private void collectWrites() {
-        for (int operation = 0; operation < history.size(); operation++) {
-            Integer number = clientNumbers.putIfAbsent(history.client(operation), byClient.size());
-            if (number == null) {
-                number = byClient.size();
-                byClient.add(new ArrayList<>());
-            }
-            client[operation] = number;
-            rank[operation] = byClient.get(number).size();
-            byClient.get(number).add(operation);
-            Shape shape = history.shape(operation);
-            if (isWrite(operation)
-                    && writers.put(new Version(key(operation), Values.canonical(shape.argument())), operation)
-                            != null) {
-                throw new IllegalArgumentException(
-                        "causal consistency is judged only if each value is written once, and " + shape.call()
-                                + " is called twice");
-            }
-        }
-    }
-
-    private boolean isWrite(int operation) {
-        return history.shape(operation).function().startsWith("w")
-                && history.shape(operation).outcome() != Outcome.REFUSED;
-    }
-
-    private boolean isRead(int operation) {
-        return history.shape(operation).function().startsWith("r")
-                && history.shape(operation).outcome() == Outcome.OK;
-    }
-
-    private Object key(int operation) {
-        return Values.canonical(history.shape(operation).key());
-    }
-
-    private Object value(int operation) {
-        return Values.canonical(history.shape(operation).result());
+    private static List<Object> version(Shape shape, Object value) {
+        return List.of(Values.canonical(shape.key()), Values.canonical(value));
     }
 
     /** Jepsen's causal registers start with 0. */
-    private boolean isInitial(Object value) {
+    private static boolean isInitial(Object value, Object initial) {
         return value == Nil.NIL || value.equals(initial) || (initial == Nil.NIL && value.equals(0L));
     }
 
-    /** Returns an operation on a cycle, -1 if there is none. */
-    private int computeClocks() {
-        int[] waitingFor = new int[history.size()];
-        Map<Integer, List<Integer>> readers = new HashMap<>();
-        Deque<Integer> ready = new ArrayDeque<>();
-        for (int operation = 0; operation < history.size(); operation++) {
-            waitingFor[operation] = (rank[operation] > 0 ? 1 : 0) + (source[operation] >= 0 ? 1 : 0);
-            if (source[operation] >= 0) {
-                readers.computeIfAbsent(source[operation], each -> new ArrayList<>(2))
-                        .add(operation);
+    /** Counts through the choices, like an odometer. */
+    private static WorkloadResult tryChoices(History history, List<Integer> reads, List<List<Integer>> sources) {
+        int[] chosen = new int[reads.size()];
+        int[] source = new int[history.size()];
+        Arrays.fill(source, CausalOrder.NONE);
+        for (long tried = 1; ; tried++) {
+            for (int index = 0; index < chosen.length; index++) {
+                source[reads.get(index)] = sources.get(index).get(chosen[index]);
             }
-            if (waitingFor[operation] == 0) {
-                ready.add(operation);
+            Optional<WorkloadResult> violation = new CausalOrder(history, source).findViolation();
+            if (violation.isEmpty()) {
+                return WorkloadResult.valid("All " + reads.size() + " reads respect the causal order.");
             }
-        }
-        while (!ready.isEmpty()) {
-            int operation = ready.remove();
-            List<Integer> own = byClient.get(client[operation]);
-            int[] clock =
-                    rank[operation] == 0 ? new int[byClient.size()] : clocks[own.get(rank[operation] - 1)].clone();
-            if (source[operation] >= 0) {
-                for (int each = 0; each < clock.length; each++) {
-                    clock[each] = Math.max(clock[each], clocks[source[operation]][each]);
+            int digit = 0;
+            while (digit < chosen.length
+                    && ++chosen[digit] == sources.get(digit).size()) {
+                chosen[digit++] = 0;
+            }
+            if (digit == chosen.length) {
+                List<String> sentences = new ArrayList<>(violation.get().sentences());
+                if (tried > 1) {
+                    sentences.add(
+                            "Values were written more than once; every other choice of the writes that reads saw fails too.");
                 }
+                return WorkloadResult.violation(sentences, violation.get().operations());
             }
-            clock[client[operation]] = Math.max(clock[client[operation]], rank[operation] + 1);
-            clocks[operation] = clock;
-            List<Integer> next = new ArrayList<>(readers.getOrDefault(operation, List.of()));
-            if (rank[operation] + 1 < own.size()) {
-                next.add(own.get(rank[operation] + 1));
-            }
-            for (int each : next) {
-                if (--waitingFor[each] == 0) {
-                    ready.add(each);
-                }
+            if (tried * history.size() > WORK_MAX) {
+                return new WorkloadResult(
+                        Verdict.UNDECIDED,
+                        List.of(
+                                "Undecided: no anomaly found that holds for all choices of the writes that reads saw, and there are too many to try.",
+                                "Not excluded: a cycle of the causal order, and a read of a replaced value. Write each value once."),
+                        List.of());
             }
         }
-        for (int operation = 0; operation < clocks.length; operation++) {
-            if (clocks[operation] == null) {
-                return operation;
-            }
-        }
-        return -1;
-    }
-
-    /** Returns a write that precedes the read and follows the write of its value, -1 if there is none. */
-    private int replacement(int read) {
-        for (int each = 0; each < byClient.size(); each++) {
-            List<Integer> operations = byClient.get(each);
-            for (int at = Math.min(clocks[read][each], operations.size()) - 1; at >= 0; at--) {
-                int write = operations.get(at);
-                if (isWrite(write) && write != source[read] && key(write).equals(key(read))) {
-                    boolean isLater = source[read] < 0 || clocks[write][client[source[read]]] > rank[source[read]];
-                    if (isLater) {
-                        return write;
-                    }
-                    break; // earlier writes of this client precede this one
-                }
-            }
-        }
-        return -1;
     }
 }

@@ -1,78 +1,108 @@
 package dev.binnacle.checker.workload;
 
+import dev.binnacle.checker.model.MicroOperation;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * Each key is written once, and transactions read groups of keys. Two reads of a group must not disagree about which of two writes came
- * first: parallel snapshot isolation allows that, snapshot isolation does not.
+ * Each key is written once, and transactions read groups of keys. Two reads must not disagree about which of two writes
+ * came first: parallel snapshot isolation allows that, snapshot isolation does not.
  */
 final class LongForkCheck {
-    private LongForkCheck() {}
+    static final List<String> FUNCTIONS = List.of("txn", "read", "write");
 
-    private record GroupRead(int operation, Map<Object, Object> present) {}
+    private final History history;
+    private final Map<Object, Object> written = new HashMap<>();
+    private final Map<Object, Sighting> firstSeen = new HashMap<>(); // by key
+    private final Map<List<Object>, Integer> seenWithout = new HashMap<>(); // by a present and an absent key: a reader
+    private final Set<List<Object>> pairsRead = new HashSet<>();
+    private boolean hasComparison;
 
-    static WorkloadResult check(History history) {
-        Map<Set<Object>, List<GroupRead>> groups = new HashMap<>();
-        for (int operation = 0; operation < history.size(); operation++) {
-            addRead(history, operation, groups);
+    private record Sighting(int operation, Object value) {}
+
+    private LongForkCheck(History history) {
+        this.history = history;
+    }
+
+    static Optional<WorkloadResult> check(History history, int[] operations) {
+        LongForkCheck check = new LongForkCheck(history);
+        for (int operation : operations) {
+            Map<Object, Object> values = check.readValues(history.shape(operation));
+            Optional<WorkloadResult> violation =
+                    check.compareValues(operation, values).or(() -> check.compareOrders(operation, values));
+            if (violation.isPresent()) {
+                return violation;
+            }
         }
-        if (groups.values().stream().noneMatch(group -> group.size() > 1)) {
-            throw Workload.nothingToJudge("two transactions that read the same keys");
+        return check.hasComparison
+                ? Optional.of(WorkloadResult.valid("All reads agree about the order of the writes."))
+                : Optional.empty();
+    }
+
+    /** Returns the first value that the transaction read of each key, unless it had written the key itself. */
+    private Map<Object, Object> readValues(Shape shape) {
+        Map<Object, Object> values = new LinkedHashMap<>();
+        Set<Object> own = new HashSet<>();
+        for (MicroOperation step :
+                shape.outcome() == Outcome.REFUSED ? List.<MicroOperation>of() : MicroOperation.of(shape, false)) {
+            if (step.isRead()) {
+                if (shape.outcome() == Outcome.OK && !own.contains(step.key())) {
+                    values.putIfAbsent(step.key(), step.value());
+                }
+            } else if (!written.computeIfAbsent(step.key(), key -> step.value()).equals(step.value())
+                    || step.value() == Nil.NIL) {
+                throw new IllegalArgumentException(
+                        "the workload long-fork gives each key one value, but key " + step.key()
+                                + " gets another; check it with --model multi-register --consistency snapshot-isolation");
+            } else {
+                own.add(step.key());
+            }
         }
-        List<String> sentences = new ArrayList<>();
-        List<Integer> forks = new ArrayList<>();
-        for (List<GroupRead> group : groups.values()) {
-            group.sort(Comparator.comparingInt((GroupRead read) -> read.present.size())
-                    .thenComparingInt(GroupRead::operation));
-            for (int index = 1; index < group.size(); index++) {
-                GroupRead less = group.get(index - 1);
-                GroupRead more = group.get(index);
-                if (!more.present.entrySet().containsAll(less.present.entrySet())) {
-                    sentences.add("Long fork: " + Workload.subject(history, less.operation) + " saw "
-                            + less.present.keySet() + " without " + missing(more, less) + ", "
-                            + Workload.subject(history, more.operation) + " saw " + more.present.keySet() + " without "
-                            + missing(less, more) + ".");
-                    forks.addAll(List.of(less.operation, more.operation));
+        return values;
+    }
+
+    private Optional<WorkloadResult> compareValues(int operation, Map<Object, Object> values) {
+        for (Map.Entry<Object, Object> read : values.entrySet()) {
+            Sighting first = read.getValue() == Nil.NIL
+                    ? null
+                    : firstSeen.putIfAbsent(read.getKey(), new Sighting(operation, read.getValue()));
+            if (first != null && !first.value.equals(read.getValue())) {
+                String sentence = "Key " + read.getKey() + " has one value, but "
+                        + Workload.subject(history, first.operation) + " saw " + first.value + " and "
+                        + Workload.subject(history, operation) + " saw " + read.getValue() + ".";
+                return Optional.of(WorkloadResult.violation(List.of(sentence), List.of(first.operation, operation)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<WorkloadResult> compareOrders(int operation, Map<Object, Object> values) {
+        for (Map.Entry<Object, Object> one : values.entrySet()) {
+            for (Map.Entry<Object, Object> other : values.entrySet()) {
+                List<Object> pair = List.of(one.getKey(), other.getKey());
+                hasComparison = hasComparison || (!one.equals(other) && !pairsRead.add(pair));
+                if (one.getValue() == Nil.NIL || other.getValue() != Nil.NIL) {
+                    continue;
+                }
+                seenWithout.putIfAbsent(pair, operation);
+                Integer opposite = seenWithout.get(List.of(other.getKey(), one.getKey()));
+                if (opposite != null) {
+                    String sentence = "Long fork: " + Workload.subject(history, opposite) + " saw [" + other.getKey()
+                            + "] without [" + one.getKey() + "], " + Workload.subject(history, operation) + " saw ["
+                            + one.getKey() + "] without [" + other.getKey() + "].";
+                    return Optional.of(WorkloadResult.violation(List.of(sentence), List.of(opposite, operation)));
                 }
             }
         }
-        return forks.isEmpty()
-                ? WorkloadResult.valid("All reads agree about the order of the writes.")
-                : new WorkloadResult(sentences, forks.subList(0, 2));
-    }
-
-    private static List<Object> missing(GroupRead from, GroupRead in) {
-        List<Object> missing = new ArrayList<>(from.present.keySet());
-        missing.removeAll(in.present.keySet());
-        return missing;
-    }
-
-    private static void addRead(History history, int operation, Map<Set<Object>, List<GroupRead>> groups) {
-        Shape shape = history.shape(operation);
-        if (shape.outcome() != Outcome.OK || !(shape.result() instanceof List<?> steps) || steps.size() < 2) {
-            return;
-        }
-        Map<Object, Object> values = new HashMap<>();
-        for (Object each : steps) {
-            if (!(each instanceof List<?> step)
-                    || step.size() != 3
-                    || !step.get(0).toString().startsWith("r")) {
-                return;
-            }
-            values.put(step.get(1), step.get(2));
-        }
-        Map<Object, Object> present = new HashMap<>(values);
-        present.values().removeIf(value -> value == Nil.NIL);
-        groups.computeIfAbsent(Set.copyOf(values.keySet()), each -> new ArrayList<>())
-                .add(new GroupRead(operation, present));
+        return Optional.empty();
     }
 }

@@ -1,73 +1,90 @@
 package dev.binnacle.checker.workload;
 
 import dev.binnacle.checker.cycles.ValueOrders;
+import dev.binnacle.checker.model.MicroOperation;
 import dev.binnacle.checker.model.Values;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
-import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Registers only grow. Each client must read them in this order, and two reads of several registers must not disagree about which is
- * older.
+ * Registers only grow, and nil is less than every number. All reads must fit one order in which that holds, and which
+ * has the reads of each client in their order.
  */
 final class MonotonicCheck {
+    static final List<String> FUNCTIONS =
+            List.of("read", "r", "get", "txn", "inc", "increment", "add", "write", "w", "put");
+
+    private static final List<String> READS = FUNCTIONS.subList(0, 3);
+
     private MonotonicCheck() {}
 
-    static WorkloadResult check(History history) {
-        ValueOrders orders = new ValueOrders(history);
+    static Optional<WorkloadResult> check(History history, int[] operations) {
+        ValueOrders orders =
+                new ValueOrders(Arrays.stream(operations).map(history::client).toArray());
         int reads = 0;
-        for (int operation = 0; operation < history.size(); operation++) {
-            Shape shape = history.shape(operation);
-            if (shape.outcome() == Outcome.OK && shape.result() != Nil.NIL) {
-                reads += addRead(orders, operation, shape) ? 1 : 0;
+        for (int index = 0; index < operations.length; index++) {
+            Map<Object, Long> latest = new HashMap<>();
+            for (MicroOperation read : readsOf(history.shape(operations[index]))) {
+                Long before = latest.put(read.key(), number(read.value()));
+                if (before == null) {
+                    orders.add(index, read.key(), number(read.value()));
+                } else if (before > number(read.value())) {
+                    return Optional.of(violation(
+                            history, "A register shrinks within one transaction:", List.of(operations[index])));
+                }
             }
+            reads += latest.isEmpty() ? 0 : 1;
         }
         if (reads < 2) {
-            throw Workload.nothingToJudge("two reads of numbers");
+            return Optional.empty();
         }
-        Optional<List<Integer>> cycle = orders.findCycle();
-        if (cycle.isEmpty()) {
-            return WorkloadResult.valid("All " + reads + " reads fit one order in which every register grows.");
-        }
-        List<String> sentences = new ArrayList<>();
-        sentences.add("Each of these reads is older than the next one, and the last is older than the first:");
-        for (int operation : cycle.get()) {
-            sentences.add("  " + Workload.subject(history, operation) + ": "
-                    + history.shape(operation).describe());
-        }
-        return new WorkloadResult(sentences, cycle.get());
+        return Optional.of(orders.findCycle()
+                .map(cycle -> violation(
+                        history,
+                        "Each of these reads is older than the next one, and the last is older than the first:",
+                        cycle.stream().map(index -> operations[index]).toList()))
+                .orElse(WorkloadResult.valid("All " + reads + " reads fit one order in which every register grows.")));
     }
 
-    private static boolean addRead(ValueOrders orders, int operation, Shape shape) {
+    private static WorkloadResult violation(History history, String sentence, List<Integer> operations) {
+        Stream<String> lines = operations.stream()
+                .map(each -> "  " + Workload.subject(history, each) + ": "
+                        + history.shape(each).describe());
+        return WorkloadResult.violation(
+                Stream.concat(Stream.of(sentence), lines).toList(), operations);
+    }
+
+    /** A result is one number, a map from registers to numbers, or the steps of a transaction. */
+    private static List<MicroOperation> readsOf(Shape shape) {
         Object result = Values.canonical(shape.result());
-        boolean hasNumber = false;
-        if (result instanceof Long number && shape.function().startsWith("r")) {
-            orders.add(operation, shape.key(), number);
-            return true;
+        if (shape.outcome() != Outcome.OK) {
+            return List.of();
         }
         if (result instanceof Map<?, ?> registers) {
-            for (Map.Entry<?, ?> entry : registers.entrySet()) {
-                if (entry.getValue() instanceof Long number) {
-                    orders.add(operation, entry.getKey(), number);
-                    hasNumber = true;
-                }
-            }
-        } else if (result instanceof List<?> steps) {
-            for (Object each : steps) {
-                if (each instanceof List<?> step
-                        && step.size() == 3
-                        && step.get(0).toString().startsWith("r")
-                        && step.get(2) instanceof Long number) {
-                    orders.add(operation, step.get(1), number);
-                    hasNumber = true;
-                }
-            }
+            return registers.entrySet().stream()
+                    .map(each -> new MicroOperation(true, each.getKey(), each.getValue()))
+                    .toList();
         }
-        return hasNumber;
+        if (shape.function().equals("txn") || (READS.contains(shape.function()) && result instanceof List)) {
+            return MicroOperation.of(shape, false).stream()
+                    .filter(MicroOperation::isRead)
+                    .toList();
+        }
+        return READS.contains(shape.function()) ? List.of(new MicroOperation(true, Nil.NIL, result)) : List.of();
+    }
+
+    private static long number(Object value) {
+        if (value != Nil.NIL && !(value instanceof Long)) {
+            throw new IllegalArgumentException("the workload monotonic needs whole numbers, not " + value);
+        }
+        return value instanceof Long number ? number : Long.MIN_VALUE;
     }
 }

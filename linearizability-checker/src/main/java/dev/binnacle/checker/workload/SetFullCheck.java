@@ -2,14 +2,17 @@ package dev.binnacle.checker.workload;
 
 import dev.binnacle.checker.model.Values;
 import dev.binnacle.history.History;
+import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -17,52 +20,62 @@ import java.util.Set;
  * {@code add} or a read that shows it had returned. A read may be late; the model {@code set} forbids that too.
  */
 final class SetFullCheck {
+    static final List<String> FUNCTIONS = List.of("add", "read");
+
     private static final int SHOWN_MAX = 10;
 
     private SetFullCheck() {}
 
-    static WorkloadResult check(History history) {
-        Map<Object, Integer> adds = new HashMap<>();
-        Map<Object, Long> knownNs = new HashMap<>(); // since when an element is known
+    static Optional<WorkloadResult> check(History history, int[] operations) {
+        Map<Object, Integer> adds = new HashMap<>(); // by element: the first that may have happened
+        Map<Object, Long> knownNs = new LinkedHashMap<>(); // since when an element is known
         int lastRead = -1;
-        for (int operation = 0; operation < history.size(); operation++) {
+        for (int operation : operations) {
             Shape shape = history.shape(operation);
-            if (shape.function().equals("add")) {
-                Object element = Values.canonical(shape.argument());
-                adds.put(element, operation);
-                if (shape.outcome() == Outcome.OK) {
+            boolean isAdd = shape.function().equals("add");
+            if (isAdd && shape.outcome() != Outcome.REFUSED) {
+                adds.putIfAbsent(Values.canonical(shape.argument()), operation);
+            }
+            if (shape.outcome() == Outcome.OK) {
+                lastRead = isAdd ? lastRead : operation;
+                for (Object element : isAdd ? Set.of(Values.canonical(shape.argument())) : elements(shape)) {
                     knownNs.merge(element, history.returnNs(operation), Math::min);
-                }
-            } else if (Workload.isOk(history, operation, "read") && shape.result() instanceof Collection<?> elements) {
-                lastRead = operation;
-                for (Object element : elements) {
-                    knownNs.merge(Values.canonical(element), history.returnNs(operation), Math::min);
                 }
             }
         }
-        if (lastRead < 0 || adds.isEmpty()) {
-            throw Workload.nothingToJudge("read of a set after an add");
+        return lastRead < 0 || (adds.isEmpty() && knownNs.isEmpty())
+                ? Optional.empty()
+                : Optional.of(judge(history, adds, knownNs, lastRead));
+    }
+
+    private static Set<Object> elements(Shape read) {
+        if (read.result() != Nil.NIL && !(read.result() instanceof Collection)) {
+            throw new IllegalArgumentException("a read of a set returns a collection, not " + read.result());
         }
-        return judge(history, adds, knownNs, lastRead);
+        return Values.canonical(read.result()) instanceof Collection<?> elements ? new HashSet<>(elements) : Set.of();
     }
 
     private static WorkloadResult judge(
             History history, Map<Object, Integer> adds, Map<Object, Long> knownNs, int lastRead) {
-        Set<Object> last = new HashSet<>(
-                (Collection<?>) Values.canonical(history.shape(lastRead).result()));
+        Set<Object> last = elements(history.shape(lastRead));
         List<Object> lost = new ArrayList<>();
         List<Object> unexpected = new ArrayList<>();
         List<Integer> operations = new ArrayList<>();
         knownNs.forEach((element, known) -> {
-            if (!adds.containsKey(element)) {
+            Integer add = adds.get(element);
+            if (add == null || history.callNs(add) > known) {
                 unexpected.add(element);
             } else if (!last.contains(element) && known < history.callNs(lastRead)) {
                 lost.add(element);
-                operations.add(adds.get(element));
+                operations.add(add);
             }
         });
         if (lost.isEmpty() && unexpected.isEmpty()) {
-            return WorkloadResult.valid("The last read has all " + last.size() + " elements that were known before.");
+            long later = adds.keySet().stream()
+                    .filter(element -> !last.contains(element))
+                    .count();
+            return WorkloadResult.valid("The last read has all " + last.size() + " elements that were known before"
+                    + (later == 0 ? "." : "; " + later + " others were not known by then."));
         }
         List<String> sentences = new ArrayList<>();
         if (!lost.isEmpty()) {
@@ -70,13 +83,13 @@ final class SetFullCheck {
                     + ", misses elements that were known before, " + lost.size() + " in all: " + some(lost) + ".");
         }
         if (!unexpected.isEmpty()) {
-            sentences.add("Reads show elements that were never added, " + unexpected.size() + " in all: "
+            sentences.add("Reads show elements that nobody had added by then, " + unexpected.size() + " in all: "
                     + some(unexpected) + ".");
         }
         List<Integer> shown = new ArrayList<>(operations.subList(0, Math.min(SHOWN_MAX, operations.size())));
         shown.sort(null);
         shown.add(lastRead);
-        return new WorkloadResult(sentences, shown);
+        return WorkloadResult.violation(sentences, shown);
     }
 
     private static String some(List<Object> elements) {

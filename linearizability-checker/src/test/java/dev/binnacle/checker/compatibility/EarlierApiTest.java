@@ -49,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Programs that use the first names of the public types compile and run. A name here is removed only in a release that announces
  * it; the classes themselves refer to the current names.
  */
+@SuppressWarnings("deprecation")
 class EarlierApiTest {
     private static final CheckOptions OPTIONS = CheckOptions.defaults()
             .withThreads(1)
@@ -111,7 +112,6 @@ class EarlierApiTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation")
     void reductions_have_their_first_names() {
         History history = history(shape("flip", Nil.NIL, Nil.NIL), shape("read", Nil.NIL, true));
         Reductions reductions = Reductions.only(

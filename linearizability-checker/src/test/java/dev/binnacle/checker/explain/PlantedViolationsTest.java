@@ -14,9 +14,9 @@ import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class PlantedViolationsTest {
     private static final int SENTENCES_MAX = 25;
     private static final long SEEDS_PER_HISTORY_MAX = 4;
     /** The verdict must not depend on the speed of the machine. */
-    private static final CheckOptions OPTIONS = CheckOptions.defaults().withTimeLimitNs(TimeUnit.MINUTES.toNanos(10));
+    private static final CheckOptions OPTIONS = CheckOptions.defaults().withTimeLimit(Duration.ofMinutes(10));
 
     @Test
     void in_histories_of_a_thousand_operations() {

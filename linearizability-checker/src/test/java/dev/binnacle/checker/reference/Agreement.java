@@ -12,6 +12,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** Compares the verdicts of the checker with those of a reference, for many histories of one kind. */
@@ -48,6 +49,24 @@ final class Agreement {
         }
         valid += isValid ? 1 : 0;
         invalid += isValid ? 0 : 1;
+    }
+
+    /** Compares one history, unless the checker finds nothing to judge in it; it must be valid then. */
+    void expect(boolean isValid, List<Call> calls, FileFormat format, CheckOptions options) {
+        if (calls.stream().allMatch(call -> call.is("fail"))) {
+            return;
+        }
+        byte[] file = format.write(calls);
+        Supplier<String> history = () -> format + ", " + options.expectation() + "\n"
+                + new String(
+                        (format == FileFormat.BINARY ? FileFormat.EDN : format).write(calls), StandardCharsets.UTF_8);
+        try {
+            expect(isValid, check(file, options), history);
+        } catch (IllegalArgumentException e) {
+            if (!isValid || !String.valueOf(e.getMessage()).startsWith("nothing can be judged")) {
+                throw new AssertionError(kind + ": " + history.get(), e);
+            }
+        }
     }
 
     /** A generator that creates hardly any history of one verdict would compare nothing. */

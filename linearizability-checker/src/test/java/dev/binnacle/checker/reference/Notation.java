@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Writes values as JSON and as EDN. {@code null} is nil, and a string is a keyword in EDN. */
+/** Writes values as JSON and as EDN. {@code null} is nil, and a word in lower case is a keyword in EDN. */
 final class Notation {
     private Notation() {}
 
@@ -33,7 +33,10 @@ final class Notation {
         if (value instanceof Collection<?> items) {
             return join(items, Notation::edn, " ", value instanceof Set ? "#{" : "[", value instanceof Set ? "}" : "]");
         }
-        return value == null ? "nil" : value instanceof String ? ":" + value : value.toString();
+        if (value instanceof String text) {
+            return !text.isEmpty() && Character.isLowerCase(text.charAt(0)) ? ":" + text : json(text);
+        }
+        return value == null ? "nil" : value.toString();
     }
 
     private static <T> String join(

@@ -1,0 +1,65 @@
+package dev.binnacle.checker;
+
+import dev.binnacle.checker.cycles.ConsistencyModel;
+import dev.binnacle.checker.model.CasRegister;
+import dev.binnacle.checker.model.MultiRegister;
+import dev.binnacle.checker.model.Specification;
+import dev.binnacle.checker.model.Values;
+import dev.binnacle.history.History;
+import dev.binnacle.history.Nil;
+import java.util.List;
+
+/** Which options apply to which model. An option that would be ignored is an error. */
+final class OptionRules {
+    private OptionRules() {}
+
+    /** With a specification as an object, the options may only repeat what it says. */
+    static void requireFit(Specification<?> specification, Expectation expected) {
+        requireLinearizability(specification.name(), expected);
+        if (expected.model().isEmpty() && expected.initial() == Nil.NIL) {
+            return;
+        }
+        boolean isRegister = specification instanceof CasRegister
+                && List.of("register", "cas-register").contains(expected.model());
+        if (!expected.model().isEmpty() && !expected.model().equals(specification.name()) && !isRegister) {
+            throw new IllegalArgumentException("the options name the model " + expected.model()
+                    + ", but the specification is " + specification.name() + "; leave out one of them");
+        }
+        Object initial =
+                specification instanceof MultiRegister registers ? registers.initialValue() : specification.initial();
+        if (expected.initial() != Nil.NIL
+                && !Values.canonical(expected.initial()).equals(Values.canonical(initial))) {
+            throw new IllegalArgumentException("the initial value " + expected.initial()
+                    + " cannot apply: the specification " + specification.name() + " has its own initial state");
+        }
+    }
+
+    static void requireLinearizability(String model, Expectation expected) {
+        if (!expected.consistency().isEmpty()
+                && ConsistencyModel.named(expected.consistency()) != ConsistencyModel.STRICT_SERIALIZABLE) {
+            throw new IllegalArgumentException("the consistency model " + ConsistencyModel.named(expected.consistency())
+                    + " is for transactions of the built-in models list-append and multi-register, selected by name; the model "
+                    + model + " is checked for linearizability");
+        }
+    }
+
+    static void requireFitForEtcd(Expectation expected) {
+        requireLinearizability("etcd", expected);
+        if (!expected.model().isEmpty() && !expected.model().equals("etcd")) {
+            throw new IllegalArgumentException(
+                    "the model " + expected.model() + " cannot apply to requests of etcd; leave it out");
+        }
+        if (expected.initial() != Nil.NIL) {
+            throw new IllegalArgumentException(
+                    "the model etcd starts with an empty store; leave out the initial value");
+        }
+    }
+
+    /** A read of nil says something about a set or a counter. Whether it does about a register is an option. */
+    static History operationsFor(History history, Specification<?> specification, CheckOptions options) {
+        boolean counts = options.expectation().countsReadsOfNil()
+                || specification.name().equals("set")
+                || specification.name().equals("counter");
+        return counts ? history.withReadsOfNil() : history;
+    }
+}

@@ -1,0 +1,171 @@
+package dev.binnacle.checker.cycles;
+
+import dev.binnacle.checker.Verdict;
+import dev.binnacle.checker.model.MicroOperation;
+import dev.binnacle.checker.search.Budget;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Decides whether transactions on one independent key satisfy a consistency model. */
+final class ModelCheck {
+    /**
+     * An order is found much sooner if real time restricts it, at least for the writers, as it does in most databases.
+     * An order for one of these models holds for the weaker ones too.
+     */
+    private static final List<ConsistencyModel> TRIED_FIRST = List.of(
+            ConsistencyModel.STRICT_SERIALIZABLE,
+            ConsistencyModel.STRONG_SNAPSHOT_ISOLATION,
+            ConsistencyModel.STRONG_SESSION_SERIALIZABLE,
+            ConsistencyModel.STRONG_SESSION_SNAPSHOT_ISOLATION,
+            ConsistencyModel.SERIALIZABLE,
+            ConsistencyModel.SNAPSHOT_ISOLATION);
+
+    private static final int WORK_PER_TRANSACTION = 2_000;
+
+    private final boolean isList;
+    private final ConsistencyModel required;
+    private final Budget budget;
+
+    ModelCheck(boolean isList, ConsistencyModel required, Budget budget) {
+        this.isList = isList;
+        this.required = required;
+        this.budget = budget;
+    }
+
+    /**
+     * Tries the writes that each read of a repeated value may have seen, depth first. Without the reads whose choice is
+     * open a history has fewer constraints, so a violation then holds for all their choices.
+     */
+    Findings check(RepeatedValues values) {
+        int[] chosen = new int[values.choiceCount()];
+        Arrays.fill(chosen, RepeatedValues.OPEN);
+        Findings certain = check(values.resolve(chosen));
+        if (chosen.length == 0 || certain.verdict() != Verdict.LINEARIZABLE) {
+            return certain;
+        }
+        Findings likeliest = check(values.resolve(new int[chosen.length]));
+        if (likeliest.verdict() != Verdict.VIOLATION) {
+            return new Findings(likeliest.verdict(), certain.anomalies(), certain.isListComplete(), likeliest.order());
+        }
+
+        for (int depth = 0; depth >= 0; ) {
+            if (++chosen[depth] == values.alternativeCount(depth)) {
+                chosen[depth--] = RepeatedValues.OPEN;
+                continue;
+            }
+            Findings found = check(values.resolve(chosen));
+            depth += found.verdict() == Verdict.LINEARIZABLE ? 1 : 0;
+            if (found.verdict() == Verdict.UNDECIDED || depth == chosen.length) {
+                return new Findings(found.verdict(), certain.anomalies(), certain.isListComplete(), found.order());
+            }
+            if (budget.isExhaustedNow()) {
+                return Findings.withoutOrder(Verdict.UNDECIDED, certain.anomalies(), certain.isListComplete());
+            }
+        }
+        Anomaly example = likeliest.anomalies().stream()
+                .filter(each -> each.violates(required))
+                .findFirst()
+                .orElseThrow();
+        String description = "values were written more than once, and whichever of these writes the reads saw, "
+                + required + " is violated. The most likely choice ends in " + example.name() + ": "
+                + example.description();
+        return Findings.withoutOrder(
+                Verdict.VIOLATION,
+                List.of(new Anomaly(Anomaly.NO_ORDER, description, example.transactions(), example.reasons())),
+                true);
+    }
+
+    private Findings check(List<RecordedTransaction> transactions) {
+        Observations observations = new Observations(transactions, isList);
+        Dependencies dependencies = new Dependencies(observations);
+        CycleSearch cycles = new CycleSearch(dependencies.graph);
+        List<Anomaly> anomalies = new ArrayList<>(observations.anomalies());
+        cycles.findAll().forEach(cycle -> anomalies.add(dependencies.anomaly(cycle)));
+        if (!anomalies.isEmpty()
+                || !cycles.isComplete()
+                || !Isolation.of(required).needsSearch()) {
+            for (AtomicVisibility.Requirement each : AtomicVisibility.requirements(observations)) {
+                if (each.versions().isKnownToFollow(each.seen(), each.source())) {
+                    anomalies.add(each.anomaly());
+                }
+            }
+        }
+        if (required == ConsistencyModel.READ_UNCOMMITTED
+                && isList
+                && anomalies.stream().noneMatch(each -> each.violates(required))) {
+            anomalies.addAll(dirtyWrites(observations));
+        }
+        if (anomalies.stream().anyMatch(each -> each.violates(required))) {
+            return Findings.withoutOrder(Verdict.VIOLATION, anomalies, cycles.isComplete());
+        }
+        if (required == ConsistencyModel.READ_UNCOMMITTED) {
+            return Findings.withoutOrder(Verdict.LINEARIZABLE, anomalies, cycles.isComplete());
+        }
+        return search(observations, dependencies.graph, anomalies, cycles.isComplete());
+    }
+
+    /** Read uncommitted requires only that the appends of the transactions that committed have one order. */
+    private static List<Anomaly> dirtyWrites(Observations all) {
+        List<RecordedTransaction> stripped = all.transactions.stream()
+                .map(each -> each.with(each.steps().stream()
+                        .map(step -> withCommittedOnly(all, step))
+                        .toList()))
+                .toList();
+        Observations observations = new Observations(stripped, true);
+        Dependencies dependencies = new Dependencies(observations);
+        List<Anomaly> anomalies = new ArrayList<>();
+        for (Anomaly each : observations.anomalies()) {
+            if (each.name().equals("incompatible-order")) {
+                anomalies.add(new Anomaly(
+                        "G0", "without uncommitted values, " + each.description(), each.transactions(), List.of()));
+            }
+        }
+        new CycleSearch(dependencies.graph)
+                .findAll().stream()
+                        .filter(cycle -> cycle.name().equals("G0"))
+                        .forEach(cycle -> anomalies.add(dependencies.anomaly(cycle)));
+        return anomalies;
+    }
+
+    private static MicroOperation withCommittedOnly(Observations all, MicroOperation step) {
+        Map<Object, Versions.Write> writeOf = all.versions(step.key()).writeOf;
+        return !step.isRead()
+                ? step
+                : step.with(all.valuesShown(step).stream()
+                        .filter(value -> all.transactions
+                                .get(Objects.requireNonNull(writeOf.get(value)).transaction())
+                                .isOk())
+                        .toList());
+    }
+
+    private Findings search(
+            Observations observations, DependencyGraph graph, List<Anomaly> anomalies, boolean isListComplete) {
+        for (ConsistencyModel stronger :
+                Isolation.of(required).needsSearch() ? TRIED_FIRST : List.<ConsistencyModel>of()) {
+            boolean isSameSearch = stronger == required && required.implies(ConsistencyModel.STRONG_READ_COMMITTED);
+            if (!isSameSearch
+                    && stronger.implies(required)
+                    && anomalies.stream().noneMatch(each -> each.violates(stronger))) {
+                OrderSearch search =
+                        new OrderSearch(new OrderConstraints(observations, graph, stronger, true), stronger);
+                if (search.search(budget, (long) WORK_PER_TRANSACTION * observations.transactions.size())
+                        == Verdict.LINEARIZABLE) {
+                    return new Findings(Verdict.LINEARIZABLE, anomalies, isListComplete, search.commitOrder());
+                }
+            }
+        }
+        OrderSearch search = new OrderSearch(new OrderConstraints(observations, graph, required, false), required);
+        Verdict verdict = search.search(budget, Long.MAX_VALUE);
+        if (verdict == Verdict.VIOLATION) {
+            anomalies.add(search.refutation());
+        }
+        return new Findings(
+                verdict,
+                anomalies,
+                isListComplete,
+                verdict == Verdict.LINEARIZABLE ? search.commitOrder() : new int[0]);
+    }
+}

@@ -1,0 +1,158 @@
+package dev.binnacle.checker.cycles;
+
+import dev.binnacle.checker.model.MicroOperation;
+import dev.binnacle.history.Nil;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the values of each key unique, so that a read shows which write it saw. A value that was written twice is a
+ * choice for each read of it. So is the initial value if it was also written.
+ */
+final class RepeatedValues {
+    /** Stands for a choice that is not made yet. */
+    static final int OPEN = -1;
+
+    /** A value that is told apart from equal ones by the step that wrote it. */
+    private record Written(Object value, int transaction, int step) {
+        @Override
+        public String toString() {
+            return value.toString();
+        }
+    }
+
+    private record KeyValue(Object key, Object value) {}
+
+    private final List<RecordedTransaction> transactions;
+    private final boolean isList;
+    private final Object initial;
+    private final boolean readsCommitted;
+    private final Map<KeyValue, List<Written>> repeated = new HashMap<>();
+    private final Map<List<Object>, Integer> choiceAt = new HashMap<>(); // by the place of a value in the reads
+    private final List<List<Object>> alternatives = new ArrayList<>(); // by choice
+
+    /** @param readsCommitted whether reads see only committed writes; those of one list then agree at each position */
+    RepeatedValues(List<RecordedTransaction> transactions, boolean isList, Object initial, boolean readsCommitted) {
+        this.transactions = transactions;
+        this.isList = isList;
+        this.initial = initial;
+        this.readsCommitted = readsCommitted;
+        for (int index = 0; index < transactions.size(); index++) {
+            List<MicroOperation> steps = transactions.get(index).steps();
+            for (int at = 0; at < steps.size(); at++) {
+                MicroOperation step = steps.get(at);
+                if (!step.isRead()) {
+                    repeated.computeIfAbsent(new KeyValue(step.key(), step.value()), each -> new ArrayList<>(1))
+                            .add(new Written(step.value(), index, at));
+                }
+            }
+        }
+        repeated.entrySet().removeIf(each -> each.getValue().size() == 1 && !isSpecial(each.getKey().value));
+        resolve(new int[0]); // finds the choices
+    }
+
+    /** In the result, nil is the initial value of a register and nothing else. */
+    private boolean isSpecial(Object value) {
+        return !isList && (value == Nil.NIL || value.equals(initial));
+    }
+
+    int choiceCount() {
+        return alternatives.size();
+    }
+
+    int alternativeCount(int choice) {
+        return alternatives.get(choice).size();
+    }
+
+    /**
+     * Returns the transactions with unique values. A read with an open choice is left out.
+     *
+     * @param chosen by choice: the alternative, or {@link #OPEN}, like all after its end
+     */
+    List<RecordedTransaction> resolve(int[] chosen) {
+        if (repeated.isEmpty() && initial == Nil.NIL) {
+            return transactions;
+        }
+        List<RecordedTransaction> resolved = new ArrayList<>(transactions.size());
+        for (int index = 0; index < transactions.size(); index++) {
+            List<MicroOperation> steps = transactions.get(index).steps();
+            List<MicroOperation> unique = new ArrayList<>(steps.size());
+            for (int at = 0; at < steps.size(); at++) {
+                MicroOperation step = steps.get(at);
+                Object value = step.isRead()
+                        ? read(index, at, chosen)
+                        : repeated.containsKey(new KeyValue(step.key(), step.value()))
+                                ? new Written(step.value(), index, at)
+                                : step.value();
+                if (value != null) {
+                    unique.add(step.with(value));
+                }
+            }
+            resolved.add(transactions.get(index).with(unique));
+        }
+        return resolved;
+    }
+
+    private @Nullable Object read(int reader, int at, int[] chosen) {
+        MicroOperation step = transactions.get(reader).steps().get(at);
+        if (!isList) {
+            return source(reader, new KeyValue(step.key(), step.value()), List.of(reader, at), chosen);
+        }
+        List<?> elements = (List<?>) step.value();
+        List<Object> unique = new ArrayList<>(elements.size());
+        for (int position = 0; position < elements.size(); position++) {
+            KeyValue element = new KeyValue(step.key(), elements.get(position));
+            Object source = source(
+                    reader,
+                    element,
+                    readsCommitted ? List.of(element, position) : List.of(reader, at, position),
+                    chosen);
+            if (source != null) {
+                unique.add(source);
+            }
+        }
+        return unique.size() == elements.size() ? unique : null;
+    }
+
+    private @Nullable Object source(int reader, KeyValue read, List<Object> place, int[] chosen) {
+        List<Written> writes = repeated.get(read);
+        boolean isInitial = !isList && read.value.equals(initial);
+        if (writes == null) {
+            return isInitial ? Nil.NIL : isSpecial(read.value) ? new Written(read.value, -1, -1) : read.value;
+        }
+        List<Written> possible = readsCommitted
+                ? writes.stream()
+                        .filter(write -> !transactions.get(write.transaction).hasFailed())
+                        .toList()
+                : writes;
+        if (possible.size() + (isInitial ? 1 : 0) <= 1) {
+            return isInitial ? Nil.NIL : (possible.isEmpty() ? writes : possible).get(0);
+        }
+        int choice = choiceAt.computeIfAbsent(place, each -> {
+            List<Object> sources = new ArrayList<>(likeliestFirst(possible, transactions.get(reader)));
+            if (isInitial) {
+                sources.add(Nil.NIL);
+            }
+            alternatives.add(sources);
+            return alternatives.size() - 1;
+        });
+        return choice < chosen.length && chosen[choice] != OPEN
+                ? alternatives.get(choice).get(chosen[choice])
+                : null;
+    }
+
+    /** The latest write that was called before the read returned is the most likely one. */
+    private List<Written> likeliestFirst(List<Written> writes, RecordedTransaction reader) {
+        return writes.stream()
+                .sorted(Comparator.comparingLong(write -> {
+                    long distance = (long) reader.returnAt()
+                            - transactions.get(write.transaction).callAt();
+                    return distance < 0 ? Integer.MAX_VALUE - distance : distance;
+                }))
+                .toList();
+    }
+}

@@ -1,0 +1,174 @@
+package dev.binnacle.checker.model;
+
+import dev.binnacle.history.History;
+import dev.binnacle.history.HistoryBuilder;
+import dev.binnacle.history.Nil;
+import dev.binnacle.history.Outcome;
+import dev.binnacle.history.Shape;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A queue with {@code drain}, which dequeues until the queue is empty and returns the elements. It is not atomic: other
+ * operations may take effect between its steps. {@link #expand} replaces each drain by its steps, and this
+ * specification keeps the steps of a drain in their order.
+ */
+public record DrainedQueue<S>(Specification<S> queue) implements Specification<DrainedQueue.State<S>> {
+    private static final String DRAIN = "drain";
+
+    /** @param stepsDone by drain that has begun and not ended */
+    public record State<S>(S elements, Map<Integer, Integer> stepsDone) {}
+
+    private record Step(int drain, int number, int count) {
+        @Override
+        public String toString() {
+            return "(step " + (number + 1) + " of " + count + ")";
+        }
+    }
+
+    private record QueueAction<S>(
+            Action<S> action, @Nullable Step step) implements Action<State<S>> {
+        @Override
+        public @Nullable State<S> apply(State<S> state) {
+            if (step != null && state.stepsDone.getOrDefault(step.drain, 0) != step.number) {
+                return null;
+            }
+            S elements = action.apply(state.elements);
+            if (elements == null || step == null) {
+                return elements == null ? null : new State<>(elements, state.stepsDone);
+            }
+            Map<Integer, Integer> stepsDone = new HashMap<>(state.stepsDone);
+            stepsDone.compute(step.drain, (drain, done) -> step.number + 1 == step.count ? null : step.number + 1);
+            return new State<>(elements, stepsDone);
+        }
+    }
+
+    /** Whether a history has a drain, or after {@link #expand} the steps of one that overlaps other operations. */
+    public static boolean hasDrain(History history) {
+        return history.shapes().stream().anyMatch(shape -> shape.function().equals(DRAIN));
+    }
+
+    /**
+     * Returns the history with the steps of each drain. A drain that nothing overlaps becomes plain dequeues, and one
+     * without a response becomes a dequeue without a response for each element that nobody received.
+     */
+    public static History expand(History history) {
+        HistoryBuilder builder = new HistoryBuilder();
+        int[] firstStep = new int[history.size()];
+        for (int position = 0; position < history.eventCount(); position++) {
+            int operation = History.operationOf(history.event(position));
+            boolean isReturn = History.isReturn(history.event(position));
+            boolean isAlone = isAlone(history, isReturn ? position - 1 : position);
+            List<Shape> steps = steps(history, operation, isAlone);
+            firstStep[operation] = isReturn ? firstStep[operation] : builder.size();
+            for (int index = 0; index < steps.size() && !(isAlone && isReturn); index++) {
+                Shape step = steps.get(index);
+                if (!isReturn) {
+                    builder.invoke(
+                            history.client(operation),
+                            history.callNs(operation),
+                            step.function(),
+                            step.key(),
+                            step.argument());
+                }
+                if (isReturn || isAlone) {
+                    builder.complete(
+                            firstStep[operation] + index, history.returnNs(operation), step.outcome(), step.result());
+                }
+                for (boolean side : new boolean[] {false, true}) {
+                    builder.locate(
+                            firstStep[operation] + index,
+                            side,
+                            history.line(operation, side),
+                            history.index(operation, side));
+                }
+            }
+        }
+        return builder.build(history.source());
+    }
+
+    /** Whether the event is a call and the next one is its return. */
+    private static boolean isAlone(History history, int position) {
+        return position + 1 < history.eventCount()
+                && History.operationOf(history.event(position)) == History.operationOf(history.event(position + 1));
+    }
+
+    private static List<Shape> steps(History history, int operation, boolean isAlone) {
+        Shape shape = history.shape(operation);
+        if (!shape.function().equals(DRAIN)) {
+            return List.of(shape);
+        }
+        if (shape.outcome() != Outcome.OK) {
+            int count = shape.outcome() == Outcome.UNKNOWN ? unreceivedCount(history, shape.key()) : 0;
+            return Collections.nCopies(count, new Shape("dequeue", shape.key(), Nil.NIL, Nil.NIL, Outcome.UNKNOWN));
+        }
+        List<Object> results = new ArrayList<>(elements(shape));
+        results.add(Nil.NIL); // the last dequeue found the queue empty
+        return IntStream.range(0, results.size())
+                .mapToObj(number -> isAlone
+                        ? new Shape("dequeue", shape.key(), Nil.NIL, results.get(number), Outcome.OK)
+                        : new Shape(
+                                DRAIN,
+                                shape.key(),
+                                new Step(operation, number, results.size()),
+                                results.get(number),
+                                Outcome.OK))
+                .toList();
+    }
+
+    private static List<?> elements(Shape drain) {
+        if (drain.result() != Nil.NIL && !(drain.result() instanceof List)) {
+            throw new IllegalArgumentException("a drain returns a list of elements, not " + drain.result());
+        }
+        return drain.result() instanceof List<?> list ? list : List.of();
+    }
+
+    private static int unreceivedCount(History history, Object key) {
+        int count = 0;
+        for (int operation = 0; operation < history.size(); operation++) {
+            Shape shape = history.shape(operation);
+            count += !shape.key().equals(key)
+                    ? 0
+                    : switch (shape.function()) {
+                        case "enqueue" -> 1;
+                        case DRAIN -> -elements(shape).size();
+                        default -> shape.result() == Nil.NIL ? 0 : -1;
+                    };
+        }
+        return Math.max(0, count);
+    }
+
+    @Override
+    public String name() {
+        return queue.name();
+    }
+
+    @Override
+    public State<S> initial() {
+        return new State<>(queue.initial(), Map.of());
+    }
+
+    @Override
+    public Optional<Action<State<S>>> action(Shape shape) {
+        Step step = shape.argument() instanceof Step each ? each : null;
+        Shape plain =
+                step == null ? shape : new Shape("dequeue", shape.key(), Nil.NIL, shape.result(), shape.outcome());
+        return queue.action(plain).map(action -> new QueueAction<>(action, step));
+    }
+
+    @Override
+    public boolean observes(Shape shape) {
+        return shape.outcome() != Outcome.UNKNOWN && !shape.function().equals("enqueue");
+    }
+
+    @Override
+    public String describe(State<S> state) {
+        return queue.describe(state.elements);
+    }
+}

@@ -1,0 +1,162 @@
+package dev.binnacle.checker.workload;
+
+import dev.binnacle.checker.model.Values;
+import dev.binnacle.history.History;
+import dev.binnacle.history.Outcome;
+import dev.binnacle.history.Shape;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The causal order of operations on registers, as vector clocks, given the write that each read saw. A write without a
+ * response counts only if it was read, and the later operations of its client do not depend on it.
+ */
+final class CausalOrder {
+    static final int NONE = -1;
+
+    private static final long CLOCK_ENTRIES_MAX = 1L << 27;
+
+    private final History history;
+    private final int[] source; // by operation: the write that a read returned
+    private final List<List<Integer>> chains =
+            new ArrayList<>(); // of each client, and of each write without a response
+    private final int[] chainOf; // by operation, like the following arrays; NONE if it does not count
+    private final int[] rank; // its position in its chain
+    private final int[] previous; // the last operation of its client with a response
+    private final int[][] clocks; // how many operations of each chain precede it, with itself
+
+    CausalOrder(History history, int[] source) {
+        this.history = history;
+        this.source = source;
+        this.chainOf = new int[history.size()];
+        this.rank = new int[history.size()];
+        this.previous = new int[history.size()];
+        this.clocks = new int[history.size()][];
+        Set<Integer> seen = Arrays.stream(source).boxed().collect(Collectors.toSet());
+        Map<Integer, Integer> lastOfClient = new HashMap<>();
+        for (int operation = 0; operation < history.size(); operation++) {
+            boolean isOk = history.shape(operation).outcome() == Outcome.OK;
+            previous[operation] = lastOfClient.getOrDefault(history.client(operation), NONE);
+            chainOf[operation] = isOk && previous[operation] != NONE
+                    ? chainOf[previous[operation]]
+                    : isOk || seen.contains(operation) ? chains.size() : NONE;
+            if (chainOf[operation] == chains.size()) {
+                chains.add(new ArrayList<>());
+            }
+            if (chainOf[operation] != NONE) {
+                rank[operation] = chains.get(chainOf[operation]).size();
+                chains.get(chainOf[operation]).add(operation);
+            }
+            if (isOk) {
+                lastOfClient.put(history.client(operation), operation);
+            }
+        }
+    }
+
+    static boolean isWrite(Shape shape) {
+        return shape.function().equals("write") || shape.function().equals("w");
+    }
+
+    Optional<WorkloadResult> findViolation() {
+        if ((long) history.size() * chains.size() > CLOCK_ENTRIES_MAX) {
+            throw new IllegalArgumentException("the history has too many clients for this check: " + chains.size());
+        }
+        computeClocks();
+        for (int operation = 0; operation < history.size(); operation++) {
+            if (chainOf[operation] != NONE && clocks[operation] == null) {
+                return Optional.of(violation(
+                        history, "depends on a read that precedes the write of its value", operation, operation));
+            }
+        }
+        for (int operation = 0; operation < history.size(); operation++) {
+            Shape shape = history.shape(operation);
+            int newer = chainOf[operation] == NONE || isWrite(shape) ? NONE : replacement(operation);
+            if (newer != NONE) {
+                return Optional.of(violation(
+                        history,
+                        "returned " + shape.result() + " although it depends on '"
+                                + history.shape(newer).call() + "' by " + Workload.subject(history, newer)
+                                + ", which replaced that value",
+                        newer,
+                        operation));
+            }
+        }
+        return Optional.empty();
+    }
+
+    static WorkloadResult violation(History history, String what, int other, int operation) {
+        String sentence = "'" + history.shape(operation).call() + "' by " + Workload.subject(history, operation) + " "
+                + what + ".";
+        return WorkloadResult.violation(
+                List.of(sentence), other == operation ? List.of(operation) : List.of(other, operation));
+    }
+
+    /** Operations on a cycle, and those after one, get no clock. */
+    private void computeClocks() {
+        int[] waitingFor = new int[history.size()];
+        Map<Integer, List<Integer>> successors = new HashMap<>();
+        Deque<Integer> ready = new ArrayDeque<>();
+        for (List<Integer> chain : chains) {
+            for (int operation : chain) {
+                for (int before : predecessors(operation)) {
+                    waitingFor[operation]++;
+                    successors
+                            .computeIfAbsent(before, each -> new ArrayList<>(2))
+                            .add(operation);
+                }
+                if (waitingFor[operation] == 0) {
+                    ready.add(operation);
+                }
+            }
+        }
+        while (!ready.isEmpty()) {
+            int operation = ready.remove();
+            int[] clock = new int[chains.size()];
+            for (int before : predecessors(operation)) {
+                Arrays.setAll(clock, chain -> Math.max(clock[chain], clocks[before][chain]));
+            }
+            clock[chainOf[operation]] = rank[operation] + 1;
+            clocks[operation] = clock;
+            for (int next : successors.getOrDefault(operation, List.of())) {
+                if (--waitingFor[next] == 0) {
+                    ready.add(next);
+                }
+            }
+        }
+    }
+
+    private int[] predecessors(int operation) {
+        return IntStream.of(previous[operation], source[operation])
+                .filter(each -> each != NONE)
+                .toArray();
+    }
+
+    /** Returns a write that precedes the read and follows the write of its value. */
+    private int replacement(int read) {
+        Object key = Values.canonical(history.shape(read).key());
+        for (int chain = 0; chain < chains.size(); chain++) {
+            for (int at = clocks[read][chain] - 1; at >= 0; at--) {
+                int write = chains.get(chain).get(at);
+                if (source[read] != NONE && clocks[write][chainOf[source[read]]] <= rank[source[read]]) {
+                    break; // neither this operation nor an earlier one follows the write that was read
+                }
+                Shape shape = history.shape(write);
+                if (write != source[read]
+                        && isWrite(shape)
+                        && Values.canonical(shape.key()).equals(key)) {
+                    return write;
+                }
+            }
+        }
+        return NONE;
+    }
+}

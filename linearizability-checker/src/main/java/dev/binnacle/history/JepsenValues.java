@@ -1,0 +1,99 @@
+package dev.binnacle.history;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Finds the key, the argument and the result in the values of Jepsen's events. A call and its completion have one value
+ * each, and either may repeat the other.
+ *
+ * <p>{@code jepsen.independent} writes each value as a tuple {@code [key value]}. A pair may also be an ordinary value.
+ * It is a tuple if some operation has a pair that its function cannot take, such as a read of {@code [key nil]}.
+ */
+final class JepsenValues implements HistoryBuilder.ShapeChange {
+    /** The functions that take a value and return nothing. */
+    private static final Set<String> WRITES =
+            Set.of("write", "w", "add", "enqueue", "put", "append", "insert", "transfer", "set");
+
+    /** The other functions that return nothing, so that their completion repeats the call. */
+    private static final Set<String> WITHOUT_RESULT = Set.of(
+            "cas",
+            "compare-and-set",
+            "remove",
+            "release",
+            "lock",
+            "unlock",
+            "inc",
+            "increment",
+            "dec",
+            "decrement",
+            "grant",
+            "revoke",
+            "keepalive",
+            "expire");
+
+    /** The functions that take nothing, so that a value in their call is the result, filled in afterwards. */
+    private static final Set<String> WITHOUT_ARGUMENT =
+            Set.of("read", "r", "get", "read-init", "dequeue", "drain", "acquire", "alive");
+
+    private boolean isIndependent;
+
+    /** Notes the value of a call. */
+    void noteCall(String function, Object value) {
+        if (isIndependent || !(value instanceof List<?> pair) || pair.size() != 2) {
+            return;
+        }
+        Object second = pair.get(1);
+        boolean hasKey = !(pair.get(0) instanceof List) && pair.get(0) != Nil.NIL;
+        isIndependent = switch (function) {
+            case "txn" -> hasKey && second instanceof List;
+            case "cas" -> hasKey && second instanceof List<?> change && change.size() == 2;
+            case "acquire", "release", "alive", "inc", "increment", "dec", "decrement" -> hasKey;
+            default -> second == Nil.NIL && !WRITES.contains(function);
+        };
+    }
+
+    /** Notes the value of a successful completion. */
+    void noteResult(String function, Object value) {
+        isIndependent |= value instanceof List<?> pair
+                && pair.size() == 2
+                && function.equals("contains")
+                && pair.get(1) instanceof Boolean;
+    }
+
+    /** @throws IllegalArgumentException if an operation lacks the key that the others have */
+    @Override
+    public Shape change(Shape recorded) {
+        Shape shape = isIndependent ? withKey(recorded) : recorded;
+        String function = shape.function();
+        Object argument = shape.argument();
+        Object result = shape.result();
+        if (WRITES.contains(function) || WITHOUT_RESULT.contains(function)) {
+            argument = argument == Nil.NIL && WRITES.contains(function) ? result : argument;
+            result = result.equals(argument) ? Nil.NIL : result;
+        } else if (WITHOUT_ARGUMENT.contains(function) && !(function.equals("read") && argument instanceof List)) {
+            argument = Nil.NIL; // a read of several registers names them
+        }
+        return new Shape(function, shape.key(), argument, result, shape.outcome());
+    }
+
+    private static Shape withKey(Shape shape) {
+        List<?> call = shape.argument() instanceof List<?> pair && pair.size() == 2 ? pair : null;
+        List<?> completion = shape.result() instanceof List<?> pair && pair.size() == 2 ? pair : null;
+        if (call != null) {
+            Object result =
+                    completion != null && completion.get(0).equals(call.get(0)) ? completion.get(1) : shape.result();
+            return new Shape(shape.function(), call.get(0), call.get(1), result, shape.outcome());
+        }
+        if (completion != null && shape.argument() == Nil.NIL) {
+            return new Shape(shape.function(), completion.get(0), Nil.NIL, completion.get(1), shape.outcome());
+        }
+        if (shape.argument() == Nil.NIL
+                && shape.result() == Nil.NIL
+                && shape.function().equals("read")) {
+            return new Shape("read", Nil.NIL, Nil.NIL, Nil.NIL, shape.outcome());
+        }
+        throw new IllegalArgumentException(
+                "'" + shape.call() + "' has no key, but other operations have values [key value]");
+    }
+}
