@@ -49,12 +49,14 @@ final class ChronicleSegmentFiles implements SegmentFiles {
     private final SegmentRollCycle cycle = new SegmentRollCycle();
     private final UnsafeBuffer mappedBuffer = new UnsafeBuffer(0, 0);
     private final ByteBuffer zeros;
+    private final ByteBuffer firstByteOfRecord = ByteBuffer.allocateDirect(1);
     private @Nullable SingleChronicleQueue queue;
     private @Nullable ExcerptAppender appender;
     private @Nullable PreallocatedFile file;
     private @Nullable SingleChronicleQueueStore store; // Chronicle's view of the same file
     private long headerPosition;
     private long firstUnsealedSegment = Long.MAX_VALUE;
+    private long lastRecordOffset;
     private long writtenBytes;
     private long forcedBytes;
 
@@ -140,6 +142,17 @@ final class ChronicleSegmentFiles implements SegmentFiles {
         storage.delete(metadata); // it stays mapped, and without a name nothing can cut it off or change it
     }
 
+    /**
+     * Writes the first byte of the last record again, with a system call. A thread that waits for the file system in a
+     * store to the mapping cannot reach a safepoint, so the next garbage collection would stop the whole member.
+     */
+    @Override
+    public void awaitWritable() throws IOException {
+        if (writtenBytes > 0) {
+            activeFile().write(firstByteOfRecord.clear(), lastRecordOffset);
+        }
+    }
+
     @Override
     public void write(RecordHeader header, byte[] payload, int payloadBytes) throws IOException {
         int recordBytes = RecordCodec.recordBytes(payloadBytes);
@@ -150,6 +163,8 @@ final class ChronicleSegmentFiles implements SegmentFiles {
             try {
                 Bytes<?> bytes = Objects.requireNonNull(document.wire(), "an open context has a wire")
                         .bytes();
+                lastRecordOffset = bytes.writePosition();
+                firstByteOfRecord.put(0, header.bytes[0]);
                 copyRecord(bytes, header, payload, payloadBytes, recordBytes);
                 checkFileNames();
                 writtenBytes = bytes.writePosition();

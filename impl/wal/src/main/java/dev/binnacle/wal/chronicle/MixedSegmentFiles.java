@@ -68,6 +68,11 @@ final class MixedSegmentFiles implements SegmentFiles {
     }
 
     @Override
+    public void awaitWritable() throws IOException {
+        active.awaitWritable();
+    }
+
+    @Override
     public void write(RecordHeader header, byte[] payload, int payloadBytes) throws IOException {
         active.write(header, payload, payloadBytes);
     }

@@ -28,6 +28,9 @@ public interface SegmentFiles {
      */
     void startSegment(long number, int payloadBytesMax) throws IOException;
 
+    /** Called before a batch of writes. If the file system has stopped, this waits where it stops no other thread. */
+    default void awaitWritable() throws IOException {}
+
     /** Appends a record to the newest segment: the encoded header and the first {@code payloadBytes} of the payload. */
     void write(RecordHeader header, byte[] payload, int payloadBytes) throws IOException;
 

@@ -112,7 +112,7 @@ final class SegmentedLog implements WriteAheadLog {
         checkAppend(hardState, entries);
         recovered = null;
         try {
-            requireWholeFile();
+            prepareToWrite();
             startSegmentIfNeeded(entries);
             if (hardState != null) {
                 write(withCommitIndexBefore(entries, hardState));
@@ -249,6 +249,11 @@ final class SegmentedLog implements WriteAheadLog {
         appendedBytes += RecordCodec.recordBytes(payloadBytes);
     }
 
+    private void prepareToWrite() throws IOException {
+        requireWholeFile();
+        segments.awaitWritable();
+    }
+
     private void requireWholeFile() throws IOException {
         if (segments.activeFile().isTruncated()) {
             throw new LogDamagedException(segments.file(activeSegment), "was cut off while the log was open");
@@ -282,12 +287,12 @@ final class SegmentedLog implements WriteAheadLog {
     private void forceActive() throws IOException {
         requireWholeFile();
         segments.force();
-        requireWholeFile();
         writtenBytes = appendedBytes;
         isForced = true;
         state.syncedThrough = state.lastSequence;
         verifier.onDurable(state.lastSequence);
         confirmGrowth();
+        prepareToWrite();
         header.kind = RecordKind.SYNC_MARK;
         header.entryKind = 0;
         header.index = state.lastIndex;
@@ -355,7 +360,7 @@ final class SegmentedLog implements WriteAheadLog {
                 snapshot.index());
         recovered = null;
         runOrFail(() -> {
-            requireWholeFile();
+            prepareToWrite();
             header.kind = RecordKind.SNAPSHOT_MARK;
             header.entryKind = 0;
             header.index = snapshot.index();
@@ -378,7 +383,7 @@ final class SegmentedLog implements WriteAheadLog {
                 state.snapshot.index());
         recovered = null;
         runOrFail(() -> {
-            requireWholeFile();
+            prepareToWrite();
             if (!isForced) {
                 forceActive(); // the directory entries of segments become durable in order
             }

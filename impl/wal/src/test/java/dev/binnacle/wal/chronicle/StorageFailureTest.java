@@ -75,6 +75,19 @@ class StorageFailureTest {
         assertThat(indices(implementation, config)).hasSizeBetween((int) acknowledged, (int) acknowledged + 1);
     }
 
+    /** A file system that refuses a write here is one that would hold it up if it were frozen. */
+    @Test
+    void an_append_meets_the_file_system_in_a_system_call_before_it_stores_to_the_mapping() {
+        WalConfig config = singleSegmentConfig(temp);
+        try (WriteAheadLog log = ChronicleLog.open(config, storage)) {
+            storage.fillUpAfter(0);
+
+            assertThatThrownBy(() -> log.append(null, entries(1, 1))).isInstanceOf(WalException.class);
+        }
+
+        assertThat(indices(LogImplementation.CHRONICLE, config)).isEmpty();
+    }
+
     /** A store through a memory mapping would end the process there. */
     @Test
     void on_a_file_system_that_copies_on_write_every_byte_is_written_through_a_channel() throws IOException {
