@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -23,8 +24,8 @@ final class FileDamage {
     private static final String LOG_DIRECTORY = "member/wal";
     private static final List<String> DATABASE_DIRECTORIES = List.of("member/kv", "member/snap");
 
-    /** A member keeps damaged files for the operator in directories with this word in their names. */
-    private static final String SET_ASIDE = "damaged";
+    /** Files that only people read: what a member has set aside as damaged, and RocksDB's notes on its work. */
+    private static final Pattern UNUSED = Pattern.compile("damaged|/(LOG|OPTIONS)[^/]*$");
 
     /** The kinds of files in a data dir. */
     enum FileKind {
@@ -60,7 +61,7 @@ final class FileDamage {
             throw new IOException("there is no " + directory);
         }
         Directories.delete(directory);
-        return "deleted " + dataDirectory.getParent().relativize(directory);
+        return "deleted DATA_DIR/" + dataDirectory.relativize(directory);
     }
 
     /** Flips a bit among the bytes that were written last, whose entries the database may not have yet. */
@@ -109,7 +110,8 @@ final class FileDamage {
         List<Path> found = new ArrayList<>();
         try (Stream<Path> all = Files.walk(dataDirectory)) {
             for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
-                boolean isInUse = !dataDirectory.relativize(file).toString().contains(SET_ASIDE);
+                boolean isInUse = !UNUSED.matcher(dataDirectory.relativize(file).toString())
+                        .find();
                 if (isInUse && kindOf(file) == kind && usedBytes(Files.readAllBytes(file)) > 0) {
                     found.add(file);
                 }
