@@ -29,10 +29,10 @@
     <module>impl/etcd</module>
     <module>impl/inspect</module>
     <module>spec</module>
+    <module>impl/node</module>
     <module>impl/simulation</module>
     <module>reports</module>
     <module>fault-injection</module>
-    <module>impl/node</module>
     <module>impl/testing</module>
     <module>impl/system-tests</module>
     <module>impl/distribution</module>

@@ -23,15 +23,7 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-raft</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-store</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-wal</artifactId>
+      <artifactId>binnacle-node</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>

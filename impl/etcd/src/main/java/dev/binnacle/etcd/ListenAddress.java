@@ -71,7 +71,7 @@ record ListenAddress(URI url, @Nullable PortTls tls) {
     /** As in etcd, the path of a unix socket begins with what a URL has as its host, and an old socket is replaced. */
     SocketAddress socketAddress() throws IOException {
         if (!isUnixSocket()) {
-            return new InetSocketAddress(url.getHost(), url.getPort());
+            return new InetSocketAddress(url.getHost().replace("%25", "%"), url.getPort());
         }
         if (!Epoll.isAvailable()) {
             throw new IOException("cannot listen on " + url + ": unix sockets need Linux on x86-64; use http or https");

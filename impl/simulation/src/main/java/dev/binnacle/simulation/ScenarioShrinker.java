@@ -14,22 +14,13 @@ import java.util.function.UnaryOperator;
  */
 final class ScenarioShrinker {
     private static final List<UnaryOperator<SimulationConfig>> SIMPLER_CONFIGS = List.of(
-            config -> network(config, new SimulationConfig.NetworkSettings(0, 0, 0, 2, true)),
-            config -> network(
-                    config,
-                    new SimulationConfig.NetworkSettings(
-                            0, 0, 0, delay(config), config.network().isOrdered())),
-            config -> network(
-                    config,
-                    new SimulationConfig.NetworkSettings(
-                            loss(config), 0, 0, delay(config), config.network().isOrdered())),
-            config -> new SimulationConfig(
-                    config.members(), config.network(), new SimulationConfig.DiskSettings(0, 0, 0)),
-            config -> new SimulationConfig(
-                    config.members(),
-                    config.network(),
-                    new SimulationConfig.DiskSettings(config.disk().latencyMsMax(), 0, 0)),
-            ScenarioShrinker::withoutLastVoter);
+config -> config.with(new SimulationConfig.NetworkSettings(0, 0, 0, 2, true)),
+config -> withLoss(config, 0),
+config -> withLoss(config, config.network().loss()),
+config -> config.with(new SimulationConfig.DiskSettings(0, 0, 0)),
+config -> config.with(new SimulationConfig.DiskSettings(config.disk().latencyMsMax(), 0, 0)),
+config -> new SimulationConfig(config.members(), config.network(), config.disk(), false),
+config -> config.with(config.members().withVoterCount(Math.max(1, config.members().voterCount() - 1))));
 
     private final Function<SimulationScenario, SimulationResult> runner;
     private final int runCountMax;
@@ -113,26 +104,15 @@ final class ScenarioShrinker {
         }
     }
 
-    private static SimulationConfig network(SimulationConfig config, SimulationConfig.NetworkSettings network) {
-        return new SimulationConfig(config.members(), network, config.disk());
-    }
 
-    private static double loss(SimulationConfig config) {
-        return config.network().loss();
-    }
 
-    private static int delay(SimulationConfig config) {
-        return config.network().delayMsMax();
-    }
 
-    private static SimulationConfig withoutLastVoter(SimulationConfig config) {
-        SimulationConfig.MemberSettings members = config.members();
-        var fewer = new SimulationConfig.MemberSettings(
-                Math.max(1, members.voterCount() - 1),
-                members.timing(),
-                members.limits(),
-                members.usesPreVote(),
-                members.usesCheckQuorum());
-        return new SimulationConfig(fewer, config.network(), config.disk());
-    }
+
+
+
+/** No message is duplicated or very slow. */
+private static SimulationConfig withLoss(SimulationConfig config, double loss) {
+    SimulationConfig.NetworkSettings network = config.network();
+    return config.with(new SimulationConfig.NetworkSettings(loss, 0, 0, network.delayMsMax(), network.isOrdered()));
+}
 }

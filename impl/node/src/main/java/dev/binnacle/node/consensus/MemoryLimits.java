@@ -33,6 +33,10 @@ public record MemoryLimits(
                 2 * unitBytes, 4 * unitBytes, 2 * unitBytes, unitBytes, unitBytes, heapBytes / 4, QUEUED_COUNT_MAX);
     }
 
+public MemoryLimits withQueues(int otherQueuedCountMax, long otherPendingSizeBytesMax) {
+return new MemoryLimits(otherPendingSizeBytesMax, unappliedSizeBytesMax, logSizeBytesMax, inflightSizeBytesMax, writeBufferSizeBytesMax, responseSizeBytesMax, otherQueuedCountMax);
+}
+
     /** Entries between two compactions of the log. A start loads those after the last one. */
     public long compactionIntervalBytes() {
         return logSizeBytesMax / 4;

@@ -1,242 +1,188 @@
 package dev.binnacle.simulation.cluster;
 
-import dev.binnacle.raft.ConfigurationChange;
-import dev.binnacle.raft.Input;
-import dev.binnacle.raft.Membership;
-import dev.binnacle.raft.Message;
-import dev.binnacle.raft.RoleName;
-import dev.binnacle.simulation.invariant.CheckedInvariants;
-import dev.binnacle.simulation.invariant.InvariantChecker;
-import dev.binnacle.simulation.scenario.ScenarioAction;
-import dev.binnacle.simulation.scenario.SimulationConfig;
-import dev.binnacle.simulation.scenario.SimulationRandom;
-import java.util.Collection;
+import dev.binnacle.simulation.scenario.ActionType;
+import java.util.ArrayList;
+import dev.binnacle.store.ClusterMember;
+import java.util.Comparator;
+import java.util.stream.IntStream;
+import java.util.LinkedHashMap;
 import java.util.List;
+import dev.binnacle.simulation.machine.Machine;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
-
-/** All members of a run, including removed ones, and the actions on them. */
+import dev.binnacle.raft.RoleName;
+import dev.binnacle.simulation.scenario.ScenarioAction;
+import dev.binnacle.simulation.client.SimulatedClients;
+import dev.binnacle.simulation.scenario.SimulationConfig;
+import dev.binnacle.simulation.machine.SimulationContext;
+import dev.binnacle.simulation.scenario.SimulationRandom;
+import dev.binnacle.simulation.scenario.SimulationScenario;
+import java.util.function.Supplier;
+import dev.binnacle.simulation.machine.Timeline;
+/** All machines of a run, including those of removed members, and the actions on them. */
 public final class SimulatedCluster {
     private static final int MEMBER_COUNT_MAX = 7;
-    private static final byte[] NO_CONTEXT = {};
 
     private final SimulationConfig config;
-    private final EventQueue events;
+    private final SimulationContext context;
     private final SimulationRandom random;
-    private final SimulatedNetwork network;
-    private final InvariantChecker invariants;
     private final SimulatedClients clients;
-    private final @Nullable Consumer<String> traceLines;
-    private final Map<Long, SimulatedMember> members = new TreeMap<>();
-    private long nextMemberId = 1;
+    private final List<Machine> machines = new ArrayList<>();
 
-    /** {@code traceLines} gets the trace of every core; null for no trace. */
-    public SimulatedCluster(
-            SimulationConfig config,
-            EventQueue events,
-            SimulationRandom random,
-            LeaseInvariant leaseInvariant,
-            CheckedInvariants checkedInvariants,
-            @Nullable Consumer<String> traceLines) {
-        this.config = config;
-        this.events = events;
+    public SimulatedCluster(SimulationScenario scenario, SimulationContext context, SimulationRandom random) {
+        this.config = scenario.config();
+        this.context = context;
         this.random = random;
-        this.traceLines = traceLines;
-        this.invariants = new InvariantChecker(
-                members::get, lease -> leaseInvariant.ended(lease, events.nowMs()), checkedInvariants);
-        this.clients = new SimulatedClients(events, invariants, random.split(), leaseInvariant);
-        this.network = new SimulatedNetwork(events, random.split(), config.network(), this::receive);
+        this.clients = new SimulatedClients(scenario, context, random.split(), this::healthyMajority);
     }
 
     /** Starts the initial voters. */
     public void start() {
-        int voterCount = config.members().voterCount();
-        List<Long> voters = LongStream.rangeClosed(1, voterCount).boxed().toList();
-        for (int i = 0; i < voterCount; i++) {
-            add(new Membership(voters, List.of()));
-        }
+        List<Integer> founders = IntStream.rangeClosed(1, config.members().voterCount()).boxed().toList();
+        founders.forEach(number -> addMachine(() -> Optional.of(founders)));
     }
 
-    public InvariantChecker invariants() {
-        return invariants;
+    private Machine addMachine(Supplier<Optional<List<Integer>>> initialCluster) {
+        int number = machines.size() + 1;
+        Machine machine = new Machine(number, config, context, new SimulationRandom(random.nextLong() + number), initialCluster);
+        machines.add(machine);
+        context.events().schedule(0, machine::start);
+        return machine;
     }
 
     public SimulatedClients clients() {
         return clients;
     }
 
-    public Collection<SimulatedMember> members() {
-        return members.values();
-    }
-
-    public List<SimulatedMember> membersUp() {
-        return members.values().stream().filter(SimulatedMember::isUp).toList();
+    /** The current members by their machines. */
+    public Map<Machine, ClusterMember> members() {
+        Map<Machine, ClusterMember> members = new LinkedHashMap<>();
+        for (Machine machine : machines) {
+            context.state().members().stream()
+                    .filter(member -> member.peerUrls().contains(machine.peerUrl().toString()))
+                    .forEach(member -> members.put(machine, member));
+        }
+        return members;
     }
 
     /** The leader of the highest term. */
-    public Optional<SimulatedMember> leader() {
-        SimulatedMember newest = null;
-        for (SimulatedMember member : membersUp()) {
-            boolean isLeader = member.status().role() == RoleName.LEADER;
-            if (isLeader && (newest == null || termOf(member) > termOf(newest))) {
-                newest = member;
+    private Optional<Machine> leader() {
+        return machines.stream()
+                .filter(machine -> machine.raftStatus().filter(status -> status.role() == RoleName.LEADER).isPresent())
+                .max(Comparator.comparingLong(machine -> machine.raftStatus().orElseThrow().hardState().term()));
+    }
+
+    /** The healthy voters if they are a majority, and each other machine is either connected to all of them or to none. */
+    private List<Machine> healthyMajority() {
+        Map<Machine, ClusterMember> members = members();
+        List<Machine> voters = members.keySet().stream().filter(machine -> !Objects.requireNonNull(members.get(machine)).isLearner()).toList();
+        List<Machine> healthy = voters.stream().filter(machine -> machine.isHealthy() && cutCount(machine) < 2 * (machines.size() - 1L)).toList();
+        long isolatedCount = machines.stream().filter(machine -> cutCount(machine) == 2 * (machines.size() - 1L)).count();
+        boolean isConnected = healthy.stream().allMatch(machine -> cutCount(machine) == 2 * isolatedCount);
+        return isConnected && 2 * healthy.size() > voters.size() ? healthy : List.of();
+    }
+
+    private long cutCount(Machine machine) {
+        long count = 0;
+        for (Machine other : machines) {
+            if (other != machine) {
+                count += context.network().isCut(machine.number(), other.number()) ? 1 : 0;
+                count += context.network().isCut(other.number(), machine.number()) ? 1 : 0;
             }
         }
-        return Optional.ofNullable(newest);
-    }
-
-    private static long termOf(SimulatedMember member) {
-        return member.status().hardState().term();
-    }
-
-    private SimulatedMember add(Membership membership) {
-        long id = nextMemberId++;
-        var environment = new SimulatedMember.MemberEnvironment(
-                events, new SimulationRandom(random.nextLong() + id), network, invariants, clients, traceLines);
-        var member = new SimulatedMember(id, membership, config, environment);
-        members.put(id, member);
-        member.start();
-        return member;
-    }
-
-    private void receive(Message message) {
-        SimulatedMember member = members.get(message.to());
-        if (member != null) {
-            member.step(new Input.Received(message));
-        }
+        return count;
     }
 
     // ---- actions ----
 
     public void perform(ScenarioAction action) {
-        switch (action.type()) {
-            case POWER_CUT -> membersUp().forEach(member -> member.crashFor(action.argument(0)));
-            case CUT_LINK -> network.cut(action.argument(0), action.argument(1));
-            case RECONNECT -> network.reconnectAll();
-            default -> {
-                Optional<SimulatedMember> target = action.argument(0) == ScenarioAction.LEADER
-                        ? leader()
-                        : Optional.ofNullable(members.get(action.argument(0)));
-                target.filter(SimulatedMember::isUp).ifPresent(member -> perform(action, member));
-            }
+        ActionType type = action.type();
+        Optional<Machine> target = type.argumentNames().contains("member") ? find(action.argument(0)) : Optional.empty();
+        context.timeline().add(context.events().nowMs(), target.map(Machine::number).orElse(Timeline.CLUSTER), type.isFault() ? Timeline.Kind.FAULT : Timeline.Kind.ACTION, action::text);
+        if (type == ActionType.CRASH || type == ActionType.STOP) {
+            clients.beforeMemberLeaves();
+        }
+        if (type.disturbsClients()) {
+            clients.onDisturbance();
+        }
+        switch (type) {
+            case POWER_CUT -> machines.forEach(machine -> machine.crashFor(action.argument(0)));
+            case CUT_LINK -> context.network().setCut((int) action.argument(0), (int) action.argument(1), true);
+            case RECONNECT -> context.network().reconnectAll();
+            default -> target.ifPresent(machine -> {
+                if (type.isFault()) {
+                    injectFault(action, machine);
+                } else if (machine.acceptsCalls()) {
+                    sendRequest(action, machine);
+                }
+            });
         }
     }
 
-    private void perform(ScenarioAction action, SimulatedMember member) {
-        Membership membership = member.status().membership();
+    private Optional<Machine> find(long number) {
+        return number == ScenarioAction.LEADER ? leader() : machines.stream().filter(machine -> machine.number() == number).findFirst();
+    }
+
+    private void injectFault(ScenarioAction action, Machine machine) {
+        long first = action.argument(1);
         switch (action.type()) {
-            case CRASH -> member.crashFor(action.argument(1));
-            case CRASH_DURING_STEP -> member.crashDuringStep(action.argument(1), action.argument(2));
-            case CRASH_DURING_WRITE -> member.crashDuringWrite(action.argument(1), action.argument(2));
-            case PAUSE -> member.pause(action.argument(1));
-            case REPORT_UNREACHABLE -> member.step(new Input.PeerUnreachable(action.argument(1)));
-            case JUMP_CLOCK -> member.jumpClock(action.argument(1));
-            case FILL_DISK -> member.fillDisk(action.argument(1));
-            case FAIL_FORCE -> member.failForce(action.argument(1));
-            case FLIP_BIT -> flip(member, action.argument(1));
-            case ADD_LEARNER -> add(member, ConfigurationChange.Kind.ADD_LEARNER, membership);
-            case ADD_VOTER -> add(member, ConfigurationChange.Kind.ADD_VOTER, membership);
-            case PROMOTE -> change(member, ConfigurationChange.Kind.PROMOTE, membership.learners(), action.argument(1));
-            case REMOVE_VOTER ->
-                change(member, ConfigurationChange.Kind.REMOVE, membership.voters(), action.argument(1));
-            case REMOVE_LEARNER ->
-                change(member, ConfigurationChange.Kind.REMOVE, membership.learners(), action.argument(1));
-            case TRANSFER ->
-                pick(membership.voters(), action.argument(1))
-                        .ifPresent(transferee -> member.step(new Input.TransferRequested(transferee)));
-            case SNAPSHOT -> member.compact(action.argument(1));
-            default -> sendRequest(action, member);
+            case CRASH -> machine.crashFor(first);
+            case CRASH_DURING_STEP -> machine.crashDuringStep(first, action.argument(2));
+            case CRASH_DURING_WRITE -> machine.crashDuringWrite(first, action.argument(2));
+            case STOP -> machine.stopFor(first);
+            case PAUSE -> machine.pause(first);
+            case ISOLATE -> isolate(machine, first);
+            case REPORT_UNREACHABLE -> machine.hangUp((int) first);
+            case JUMP_CLOCK -> machine.jumpClock(first);
+            case HANG_DISK -> machine.hangDisk(first);
+            case FILL_DISK -> machine.fillDisk(first);
+            case FAIL_FORCE -> machine.failForce(first);
+            case FLIP_BIT -> flip(machine, first);
+            default -> throw new IllegalArgumentException(action.type() + " is not a fault of a machine");
         }
     }
 
-    private void sendRequest(ScenarioAction action, SimulatedMember member) {
-        String key = ClientRequests.key(action.argument(1));
-        switch (action.type()) {
-            case PUT -> clients.put(member, key, action.argument(2));
-            case DELETE ->
-                clients.write(member, ClientRequests.delete(key, ClientRequests.end(action.argument(2) > 0)));
-            case CONDITIONAL_TXN ->
-                clients.conditionalTxn(member, key, ClientRequests.key(action.argument(2)), action.argument(3));
-            case RANGE -> clients.read(member, key, ClientRequests.end(action.argument(2) > 0));
-            case SERIALIZABLE_READ -> clients.serializableRead(member, key, action.argument(2));
-            case GRANT_LEASE -> clients.grant(member, action.argument(1));
-            case REVOKE_LEASE -> clients.revoke(member, action.argument(1));
-            case KEEP_ALIVE -> clients.keepAlive(member, action.argument(1));
-            case COMPACT -> clients.compact(member, action.argument(1));
-            case WATCH -> clients.watch(member, key, action.argument(2));
-            default -> throw new IllegalStateException(action.type() + " is not a client request");
+    private void isolate(Machine machine, long durationMs) {
+        setIsolated(machine, true);
+        context.events().schedule(durationMs, () -> {
+            setIsolated(machine, false);
+            clients.onDisturbance();
+        });
+    }
+
+    private void setIsolated(Machine machine, boolean isIsolated) {
+        for (Machine other : machines) {
+            context.network().setCut(machine.number(), other.number(), isIsolated);
+            context.network().setCut(other.number(), machine.number(), isIsolated);
         }
     }
 
     /** A corrupted member may never start again, so the others must have a majority without it. */
-    private void flip(SimulatedMember member, long bit) {
+    private void flip(Machine machine, long bit) {
         boolean isTolerable = config.members().voterCount() >= 3
-                && members.size() == config.members().voterCount()
-                && members.values().stream().noneMatch(other -> other != member && other.hasFlipped());
+                && machines.size() == config.members().voterCount()
+                && machines.stream().noneMatch(other -> other != machine && other.hasFlipped());
         if (isTolerable) {
-            member.flipBit(bit);
+            machine.flipBit(bit);
         }
     }
 
-    private static Optional<Long> pick(List<Long> candidates, long which) {
-        return candidates.isEmpty() ? Optional.empty() : Optional.of(candidates.get((int) (which % candidates.size())));
-    }
-
-    /** The new member starts at once, even if the change is not accepted. */
-    private void add(SimulatedMember target, ConfigurationChange.Kind kind, Membership membership) {
-        int memberCount = membership.voters().size() + membership.learners().size();
-        if (memberCount < MEMBER_COUNT_MAX
-                && members.size() < config.members().voterCount() + SimulationConfig.JOINER_COUNT_MAX) {
-            propose(target, kind, add(Membership.EMPTY).id());
+    private void sendRequest(ScenarioAction action, Machine machine) {
+        if (action.type() != ActionType.ADD_LEARNER && action.type() != ActionType.ADD_VOTER) {
+            clients.perform(action, machine);
+        } else if (members().size() < MEMBER_COUNT_MAX && machines.size() < config.members().voterCount() + SimulationConfig.JOINER_COUNT_MAX) {
+            int number = machines.size() + 1;
+            Machine joiner = addMachine(() -> Optional.of(members().keySet().stream().map(Machine::number).toList()).filter(numbers -> numbers.contains(number)));
+            clients.addMember(machine, joiner.peerUrl(), action.type() == ActionType.ADD_LEARNER);
         }
     }
 
-    private void change(SimulatedMember target, ConfigurationChange.Kind kind, List<Long> candidates, long which) {
-        pick(candidates, which).ifPresent(memberId -> propose(target, kind, memberId));
-    }
-
-    private void propose(SimulatedMember target, ConfigurationChange.Kind kind, long memberId) {
-        target.step(new Input.ChangeProposed(new ConfigurationChange(kind, memberId, NO_CONTEXT)));
-    }
-
-    // ---- removed members ----
-
-    /** Removed members stop, as real ones do, unless they still lead. */
-    public void stopRemovedMembers() {
-        for (SimulatedMember member : membersUp()) {
-            if (member.isRemoved() && member.status().role() != RoleName.LEADER && !isNeeded(member)) {
-                member.shutDown();
-            }
-        }
-    }
-
-    /**
-     * A change from two voters to one leaves no redundancy. If the remaining voter crashes before the change is durable
-     * on its disk, only the removed member can inform it. Two voters cannot guarantee more.
-     */
-    private boolean isNeeded(SimulatedMember removed) {
-        List<Long> voters = removed.status().membership().voters();
-        SimulatedMember sole = members.get(voters.get(0));
-        return voters.size() == 1
-                && sole != null
-                && Math.max(
-                                sole.durableLog().hardState().commitIndex(),
-                                sole.stateMachine().flushedMeta().index())
-                        < removed.status().positions().appliedIndex();
-    }
-
+    /** Ends all faults. */
     public void heal() {
-        network.heal();
-        members.values().forEach(SimulatedMember::heal);
-    }
-
-    /** Ends all clients; no further requests or responses are possible. */
-    public void close() {
-        members.values().forEach(clients::onDown);
-        clients.close();
+        context.timeline().add(context.events().nowMs(), Timeline.CLUSTER, Timeline.Kind.FAULT, () -> "all faults end");
+        clients.stopProbing();
+        context.network().heal();
+        machines.forEach(Machine::heal);
     }
 }

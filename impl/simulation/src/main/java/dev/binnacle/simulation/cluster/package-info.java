@@ -1,4 +1,4 @@
-/** A simulated cluster: members with their disks and state machines, the network between them, and their clients. */
+/** A cluster of simulated machines, and the actions of a scenario on it. */
 @NullMarked
 package dev.binnacle.simulation.cluster;
 

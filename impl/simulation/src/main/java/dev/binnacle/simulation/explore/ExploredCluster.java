@@ -40,7 +40,6 @@ final class ExploredCluster {
         this.bounds = bounds;
         this.invariants = new InvariantChecker(
                 id -> id <= members.size() ? members.get((int) id - 1) : null,
-                lease -> {},
                 CheckedInvariants.PROPERTIES);
         List<Long> voters =
                 LongStream.rangeClosed(1, bounds.memberCount()).boxed().toList();

@@ -8,16 +8,12 @@ import dev.binnacle.raft.Message;
 import dev.binnacle.raft.Output;
 import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.raft.RoleName;
-import dev.binnacle.store.mvcc.View;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +32,7 @@ public final class InvariantChecker {
     private record VoterTerm(long voterId, long term) {}
 
     private final LongFunction<? extends @Nullable MemberView> members;
-    private final LongConsumer leaseListener;
+    
     private final Map<Long, Long> leaderByTerm = new HashMap<>();
     private final Map<EntryId, KnownEntry> knownEntries = new HashMap<>();
     private final Map<VoterTerm, Long> votes = new HashMap<>();
@@ -45,10 +41,10 @@ public final class InvariantChecker {
     private final TreeMap<Long, Long> committedThroughByTerm = new TreeMap<>(); // by leaders; the values increase
     private final Map<Long, Long> digestByIndex = new HashMap<>();
     private final Map<String, String> stateByPosition = new HashMap<>();
-    private final Set<Long> endedLeases = new HashSet<>();
+    
     private final Map<Long, Membership> membershipByIndex = new HashMap<>();
     private final Map<Long, Long> chosenCountAtRead = new HashMap<>();
-    private final Set<Long> membersThatRead = new HashSet<>();
+    
     private final CheckedInvariants checked;
     private final RaftInvariant raftInvariant = new RaftInvariant();
     private long servedReadCount;
@@ -62,10 +58,10 @@ public final class InvariantChecker {
      */
     public InvariantChecker(
             LongFunction<? extends @Nullable MemberView> members,
-            LongConsumer leaseListener,
+            
             CheckedInvariants checked) {
         this.members = members;
-        this.leaseListener = leaseListener;
+        
         this.checked = checked;
     }
 
@@ -114,7 +110,7 @@ public final class InvariantChecker {
             return; // already served, or requested before a crash of the member
         }
         servedReadCount++;
-        membersThatRead.add(member.id());
+        
         if (serve.index() < chosenThen) {
             reportViolation(
                     "ReadsLinearizable",
@@ -123,19 +119,23 @@ public final class InvariantChecker {
         }
     }
 
-    public boolean hasRead(long memberId) {
-        return membersThatRead.contains(memberId);
-    }
 
-    public void clearReaders() {
-        membersThatRead.clear();
-    }
+
+
 
     public void onReadFailed(long readId) {
         chosenCountAtRead.remove(readId);
     }
 
     // ---- logs ----
+
+/** The entries with which every founding member starts count as committed in term 1, which has no leader. */
+public void onFounded(List<Entry> entries) {
+    chosen.addAll(entries);
+    chosenCountByTerm.put(1L, chosenCount());
+    onCommitted(1, chosenCount());
+    raftInvariant.onFounded(entries.size());
+}
 
     public void onStart(MemberView member) {
         checkConjuncts(member);
@@ -147,10 +147,7 @@ public final class InvariantChecker {
         checkProof(member, member.status());
     }
 
-    public void onDiskFailure(MemberView member, int reason) {
-        raftInvariant.onDown(member);
-        addToHash(member.id(), reason);
-    }
+
 
     public void onCrash(MemberView member) {
         raftInvariant.onDown(member);
@@ -395,17 +392,17 @@ public final class InvariantChecker {
     }
 
     /** A snapshot has replaced the member's state machine, durably. */
-    public void onRestored(MemberView member, StateMachineView stateMachine) {
+    public void onRestored(MemberView member, StateSummary stateMachine) {
         checkCommitted(member, stateMachine.index(), member.durableLog().hardState());
         onState(member, stateMachine);
     }
 
     /** StateMachineSafety: members at the same index have the same state, also according to etcd's HashKV. */
-    public void onState(MemberView member, StateMachineView stateMachine) {
+    public void onState(MemberView member, StateSummary stateMachine) {
         String at = "index " + stateMachine.index();
-        View.HashKv keys = stateMachine.hash();
+        
         checkSameState(member, at, stateMachine.state());
-        checkSameState(member, at + " without revisions up to " + keys.compactRevision(), "hash " + keys.hash());
+        checkSameState(member, at + " without revisions up to " + stateMachine.compactRevision(), "hash " + stateMachine.hash());
     }
 
     private void checkSameState(MemberView member, String at, String state) {
@@ -418,19 +415,7 @@ public final class InvariantChecker {
         addToHash(member.id(), state.hashCode());
     }
 
-    /**
-     * A member applied the end of a lease, which deletes the lease's keys. The first member to do so ends the lease for
-     * all.
-     */
-    public void onLeaseEnded(MemberView member, StateMachineView stateMachine, long lease) {
-        if (!stateMachine.hasNoKeys(lease)) {
-            reportViolation(
-                    "LeaseTakesItsKeys", "member " + member.id() + " has keys of lease " + lease + ", which ended");
-        }
-        if (endedLeases.add(lease)) {
-            leaseListener.accept(lease);
-        }
-    }
+
 
     /** All members have the same membership at every index. */
     public void onMembershipChanged(MemberView member, Output.MembershipChanged changed) {
@@ -440,7 +425,8 @@ public final class InvariantChecker {
         }
     }
 
-    private void reportViolation(String property, String detail) {
+    /** Does nothing if the properties are not checked in this run. */
+public void reportViolation(String property, String detail) {
         if (checked.includesProperties()) {
             throw new InvariantViolation(property, detail);
         }

@@ -85,10 +85,14 @@ final class RaftInvariant {
     private final InvariantMonitor monitor = new InvariantMonitor(RULES);
     private final Map<Long, MemberFacts> members = new HashMap<>();
     private final Map<EntryId, Integer> entries = new HashMap<>();
-    private final List<Integer> termOf = new ArrayList<>(List.of(0));
+    private final List<Integer> entryTerms = new ArrayList<>(List.of(0));
     private final List<Integer> configOf = new ArrayList<>(List.of(0));
     private final Map<Integer, Log> leaderLogs = new TreeMap<>();
     private final TreeMap<Integer, Integer> chosen = new TreeMap<>(Map.of(0, FIRST_ENTRY));
+
+private final Map<Long, Integer> serverNumbers = new HashMap<>();
+private int foundingIndex;
+private int foundingTerm;
 
     RaftInvariant() {
         monitor.add("chosen", 0, FIRST_ENTRY);
@@ -103,7 +107,7 @@ final class RaftInvariant {
 
     private MemberFacts member(MemberView view) {
         return members.computeIfAbsent(view.id(), id -> {
-            MemberFacts member = new MemberFacts(id.intValue());
+MemberFacts member = new MemberFacts(serverOf(id));
             monitor.add("term", member.id, 0);
             monitor.add("diskTerm", member.id, 0);
             monitor.add("ack", 0, member.id, 0);
@@ -115,6 +119,28 @@ final class RaftInvariant {
             return member;
         });
     }
+
+/** The model starts with one entry of term 0 that has the first configuration. It stands for the founding entries. */
+void onFounded(int entryCount) {
+    foundingIndex = entryCount;
+    foundingTerm = 1;
+}
+
+private int indexOf(long index) {
+    return (int) Math.max(0, index - foundingIndex);
+}
+
+private int termOf(long term) {
+    return (int) Math.max(0, term - foundingTerm);
+}
+
+private int serverOf(long id) {
+    return serverNumbers.computeIfAbsent(id, unknown -> serverNumbers.size() + 1);
+}
+
+private HardState inModel(HardState state) {
+    return new HardState(termOf(state.term()), state.votedFor(), indexOf(state.commitIndex()));
+}
 
     // ---- events
 
@@ -137,9 +163,9 @@ final class RaftInvariant {
     /** A leader that crashes during a step may already have sent new entries and a new commit index. */
     void onSend(MemberView view, Message message) {
         MemberFacts member = member(view);
-        int term = (int) message.term();
+        int term = termOf(message.term());
         if (message instanceof Message.VoteReply reply && reply.isGranted() && !reply.isPreVote()) {
-            monitor.add("voteReply", term, member.id, (int) reply.to());
+            monitor.add("voteReply", term, member.id, serverOf(reply.to()));
         } else if (message instanceof Message.AppendReply reply && reply.isAccepted()) {
             acknowledge(member, term, reply.index());
         } else if (message instanceof Message.SnapshotReply reply && reply.isRestored()) {
@@ -147,16 +173,16 @@ final class RaftInvariant {
         } else if (message instanceof Message.AppendRequest request) {
             Log log = leaderLog(member, term);
             for (Entry entry : request.entries()) {
-                if (entry.index() > log.lastIndex()) {
+                if (indexOf(entry.index()) > log.lastIndex()) {
                     appendToLeaderLog(term, log, numberOf(entry, log.entries.get(log.lastIndex())));
                 }
             }
-            choose(term, log, (int) request.commitIndex());
+            choose(term, log, indexOf(request.commitIndex()));
         }
     }
 
     private void acknowledge(MemberFacts member, int term, long index) {
-        for (int i = (int) index; i >= 0 && !monitor.holds("ack", term, member.id, i); i--) {
+        for (int i = indexOf(index); i >= 0 && !monitor.holds("ack", term, member.id, i); i--) {
             monitor.add("ack", term, member.id, i);
         }
     }
@@ -164,7 +190,7 @@ final class RaftInvariant {
     // ---- disk and logs
 
     private void updateDisk(MemberFacts member, LogContents contents) {
-        HardState now = contents.hardState();
+        HardState now = inModel(contents.hardState());
         HardState before = member.disk;
         if (now.term() != before.term() || now.votedFor() != before.votedFor()) {
             replace("diskTerm", member.id, (int) before.term(), (int) now.term());
@@ -180,13 +206,11 @@ final class RaftInvariant {
         update(
                 member,
                 member.diskLog,
-                (int) contents.base().index(),
-                (int) contents.lastIndex(),
-                index -> contents.entries().get(index - (int) contents.base().index() - 1));
+                indexOf(contents.base().index()), indexOf(contents.lastIndex()), index -> contents.entries().get(index + foundingIndex - (int) contents.base().index() - 1));
     }
 
     private void updateLog(MemberFacts member, ReferenceLog log) {
-        update(member, member.log, (int) log.baseIndex(), (int) log.lastIndex(), log::entryAt);
+        update(member, member.log, indexOf(log.baseIndex()), indexOf(log.lastIndex()), index -> log.entryAt(index + foundingIndex));
     }
 
     private interface EntryReader {
@@ -220,29 +244,29 @@ final class RaftInvariant {
     }
 
     private boolean isSame(Entry entry, int index, int number) {
-        return termOf.get(number) == entry.term() && entry.index() == index;
+        return entryTerms.get(number) == termOf(entry.term()) && indexOf(entry.index()) == index;
     }
 
     /** The entry in the log of the leader that committed it, or a later one. */
     private int committedAt(int index) {
         Map.Entry<Integer, Integer> basis = chosen.ceilingEntry(index);
-        Log log = basis == null ? null : leaderLogs.get(termOf.get(basis.getValue()));
+        Log log = basis == null ? null : leaderLogs.get(entryTerms.get(basis.getValue()));
         return log == null ? FIRST_ENTRY : log.entries.get(index);
     }
 
     private int numberOf(Entry entry, int previous) {
         return entries.computeIfAbsent(new EntryId(entry.index(), entry.term()), id -> {
             int config = configOf.get(previous) + (entry.kind() == EntryKind.CONFIGURATION ? 1 : 0);
-            termOf.add((int) entry.term());
+            entryTerms.add(termOf(entry.term()));
             configOf.add(config);
-            return monitor.addEntry((int) entry.term(), config);
+            return monitor.addEntry(termOf(entry.term()), config);
         });
     }
 
     // ---- memory
 
     private void updateMemory(MemberFacts member, RaftStatus status) {
-        HardState now = status.hardState();
+        HardState now = inModel(status.hardState());
         HardState before = member.memory;
         if (now.term() != before.term() || status.role() != member.role) {
             changeRole(member, now.term(), status.role());
@@ -294,8 +318,8 @@ final class RaftInvariant {
         }
     }
 
-    private static int vote(HardState state) {
-        return state.votedFor() == HardState.NONE ? NONE : (int) state.votedFor();
+    private int vote(HardState state) {
+        return state.votedFor() == HardState.NONE ? NONE : serverOf(state.votedFor());
     }
 
     // ---- leaders and commitment
@@ -312,7 +336,7 @@ final class RaftInvariant {
         monitor.add("leaderLog", term, 0, FIRST_ENTRY);
         monitor.add("leaderLastIndex", term, 0);
         for (int index = 1; index <= leader.log.lastIndex(); index++) {
-            if (termOf.get(leader.log.entries.get(index)) < term) {
+            if (entryTerms.get(leader.log.entries.get(index)) < term) {
                 appendToLeaderLog(term, log, leader.log.entries.get(index));
             }
         }
@@ -320,7 +344,7 @@ final class RaftInvariant {
             for (int index = earlier.lastIndex(); index > 0 && earlierTerm < term; index--) {
                 int entry = earlier.entries.get(index);
                 boolean isMissing = index > log.lastIndex() || log.entries.get(index) != entry;
-                if (isMissing && termOf.get(entry).equals(earlierTerm)) {
+                if (isMissing && entryTerms.get(entry).equals(earlierTerm)) {
                     monitor.add("missing", index, entry);
                 }
             }
@@ -335,16 +359,16 @@ final class RaftInvariant {
         monitor.add("leaderLog", term, index, entry);
         replace("leaderLastIndex", term, index - 1, index);
         boolean isSuperseded = leaderLogs.keySet().stream().anyMatch(later -> later > term);
-        if (isSuperseded && termOf.get(entry) == term) {
+        if (isSuperseded && entryTerms.get(entry) == term) {
             monitor.add("missing", index, entry);
         }
     }
 
-    /** A leader commits entries of its own term; earlier entries are committed with them. */
+    /** A leader commits entries of its own term; earlier entries are committed with them. It may do so after the leader of a later term has committed more. */
     private void choose(int term, Log log, int commitIndex) {
-        if (commitIndex > chosen.lastKey() && commitIndex <= log.lastIndex()) {
+        if (!chosen.containsKey(commitIndex) && commitIndex <= log.lastIndex()) {
             int entry = log.entries.get(commitIndex);
-            if (termOf.get(entry) == term) {
+            if (entryTerms.get(entry) == term) {
                 chosen.put(commitIndex, entry);
                 monitor.add("chosen", commitIndex, entry);
             }

@@ -22,7 +22,7 @@ public final class ReferenceLog {
         this.entries = new ArrayList<>(entries);
     }
 
-    long baseIndex() {
+    public long baseIndex() {
         return baseIndex;
     }
 

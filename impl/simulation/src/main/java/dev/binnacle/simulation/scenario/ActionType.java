@@ -17,14 +17,20 @@ public enum ActionType {
     CRASH_DURING_STEP("trip", "member", "outputs", "down-ms"),
     /** A crash during a write, the one with number {@code writes} from now. */
     CRASH_DURING_WRITE("tear", "member", "writes", "down-ms"),
+    /** The member gets SIGTERM. */
+    STOP("stop", "member", "down-ms"),
     POWER_CUT("power-cut", "down-ms"),
     PAUSE("pause", "member", "ms"),
     CUT_LINK("cut", "from", "to"),
     RECONNECT("mend"),
-    /** The member is informed that its connection to the other one broke, whether that is true or not. */
+    /** All links of the member are cut for a while. */
+    ISOLATE("isolate", "member", "ms"),
+    /** The member's connection to the other one breaks, although both could go on. */
     REPORT_UNREACHABLE("hang-up", "member", "other"),
     /** The member's clock jumps ahead. */
     JUMP_CLOCK("clock", "member", "ms"),
+    /** No write to the member's disk returns for a while. */
+    HANG_DISK("hang", "member", "ms"),
     /** The member's disk is full for a while. */
     FILL_DISK("fill", "member", "ms"),
     /** The force with number {@code forces} from now fails and treats the lost data as written. */
@@ -38,18 +44,30 @@ public enum ActionType {
     REMOVE_VOTER("remove-voter", "member", "which"),
     REMOVE_LEARNER("remove-learner", "member", "which"),
     TRANSFER("transfer", "member", "which"),
-    /** Compacts the log up to the durable state of the state machine, except for the last {@code keep} entries. */
+    /** Saves a backup. {@code keep} has no effect. */
     SNAPSHOT("snapshot", "member", "keep"),
+/** A request that changes no key, such as a hash, a defragmentation or the list of members. */
+MAINTAIN("maintain", "member", "which"),
+/** Turns authentication on, or changes users and permissions. */
+ADMINISTER_USERS("users", "member", "which"),
     // client requests; keys are numbered; a lease is identified by its age: 1 is the newest, 0 is none
     PUT("put", "member", "key", "lease"),
     DELETE("delete", "member", "key", "wide"),
     CONDITIONAL_TXN("swap", "member", "key", "other", "lease"),
+    /** A transaction whose compares and steps the number decides. */
+    ANY_TXN("txn", "member", "shape"),
+    /** {@code wide}: 0 for one key, 1 for all from it on, 2 for a page of them, 3 for all of them as a stream. */
     RANGE("range", "member", "key", "wide"),
     /** A serializable read at {@code back} revisions before the current one. */
     SERIALIZABLE_READ("peek", "member", "key", "back"),
     GRANT_LEASE("grant", "member", "ttl-s"),
     REVOKE_LEASE("revoke", "member", "lease"),
     KEEP_ALIVE("keep-alive", "member", "lease"),
+    TIME_TO_LIVE("ttl", "member", "lease"),
+ LOCK("lock", "member", "hold-ms"),
+ CAMPAIGN("campaign", "member", "hold-ms"),
+/** A read or write of a user with few permissions. */
+ACCESS_AS_USER("access", "member", "which"),
     COMPACT("compact", "member", "back"),
     WATCH("watch", "member", "key", "back");
 
@@ -66,6 +84,15 @@ public enum ActionType {
     public List<String> argumentNames() {
         return argumentNames;
     }
+
+public boolean isFault() {
+    return compareTo(ADD_LEARNER) < 0;
+}
+
+/** Whether requests to other members may fail for a while. They may not when a member stops in order. */
+public boolean disturbsClients() {
+    return compareTo(TRANSFER) <= 0 && this != STOP;
+}
 
     /** The name of this action in scenario files. */
     String word() {

@@ -34,7 +34,12 @@ public record ScenarioAction(long atMs, ActionType type, List<Long> arguments) {
 
     /** The action as a line of a scenario file. */
     String line() {
-        StringBuilder line = new StringBuilder("at ").append(atMs).append(' ').append(type.word());
+return "at " + atMs + " " + text();
+}
+
+/** The action without its time. */
+public String text() {
+StringBuilder line = new StringBuilder(type.word());
         for (int i = 0; i < arguments.size(); i++) {
             String name = type.argumentNames().get(i);
             boolean isLeader = name.equals(MEMBER) && argument(i) == LEADER;

@@ -24,7 +24,8 @@ public final class ScenarioFormat {
         StringBuilder text = new StringBuilder(FIRST_LINE).append('\n');
         text.append("run seed=").append(scenario.seed());
         text.append(" faults-ms=").append(scenario.faultsMs());
-        text.append("\nmembers voters=").append(members.voterCount());
+        text.append(" varied-flags=").append(yesOrNo(scenario.config().variesFlags()));
+text.append("\nmembers voters=").append(members.voterCount());
         text.append(" heartbeat-ticks=").append(members.timing().heartbeatTicks());
         text.append(" election-ticks=").append(members.timing().electionTicks());
         text.append(" spread-ticks=").append(members.timing().electionSpreadTicks());
@@ -82,7 +83,8 @@ public final class ScenarioFormat {
         SimulationConfig config = new SimulationConfig(
                 members(section(sections, "members")),
                 network(section(sections, "network")),
-                disk(section(sections, "disk")));
+                disk(section(sections, "disk")),
+run.containsKey("varied-flags") && ScenarioFields.yesOrNo(run, "varied-flags"));
         long seed = ScenarioFields.number("seed", ScenarioFields.required(run, "seed"));
         SimulationScenario scenario =
                 new SimulationScenario(seed, config, ScenarioFields.integer(run, "faults-ms"), actions);

@@ -1,12 +1,13 @@
 package dev.binnacle.simulation.scenario;
 
+import java.util.random.RandomGenerator;
 import java.util.List;
 
 /**
  * The random numbers of one run. The generator is the linear congruential one specified for {@code java.util.Random},
  * implemented here so that a seed gives the same run on every JDK and there is no constructor without a seed.
  */
-public final class SimulationRandom {
+public final class SimulationRandom implements RandomGenerator {
     private static final long MULTIPLIER = 0x5DEECE66DL;
     private static final long INCREMENT = 0xBL;
     private static final long MASK = (1L << 48) - 1;
@@ -22,7 +23,8 @@ public final class SimulationRandom {
         return new SimulationRandom(nextLong());
     }
 
-    public long nextLong() {
+    @Override
+public long nextLong() {
         return ((long) nextBits(32) << 32) + nextBits(32);
     }
 
@@ -36,11 +38,19 @@ public final class SimulationRandom {
         return low + nextInt(high - low + 1);
     }
 
-    <T> T pick(List<T> choices) {
+    public <T> T pick(List<T> choices) {
         return choices.get(nextInt(choices.size()));
     }
 
-    private int nextInt(int bound) {
+    @Override
+public void nextBytes(byte[] bytes) {
+for (int i = 0; i < bytes.length; i++) {
+bytes[i] = (byte) nextBits(Byte.SIZE);
+}
+}
+
+@Override
+public int nextInt(int bound) {
         int drawn = nextBits(31);
         if (Integer.bitCount(bound) == 1) {
             return (int) ((bound * (long) drawn) >> 31);

@@ -25,10 +25,9 @@ public record SimulationScenario(long seed, SimulationConfig config, int faultsM
 
     /** Generates the scenario of a seed. */
     public static SimulationScenario generate(long seed) {
-        SimulationRandom random = new SimulationRandom(seed);
-        SimulationConfig config = SwarmSampler.config(random);
-        SwarmSampler.ActionIntervals intervals = SwarmSampler.intervals(random);
-        return generate(seed, SwarmSampler.withDiskRequests(config, random), intervals);
+        // Neighbouring seeds begin with similar numbers.
+SwarmSampler.Sample sample = SwarmSampler.sample(new SimulationRandom(seed).split());
+return generate(seed, sample.config(), sample.intervals());
     }
 
     /** Generates actions from the seed for the given settings. */

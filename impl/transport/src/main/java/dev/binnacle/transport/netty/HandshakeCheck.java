@@ -1,28 +1,27 @@
 package dev.binnacle.transport.netty;
 
+import dev.binnacle.transport.PeerHandler;
 import dev.binnacle.transport.HandshakeRefusal;
-import dev.binnacle.transport.TransportConfig;
 import dev.binnacle.transport.codec.Hello;
 import dev.binnacle.transport.codec.HelloReply;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether to accept the handshake of another member. */
-final class HandshakeCheck {
+public final class HandshakeCheck {
     private HandshakeCheck() {}
 
     /** Returns the reason to refuse {@code hello}, or null to accept it. */
-    static @Nullable HandshakeRefusal refusalOf(Hello hello, TransportContext transportContext) {
-        TransportConfig config = transportContext.config;
+    public static @Nullable HandshakeRefusal refusalOf(Hello hello, long clusterId, long memberId, PeerHandler handler) {
         if (hello.version() != Hello.VERSION) {
             return HandshakeRefusal.PROTOCOL_VERSION;
         }
-        if (areDifferent(hello.clusterId(), config.clusterId())) {
+        if (areDifferent(hello.clusterId(), clusterId)) {
             return HandshakeRefusal.CLUSTER_ID;
         }
-        if (areDifferent(hello.toMemberId(), config.memberId())) {
+        if (areDifferent(hello.toMemberId(), memberId)) {
             return HandshakeRefusal.MEMBER_ID;
         }
-        if (hello.fromMemberId() != 0 && !transportContext.handler.acceptsMember(hello.fromMemberId())) {
+        if (hello.fromMemberId() != 0 && !handler.acceptsMember(hello.fromMemberId())) {
             return HandshakeRefusal.REMOVED;
         }
         return null;

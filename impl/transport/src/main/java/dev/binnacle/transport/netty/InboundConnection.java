@@ -75,7 +75,7 @@ final class InboundConnection extends FrameDecoder {
             throw new FrameException("a " + type + " frame before the handshake");
         }
         Hello hello = Hello.read(body);
-        HandshakeRefusal refusal = HandshakeCheck.refusalOf(hello, transportContext);
+        HandshakeRefusal refusal = HandshakeCheck.refusalOf(hello, transportContext.config.clusterId(), transportContext.config.memberId(), transportContext.handler);
         HelloReply reply =
                 new HelloReply(refusal, transportContext.config.clusterId(), transportContext.config.memberId());
         if (refusal != null) {

@@ -1,4 +1,4 @@
-package dev.binnacle.simulation.cluster;
+package dev.binnacle.simulation.machine;
 
 import dev.binnacle.simulation.invariant.InvariantViolation;
 import dev.binnacle.store.MvccKeyValue;

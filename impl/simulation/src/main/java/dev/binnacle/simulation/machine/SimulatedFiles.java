@@ -1,4 +1,4 @@
-package dev.binnacle.simulation.cluster;
+package dev.binnacle.simulation.machine;
 
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.wal.format.WalStorage;
@@ -19,6 +19,8 @@ import java.util.TreeMap;
  * confirmed data, and fail to force a file. After a failed force it treats the lost data as written, as Linux does.
  */
 final class SimulatedFiles implements WalStorage {
+    static final Path DIRECTORY = Path.of("wal");
+
     private static final int SECTOR_BYTES = 512;
     private static final int NO_LIMIT = Integer.MAX_VALUE;
 

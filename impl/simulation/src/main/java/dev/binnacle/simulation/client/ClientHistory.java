@@ -1,0 +1,95 @@
+package dev.binnacle.simulation.client;
+
+import java.util.ArrayList;
+import dev.binnacle.checker.revisions.EtcdFinding;
+import dev.binnacle.checker.etcd.EtcdRequest;
+import dev.binnacle.checker.etcd.EtcdResponse;
+import dev.binnacle.history.History;
+import dev.binnacle.history.HistoryBuilder;
+import dev.binnacle.history.HistorySource;
+import dev.binnacle.simulation.invariant.InvariantViolation;
+import java.util.List;
+import java.util.Map;
+import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.history.Nil;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import dev.binnacle.history.Outcome;
+import dev.binnacle.simulation.machine.ReplicatedState;
+import dev.binnacle.checker.revisions.RevisionChecker;
+import dev.binnacle.history.Shape;
+import java.util.SortedMap;
+import io.grpc.Status;
+import java.util.TreeMap;
+import dev.binnacle.checker.Verdict;
+import dev.binnacle.checker.etcd.Watch;
+import static java.nio.charset.StandardCharsets.UTF_8;
+/** The history of one run as its clients saw it. The linearizability checker, which shares no code with the store, checks it. */
+final class ClientHistory {
+    private final HistoryBuilder builder = new HistoryBuilder();
+    private final Map<Long, EtcdRequest> unanswered = new TreeMap<>();
+    private long instant;
+
+    /** The next point in time. No two are equal, so that the real-time order of events is always defined. */
+    long nextInstant() {
+        return ++instant;
+    }
+
+    /** Returns the time of the call, which identifies it. */
+    long invoke(EtcdRequest request) {
+        unanswered.put(nextInstant(), request);
+        return instant;
+    }
+
+    /** @param response null if the call has failed */
+    void complete(long invokedAt, @Nullable EtcdResponse response, Status status) {
+        EtcdRequest request = Objects.requireNonNull(unanswered.get(invokedAt));
+        EtcdResponse result = response == null ? EtcdMessages.refusalOf(status) : response;
+        if (result != null) {
+            add(invokedAt, new Shape("etcd", Nil.NIL, request, result, Outcome.OK));
+        }
+        if (result != null || Calls.isRefusal(status)) {
+            unanswered.remove(invokedAt);
+        }
+    }
+
+    void addWatch(long invokedAt, Watch watch) {
+        add(invokedAt, new Shape("watch", Nil.NIL, watch, Nil.NIL, Outcome.OK));
+    }
+
+    private void add(long invokedAt, Shape shape) {
+        builder.addDistinct((int) invokedAt, invokedAt, nextInstant(), shape);
+    }
+
+    private void addUnanswered(long invokedAt, EtcdRequest request) {
+        if (!(request instanceof EtcdRequest.Range)) {
+            add(invokedAt, new Shape("etcd", Nil.NIL, request, Nil.NIL, Outcome.UNKNOWN));
+        }
+    }
+
+    /**
+     * Linearizable: there is an order of all requests that respects real time and explains every response and every
+     * watch. A watch of all changes tells the checker what became of the requests without a response.
+     */
+    void check(ReplicatedState state) {
+        unanswered.forEach(this::addUnanswered);
+        // The members compact by themselves, and the services for locks and elections write keys.
+        state.compactions().forEach(revision -> addUnanswered(0, new EtcdRequest.Compact(revision)));
+        SortedMap<Long, List<Watch.Event>> changes = new TreeMap<>();
+        for (MvccKeyValue record : state.records()) {
+            var key = new dev.binnacle.checker.etcd.KeyValue(new String(record.key(), UTF_8), new String(record.value(), UTF_8), record.createRevision(), record.modRevision(), record.version(), record.lease());
+            changes.computeIfAbsent(key.mod(), revision -> new ArrayList<>()).add(new Watch.Event(key.version() > 0, key, null, null));
+            if (key.key().startsWith(LockClient.PREFIX)) {
+                addUnanswered(0, EtcdRequest.single(key.version() > 0 ? new EtcdRequest.Put(key.key(), key.value(), key.lease()) : new EtcdRequest.Delete(key.key(), EtcdRequest.SINGLE)));
+            }
+        }
+        List<Watch.Response> responses = new ArrayList<>();
+        changes.forEach((revision, events) -> responses.add(new Watch.Response(revision, events, false, 0)));
+        addWatch(0, new Watch("\0", "\0", 1, false, responses));
+        History history = builder.build(HistorySource.of("simulation", "simulation").withModel("etcd").withClock(true));
+        EtcdFinding finding = RevisionChecker.check(history).finding();
+        if (finding.verdict() != Verdict.LINEARIZABLE) {
+            throw new InvariantViolation("Linearizable", String.join(" ", finding.sentences()));
+        }
+    }
+}

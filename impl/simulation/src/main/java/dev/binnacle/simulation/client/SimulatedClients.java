@@ -1,0 +1,167 @@
+package dev.binnacle.simulation.client;
+
+import dev.binnacle.simulation.scenario.ActionType;
+import java.util.ArrayList;
+import dev.binnacle.simulation.machine.Caller;
+import java.util.function.Consumer;
+import dev.binnacle.checker.etcd.EtcdRequest;
+import dev.binnacle.simulation.machine.EventQueue;
+import java.util.List;
+import java.util.function.LongConsumer;
+import dev.binnacle.simulation.machine.Machine;
+import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.simulation.machine.ReplicatedState;
+import dev.binnacle.simulation.scenario.ScenarioAction;
+import dev.binnacle.simulation.scenario.ScenarioGenerator;
+import dev.binnacle.simulation.machine.SimulationContext;
+import dev.binnacle.simulation.scenario.SimulationRandom;
+import dev.binnacle.simulation.scenario.SimulationScenario;
+import io.grpc.Status;
+import java.util.function.Supplier;
+import java.net.URI;
+/** All clients of a run. */
+public final class SimulatedClients {
+    private static final int RECONNECT_MS = 20;
+    private static final int RECONNECT_COUNT = 8;
+
+    private final EventQueue events;
+    private final ReplicatedState state;
+    private final SimulationRandom random;
+    private final Supplier<List<Machine>> healthyMajority;
+    private final ClientHistory history = new ClientHistory();
+    private final KeyValueClient keys;
+    private final LeaseClient leases;
+    private final LockClient locks;
+    private final AuthClient auth;
+    private final Operator operator;
+    private final AvailabilityProbe probe;
+    private final List<WatchClient> watches = new ArrayList<>();
+
+    /** @param healthyMajority the voters that must serve; empty while nothing is promised */
+    public SimulatedClients(SimulationScenario scenario, SimulationContext context, SimulationRandom random, Supplier<List<Machine>> healthyMajority) {
+        this.events = context.events();
+        this.state = context.state();
+        this.random = random;
+        this.healthyMajority = healthyMajority;
+        this.keys = new KeyValueClient(history, state);
+        this.leases = new LeaseClient(keys, events, state, !scenario.has(ActionType.JUMP_CLOCK));
+        this.locks = new LockClient(leases, events, state);
+        this.auth = new AuthClient(keys, state.invariants());
+        this.operator = new Operator(state);
+        this.probe = new AvailabilityProbe(events, state.invariants(), keys, leases, healthyMajority, scenario.config().electionMs());
+        if (scenario.config().promisesAvailability()) {
+            events.schedule(0, probe::run);
+        }
+    }
+
+    /** Sends the requests of an action to a member that accepts calls. */
+    public void perform(ScenarioAction action, Machine machine) {
+        long first = action.argument(Math.min(1, action.arguments().size() - 1));
+        String key = KeyValueClient.key(first);
+        switch (action.type()) {
+            case PUT -> keys.put(machine, Caller.ROOT, key, leases.lease(action.argument(2)), status -> {});
+            case DELETE -> keys.delete(machine, key, KeyValueClient.end(action.argument(2) > 0));
+            case CONDITIONAL_TXN -> keys.swap(machine, key, KeyValueClient.key(action.argument(2)), leases.lease(action.argument(3)));
+            case ANY_TXN -> keys.anyTxn(machine, first);
+            case RANGE -> range(machine, key, action.argument(2));
+            case SERIALIZABLE_READ -> keys.serializableRead(machine, key, action.argument(2));
+            case COMPACT -> keys.compact(machine, first);
+            case WATCH -> watch(machine, Caller.ROOT, key, action.argument(2), status -> {});
+            case GRANT_LEASE -> leases.grant(machine, first);
+            case REVOKE_LEASE -> withLease(first, lease -> leases.revoke(machine, lease));
+            case KEEP_ALIVE -> withLease(first, lease -> leases.keepAlive(machine, lease));
+            case TIME_TO_LIVE -> withLease(first, lease -> leases.timeToLive(machine, lease));
+            case LOCK -> locks.lock(machine, first);
+            case CAMPAIGN -> locks.campaign(machine, first);
+            case ADMINISTER_USERS -> auth.administer(machine, first);
+            case ACCESS_AS_USER -> auth.access(machine, first);
+            case PROMOTE -> operator.promote(machine, first);
+            case REMOVE_VOTER -> operator.remove(machine, false, first);
+            case REMOVE_LEARNER -> operator.remove(machine, true, first);
+            case TRANSFER -> operator.transfer(machine, first);
+            case SNAPSHOT -> operator.backUp(machine);
+            case MAINTAIN -> operator.maintain(machine, first);
+            default -> throw new IllegalArgumentException(action.type() + " is not a request");
+        }
+    }
+
+    private void withLease(long age, LongConsumer request) {
+        if (leases.lease(age) > 0) {
+            request.accept(leases.lease(age));
+        }
+    }
+
+    /** @param width 0 for one key, 1 for all from it on, 2 for a page of them, 3 for all of them as a stream */
+    private void range(Machine machine, String key, long width) {
+        var range = new EtcdRequest.Range(key, KeyValueClient.end(width > 0), 0, width == 2 ? 2 : 0, false);
+        if (width == 3) {
+            keys.rangeStream(machine, range);
+        } else {
+            keys.range(machine, Caller.ROOT, range, status -> {});
+        }
+    }
+
+    private WatchClient watch(Machine machine, Caller caller, String key, long back, Consumer<Status> onClose) {
+        WatchClient watch = new WatchClient(history, events, random.split(), key, back == 0 ? 0 : Math.max(1, state.revision() - back));
+        watches.add(watch);
+        watch.open(machine, caller, onClose);
+        return watch;
+    }
+
+    public void addMember(Machine machine, URI peerUrl, boolean isLearner) {
+        operator.add(machine, peerUrl, isLearner);
+    }
+
+    /** A fault begins or ends, or an operator changes the cluster. */
+    public void onDisturbance() {
+        probe.onDisturbance();
+    }
+
+    /** The watches of a member that goes away move to the others, as those of Kubernetes' API server do. */
+    public void beforeMemberLeaves() {
+        for (int i = 1; i <= RECONNECT_COUNT && probe.isSettled(); i++) {
+            events.schedule((long) i * i * RECONNECT_MS / 4, () -> healthyMajority.get().stream().findFirst().ifPresent(this::reconnectWatch));
+        }
+    }
+
+    private void reconnectWatch(Machine machine) {
+        WatchClient watch = watch(machine, new Caller("root", "", true), KeyValueClient.key(0), 0, status -> {
+            if (Calls.says(status, "no leader") && healthyMajority.get().contains(machine)) {
+                state.invariants().reportViolation("WatchKept", "m" + machine.number() + " refuses a watch while a majority elects a leader");
+            }
+        });
+        events.schedule(RECONNECT_MS, watch::end);
+    }
+
+    // ---- after the faults
+
+    public void stopProbing() {
+        probe.stop();
+    }
+
+    /** A voter must write and then read; a learner must only answer. Runs {@code onServed} if it does. */
+    public void probe(Machine machine, boolean isLearner, Runnable onServed) {
+        Consumer<Status> read = written -> keys.range(machine, Caller.ROOT, new EtcdRequest.Range(KeyValueClient.key(0), KeyValueClient.END, 0, 0, isLearner), status -> {
+            if (status.isOk() && written.isOk()) {
+                onServed.run();
+            }
+        });
+        if (isLearner) {
+            read.accept(Status.OK);
+        } else {
+            keys.put(machine, Caller.ROOT, KeyValueClient.key(ScenarioGenerator.KEY_COUNT - 1), 0, read); // every watch covers this key
+        }
+    }
+
+    /** Whether every open watch has received the newest change of the key that all of them cover. */
+    public boolean haveWatchesCaughtUp() {
+        MvccKeyValue key = state.keys().get(KeyValueClient.key(ScenarioGenerator.KEY_COUNT - 1));
+        return key == null || watches.stream().noneMatch(watch -> watch.isBehind(key.modRevision()));
+    }
+
+    /** Ends all clients, and checks what they have seen. */
+    public void checkHistory() {
+        watches.forEach(WatchClient::end);
+        history.check(state);
+    }
+}

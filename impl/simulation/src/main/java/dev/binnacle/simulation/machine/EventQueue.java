@@ -1,0 +1,74 @@
+package dev.binnacle.simulation.machine;
+
+import org.jspecify.annotations.Nullable;
+import java.util.PriorityQueue;
+/** Virtual time and the events to come. Events of the same time run in the order in which they were scheduled. */
+public final class EventQueue {
+    static final long NS_PER_MS = 1_000_000;
+
+    private record Event(long atNs, long sequence, Runnable action) implements Comparable<Event> {
+        @Override
+        public int compareTo(Event other) {
+            return atNs != other.atNs ? Long.compare(atNs, other.atNs) : Long.compare(sequence, other.sequence);
+        }
+    }
+
+    private final PriorityQueue<Event> events = new PriorityQueue<>();
+    private long nowNs;
+    private long scheduledCount;
+    private @Nullable Throwable failure;
+
+    public long nowMs() {
+        return nowNs / NS_PER_MS;
+    }
+
+    long nowNs() {
+        return nowNs;
+    }
+
+    public long scheduledCount() {
+        return scheduledCount;
+    }
+
+    public void schedule(long delayMs, Runnable action) {
+        scheduleNs(delayMs * NS_PER_MS, action);
+    }
+
+    void scheduleNs(long delayNs, Runnable action) {
+        events.add(new Event(nowNs + Math.max(0, delayNs), scheduledCount++, action));
+    }
+
+    /** Runs a check within a member. If it throws, the run ends, even if the member catches the exception. */
+    void check(Runnable check) {
+        try {
+            check.run();
+        } catch (RuntimeException | AssertionError e) {
+            fail(e);
+            throw e;
+        }
+    }
+
+    /** Ends the run after the current event. */
+    void fail(Throwable cause) {
+        failure = failure == null ? cause : failure;
+    }
+
+    /** Runs the next event. Returns false if there is none up to {@code endMs}, and advances the time to {@code endMs}. */
+    public boolean runNext(long endMs) {
+        Event event = events.peek();
+        if (event == null || event.atNs() > endMs * NS_PER_MS) {
+            nowNs = Math.max(nowNs, endMs * NS_PER_MS);
+            return false;
+        }
+        events.remove();
+        nowNs = event.atNs();
+        event.action().run();
+        if (failure instanceof Error error) {
+            throw error;
+        }
+        if (failure != null) {
+            throw failure instanceof RuntimeException exception ? exception : new IllegalStateException(failure);
+        }
+        return true;
+    }
+}

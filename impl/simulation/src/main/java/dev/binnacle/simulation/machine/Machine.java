@@ -1,0 +1,351 @@
+package dev.binnacle.simulation.machine;
+
+import java.util.ArrayList;
+import dev.binnacle.simulation.invariant.InvariantViolation;
+import java.util.List;
+import dev.binnacle.wal.format.LogDamagedException;
+import dev.binnacle.node.Member;
+import dev.binnacle.node.config.MemberConfig;
+import io.grpc.MethodDescriptor;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import dev.binnacle.raft.RaftStatus;
+import dev.binnacle.simulation.scenario.SimulationConfig;
+import dev.binnacle.simulation.scenario.SimulationRandom;
+import dev.binnacle.node.config.StartException;
+import java.util.function.Supplier;
+import dev.binnacle.node.Termination;
+import java.net.URI;
+import dev.binnacle.store.mvcc.View;
+import dev.binnacle.wal.format.WalException;
+/** A host with a disk and a clock that runs one member, and starts it again when it ends, as systemd does. */
+public final class Machine {
+    /** Maximum deviation of a machine's clock from virtual time, in both directions. */
+    public static final int CLOCK_SPREAD_PERCENT = 15;
+
+    private static final int RESTART_MS = 300;
+    private static final int OPERATIONS_PER_FORCE = 2;
+    private static final int OPERATIONS_PER_BATCH_MAX = 12;
+
+    private final int number;
+    private final SimulationContext context;
+    private final SimulationRandom random;
+    private final MemberFlags flags;
+    private final int clockPercent;
+    private final SimulatedDataDir dataDir;
+    private final List<Runnable> startListeners = new ArrayList<>();
+    private final Supplier<Optional<List<Integer>>> initialCluster;
+    private final boolean isFounder;
+    private SimulationConfig.DiskSettings diskSettings;
+    private long clockJumpMs;
+    private long pausedUntilMs;
+    private long hangingUntilMs;
+    private long downUntilMs;
+    private boolean hasDiskFault;
+    private boolean hasFlipped;
+    private boolean isRetired;
+
+    // of the running process
+    private @Nullable SimulatedProcess process;
+    private @Nullable Member member;
+    private @Nullable View view;
+    private long outputsUntilCrash;
+    private long forcesUntilCrash;
+    private long downMs;
+    private boolean isLosingPower;
+
+    /** @param initialCluster the machines for {@code --initial-cluster}; empty while this one has not been added */
+    public Machine(int number, SimulationConfig config, SimulationContext context, SimulationRandom random, Supplier<Optional<List<Integer>>> initialCluster) {
+        this.number = number;
+        this.context = context;
+        this.random = random;
+        this.initialCluster = initialCluster;
+        this.isFounder = number <= config.members().voterCount();
+        this.flags = new MemberFlags(config, number, random.split());
+        this.clockPercent = random.between(100 - CLOCK_SPREAD_PERCENT, 100 + CLOCK_SPREAD_PERCENT);
+        this.diskSettings = config.disk();
+        this.dataDir = new SimulatedDataDir(this);
+    }
+
+    // ---- start and end
+
+    /** Does nothing if the member runs, is meant to be down, or was removed. */
+    public void start() {
+        if (process != null || isRetired || context.events().nowMs() < downUntilMs) {
+            return;
+        }
+        Optional<List<Integer>> cluster = initialCluster.get();
+        if (cluster.isEmpty()) {
+            context.events().schedule(RESTART_MS, this::start);
+            return;
+        }
+        startListeners.forEach(Runnable::run);
+        startListeners.clear();
+        MemberConfig config = flags.config(cluster.get(), !isFounder);
+        SimulatedProcess started = new SimulatedProcess(this, config, random.split());
+        process = started;
+        member = Member.start(config, started, new Member.Listener() {});
+        var unused = member.termination().thenAccept(reason -> context.events().schedule(0, () -> onExit(started, reason)));
+    }
+
+    private void onExit(SimulatedProcess ended, Termination reason) {
+        if (process != ended) {
+            return;
+        }
+        note("the process ends with code " + reason.exitCode());
+        Throwable cause = reason.cause();
+        if (isLosingPower) {
+            losePower(downMs);
+            return;
+        }
+        if (cause != null && !isExplained(cause)) {
+            context.events().fail(reason.isBug() ? cause : new InvariantViolation("NoNeedlessExit", "m" + number + ": " + reason.reason()));
+        }
+        isRetired = cause instanceof LogDamagedException || reason.reason().contains("was removed");
+        endProcess(false, cause == null ? downMs : RESTART_MS);
+    }
+
+    private boolean isExplained(Throwable cause) {
+        if (cause instanceof WalException failure) {
+            return failure.reason() == WalException.Reason.DAMAGED ? hasFlipped : hasDiskFault;
+        }
+        // The cluster of a new member may be unreachable, or have other members by now.
+        return !isFounder && cause instanceof StartException && !String.valueOf(cause.getMessage()).contains("inconsistency");
+    }
+
+    private void endProcess(boolean isPowerLost, long durationMs) {
+        Objects.requireNonNull(process).end(!isPowerLost || random.nextBoolean(0.5));
+        process = null;
+        member = null;
+        view = null;
+        outputsUntilCrash = 0;
+        forcesUntilCrash = 0;
+        isLosingPower = false;
+        dataDir.onProcessEnd(isPowerLost, random);
+        downUntilMs = context.events().nowMs() + durationMs;
+        context.events().schedule(durationMs + 1, this::start);
+    }
+
+    /** What waits for the log may reach the files in part. Data that was not forced may be lost in any combination. */
+    public void crashFor(long durationMs) {
+        if (process != null) {
+            cutPowerSoon();
+            process.runWalThread();
+            losePower(durationMs);
+        }
+    }
+
+    private void cutPowerSoon() {
+        if (!isLosingPower) {
+            isLosingPower = true;
+            dataDir.logFiles().cutPowerAfter(random.between(0, random.nextBoolean(0.5) ? OPERATIONS_PER_FORCE : OPERATIONS_PER_BATCH_MAX));
+        }
+    }
+
+    private void losePower(long durationMs) {
+        note("loses power");
+        endProcess(true, durationMs);
+    }
+
+    /** Crashes during a step of the core, right before the output with this number from now. */
+    public void crashDuringStep(long outputCount, long durationMs) {
+        outputsUntilCrash = outputCount;
+        downMs = durationMs;
+    }
+
+    void beforeOutput() {
+        if (outputsUntilCrash > 0 && --outputsUntilCrash == 0) {
+            crashFor(downMs);
+        }
+    }
+
+    /** Crashes during a write of the log, the one with this number from now. The log is also written while a member starts. */
+    public void crashDuringWrite(long writeCount, long durationMs) {
+        forcesUntilCrash = writeCount;
+        downMs = durationMs;
+    }
+
+    void beforeForce() {
+        if (forcesUntilCrash > 0 && --forcesUntilCrash == 0) {
+            SimulatedProcess crashing = process;
+            cutPowerSoon();
+            context.events().schedule(0, () -> {
+                if (process == crashing) {
+                    losePower(downMs);
+                }
+            });
+        }
+    }
+
+    /** As SIGTERM. */
+    public void stopFor(long durationMs) {
+        if (member != null) {
+            downMs = durationMs;
+            member.stop();
+        }
+    }
+
+    // ---- other faults
+
+    public void pause(long durationMs) {
+        pausedUntilMs = context.events().nowMs() + durationMs;
+    }
+
+    /** No write to the disk returns for a while. */
+    public void hangDisk(long durationMs) {
+        hangingUntilMs = context.events().nowMs() + durationMs;
+    }
+
+    public void fillDisk(long durationMs) {
+        hasDiskFault = true;
+        dataDir.setFull(true);
+        context.events().schedule(durationMs, () -> dataDir.setFull(false));
+    }
+
+    public void failForce(long forceNumber) {
+        hasDiskFault = true;
+        dataDir.logFiles().failForce(forceNumber);
+    }
+
+    /** Flips a bit of confirmed data in the log. The member detects it, or it has no effect. */
+    public void flipBit(long bit) {
+        hasFlipped |= dataDir.logFiles().flipBit(bit);
+    }
+
+    public void jumpClock(long aheadMs) {
+        clockJumpMs += aheadMs;
+    }
+
+    /** The connection to the member on that machine breaks. */
+    public void hangUp(int otherNumber) {
+        SimulatedTransport transport = context.network().listenerAt(peerUrl());
+        if (transport != null) {
+            transport.hangUp(otherNumber);
+        }
+    }
+
+    /** Ends all faults. */
+    public void heal() {
+        diskSettings = SimulationConfig.DiskSettings.HEALTHY;
+        dataDir.setFull(false);
+        dataDir.logFiles().failForce(0);
+        pausedUntilMs = 0;
+        hangingUntilMs = 0;
+        downUntilMs = 0;
+        downMs = 0;
+        outputsUntilCrash = 0;
+        forcesUntilCrash = 0;
+        start();
+    }
+
+    // ---- clients
+
+    /** Whether a call would reach the services. */
+    public boolean acceptsCalls() {
+        SimulatedClientPort port = process == null ? null : process.clientPort();
+        return port != null && port.acceptsCalls();
+    }
+
+    /** Only while it {@link #acceptsCalls}. */
+    public <Q, R> ClientCall<Q> call(MethodDescriptor<Q, R> method, Caller caller, ClientCall.Listener<R> listener) {
+        return clientPort().call(method, caller, listener);
+    }
+
+    /** Reads the metrics, and the pages of the peer port. Only while it {@link #acceptsCalls}. */
+    public void monitor() {
+        clientPort().scrape();
+        SimulatedTransport transport = context.network().listenerAt(peerUrl());
+        for (String path : List.of("/members", "/version", "/raft/probing", "/downgrade/enabled", "/unknown")) {
+            if (transport != null && transport.get(path).body().length == 0) {
+                throw new InvariantViolation("NoInternalError", "m" + number + " has an empty page " + path);
+            }
+        }
+    }
+
+    private SimulatedClientPort clientPort() {
+        return Objects.requireNonNull(Objects.requireNonNull(process).clientPort());
+    }
+
+    // ---- state
+
+    public int number() {
+        return number;
+    }
+
+    public URI peerUrl() {
+        return MemberFlags.peerUrlOf(number);
+    }
+
+    /** The status of the core; empty if none runs. */
+    public Optional<RaftStatus> raftStatus() {
+        return dataDir.server().isUp() ? Optional.of(dataDir.server().status()) : Optional.empty();
+    }
+
+    /** The newest applied entry; 0 if the running process has applied none. */
+    public long appliedIndex() {
+        return view == null ? 0 : view.appliedIndex();
+    }
+
+    /** Checks that the state equals that of every other member at the same index. */
+    public void compareState() {
+        context.state().compare(dataDir.server(), Objects.requireNonNull(view));
+    }
+
+    /** Whether the member serves, and no fault of this machine hinders it or is about to. */
+    public boolean isHealthy() {
+        return acceptsCalls() && !isPaused() && !isDiskHanging() && !hasDiskFault && !hasFlipped && outputsUntilCrash + forcesUntilCrash == 0 && !flags.hasSmallQueues();
+    }
+
+    public boolean hasFlipped() {
+        return hasFlipped;
+    }
+
+    public boolean isRetired() {
+        return isRetired;
+    }
+
+    boolean isPaused() {
+        return context.events().nowMs() < pausedUntilMs;
+    }
+
+    boolean isDiskHanging() {
+        return context.events().nowMs() < hangingUntilMs;
+    }
+
+    void setView(View published) {
+        view = published;
+    }
+
+    void onNextStart(Runnable listener) {
+        startListeners.add(listener);
+    }
+
+    private void note(String text) {
+        context.timeline().add(context.events().nowMs(), number, Timeline.Kind.FAULT, () -> text);
+    }
+
+SimulationContext context() {
+return context;
+}
+
+SimulatedDataDir dataDir() {
+return dataDir;
+}
+
+MemberFlags flags() {
+return flags;
+}
+
+SimulationConfig.DiskSettings diskSettings() {
+return diskSettings;
+}
+
+int clockPercent() {
+return clockPercent;
+}
+
+long clockJumpMs() {
+return clockJumpMs;
+}
+}

@@ -1,0 +1,118 @@
+package dev.binnacle.simulation.machine;
+
+import java.util.stream.Collectors;
+import dev.binnacle.node.config.ConfigException;
+import dev.binnacle.node.config.ConfigLoader;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import dev.binnacle.node.config.MemberConfig;
+import dev.binnacle.node.consensus.MemoryLimits;
+import dev.binnacle.raft.RaftConfig;
+import dev.binnacle.simulation.scenario.SimulationConfig;
+import dev.binnacle.simulation.scenario.SimulationRandom;
+import java.net.URI;
+/** The flags and memory limits of one member. Those that need not be equal in a cluster may differ, by the seed. */
+final class MemberFlags {
+    
+    private static final int HEARTBEATS_PER_ELECTION_MIN = 5;
+    private static final long HEAP_BYTES = 64L << 20;
+
+    private final SimulationConfig.MemberSettings settings;
+    private final Map<String, String> flags = new HashMap<>();
+    private int queuedCountMax = 1 << 9;
+    private long pendingSizeBytesMax = 1 << 20;
+
+    MemberFlags(SimulationConfig config, int number, SimulationRandom random) {
+        this.settings = config.members();
+        int electionMs = config.electionMs();
+        String clientUrl = "http://127.0.0." + number + ":2379";
+        set("name", nameOf(number));
+        set("listen-peer-urls", peerUrlOf(number));
+        set("initial-advertise-peer-urls", peerUrlOf(number));
+        set("listen-client-urls", clientUrl);
+        set("advertise-client-urls", clientUrl);
+        set("election-timeout", electionMs);
+        set("heartbeat-interval", Math.min(2 * settings.timing().heartbeatTicks() * SimulationConfig.TICK_MS, electionMs / HEARTBEATS_PER_ELECTION_MIN));
+        set("pre-vote", settings.usesPreVote());
+        set("strict-reconfig-check", false);
+        set("max-learners", 3);
+        set("bcrypt-cost", 4);
+        set("snapshot-count", 40);
+        set("snapshot-catchup-entries", 10);
+        if (config.variesFlags()) {
+            varyStorage(random);
+            varyLimits(random);
+        }
+    }
+
+    static String nameOf(int number) {
+        return "m" + number;
+    }
+
+    static URI peerUrlOf(int number) {
+        return URI.create("http://127.0.0." + number + ":2380");
+    }
+
+    private void varyStorage(SimulationRandom random) {
+        set("snapshot-count", random.pick(List.of(3, 15, 60, 10_000)));
+        set("snapshot-catchup-entries", random.pick(List.of(1, 5, 5_000)));
+        set("compaction-batch-limit", random.pick(List.of(2, 20, 1_000)));
+        set("watch-progress-notify-interval", random.pick(List.of("300ms", "10m")));
+        if (random.nextBoolean(0.2)) {
+            set("feature-gates", "InitialCorruptCheck=true,CompactHashCheck=true");
+            set("corrupt-check-time", "2s");
+            set("compact-hash-check-time", "1s");
+        }
+        if (random.nextBoolean(0.1)) {
+            set("auto-compaction-mode", "periodic");
+            set("auto-compaction-retention", "2s");
+        }
+    }
+
+    private void varyLimits(SimulationRandom random) {
+        set("strict-reconfig-check", random.nextBoolean(0.1));
+        set("max-learners", random.between(1, 3));
+        set("initial-election-tick-advance", random.nextBoolean(0.7));
+        if (random.nextBoolean(0.15)) {
+            queuedCountMax = random.pick(List.of(4, 16));
+            pendingSizeBytesMax = random.pick(List.of(200L, 2_000L));
+        }
+    }
+
+    private void set(String flag, Object value) {
+        flags.put(flag, value.toString());
+    }
+
+    /** @param initialCluster the numbers of the members in {@code --initial-cluster} */
+    MemberConfig config(List<Integer> initialCluster, boolean joinsExisting) {
+        set("initial-cluster", initialCluster.stream().map(each -> nameOf(each) + "=" + peerUrlOf(each)).collect(Collectors.joining(",")));
+        set("initial-cluster-state", joinsExisting ? "existing" : "new");
+        try {
+            return ConfigLoader.load(flags, Map.of()).config();
+        } catch (ConfigException e) {
+            throw new IllegalArgumentException("the settings of the scenario give invalid flags: " + e.getMessage(), e);
+        }
+    }
+
+    boolean hasSmallQueues() {
+        return pendingSizeBytesMax < 1 << 20;
+    }
+
+    MemoryLimits memoryLimits() {
+        return MemoryLimits.ofHeap(HEAP_BYTES).withQueues(queuedCountMax, pendingSizeBytesMax);
+    }
+
+    /** No flag makes batches, windows and the spread of timeouts as small as the rare cases of Raft need them. */
+    RaftConfig adjust(RaftConfig config) {
+        RaftConfig.Timing timing = config.timing();
+        int spreadTicks = timing.electionTicks() * settings.timing().electionSpreadTicks() / settings.timing().electionTicks();
+        return new RaftConfig(
+                config.memberId(),
+                config.seed(),
+                new RaftConfig.Timing(timing.heartbeatTicks(), timing.electionTicks(), Math.max(2, spreadTicks)),
+                settings.limits(),
+                config.usesPreVote(),
+                settings.usesCheckQuorum());
+    }
+}

@@ -1,0 +1,150 @@
+package dev.binnacle.simulation.machine;
+
+import dev.binnacle.raft.Consensus;
+import java.util.function.Consumer;
+import dev.binnacle.raft.Input;
+import dev.binnacle.simulation.invariant.InvariantChecker;
+import dev.binnacle.simulation.invariant.InvariantViolation;
+import java.util.List;
+import dev.binnacle.simulation.invariant.LogContents;
+import dev.binnacle.simulation.invariant.MemberView;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import dev.binnacle.raft.Output;
+import dev.binnacle.raft.RaftConfig;
+import dev.binnacle.raft.core.RaftCore;
+import dev.binnacle.raft.RaftStatus;
+import dev.binnacle.wal.log.RecoveredLog;
+import dev.binnacle.simulation.invariant.ReferenceLog;
+import dev.binnacle.raft.trace.TracedConsensus;
+/** The Raft server of one data dir. It wraps the production core, and shows each of its steps to the invariants. */
+final class ObservedServer implements MemberView {
+    private final SimulationContext context;
+    private final InvariantChecker invariants;
+    private final ModelledLog log;
+    private long id;
+    private @Nullable Consensus core;
+    private ReferenceLog referenceLog;
+    /** While a snapshot is restored, the log before it: for the model, disk and core take the snapshot in one step. */
+    private @Nullable LogContents beforeRestore;
+
+    ObservedServer(SimulationContext context, ModelledLog log) {
+        this.context = context;
+        this.invariants = context.state().invariants();
+        this.log = log;
+        this.referenceLog = new ReferenceLog(log.confirmed().base(), List.of());
+    }
+
+    Consensus start(SimulatedProcess process, RaftConfig config, RecoveredLog recovered, long appliedIndex) {
+        id = config.memberId();
+        beforeRestore = null;
+        referenceLog = new ReferenceLog(recovered.snapshot(), recovered.entries());
+        Consumer<String> lines = context.traceLines();
+        Consensus started = lines == null
+                ? RaftCore.start(config, recovered.hardState(), recovered.snapshot(), recovered.entries(), appliedIndex)
+                : TracedConsensus.start(config, recovered.hardState(), recovered.snapshot(), recovered.entries(), appliedIndex, lines);
+        core = started;
+        context.state().register(this, process.machine().number(), recovered);
+        context.events().check(() -> invariants.onStart(this));
+        return new Consensus() {
+            @Override
+            public void step(Input input, Consumer<? super Output> outputs) {
+                if (core == started) {
+                    context.events().check(() -> observeStep(process, started, input, outputs));
+                }
+            }
+
+            @Override
+            public RaftStatus status() {
+                return started.status();
+            }
+        };
+    }
+
+    void onDown() {
+        beforeRestore = null;
+        if (core != null) {
+            core = null;
+            invariants.onCrash(this);
+        }
+    }
+
+    boolean isUp() {
+        return core != null;
+    }
+
+    private void observeStep(SimulatedProcess process, Consensus running, Input input, Consumer<? super Output> outputs) {
+        invariants.setTime(context.events().nowMs());
+        if (input instanceof Input.ReadRequested read) {
+            invariants.onReadRequested(readKey(read.readId()));
+        } else if (input instanceof Input.SnapshotRestored restored) {
+            referenceLog = new ReferenceLog(restored.meta(), List.of());
+            beforeRestore = null;
+        } else if (input instanceof Input.SnapshotRestoreFailed) {
+            beforeRestore = null;
+        }
+        invariants.beforeStep(this);
+        running.step(input, output -> {
+            if (core == running) {
+                process.machine().beforeOutput();
+            }
+            if (core == running) {
+                observe(output);
+                outputs.accept(output);
+            }
+        });
+        if (core == running) {
+            invariants.afterStep(this, input);
+        }
+    }
+
+    /** Every member numbers its reads from 1. */
+    private long readKey(long readId) {
+        return id + (readId << 32);
+    }
+
+    private void observe(Output output) {
+        if (output instanceof Output.Persist persist) {
+            referenceLog.append(persist.entries());
+            invariants.onPersist(this, persist);
+        } else if (output instanceof Output.Send send) {
+            invariants.onSend(this, send.message());
+        } else if (output instanceof Output.ServeRead serve) {
+            invariants.onServeRead(this, new Output.ServeRead(readKey(serve.readId()), serve.index()));
+        } else if (output instanceof Output.ReadFailed failed) {
+            invariants.onReadFailed(readKey(failed.readId()));
+        } else if (output instanceof Output.Transition transition) {
+            invariants.onTransition(this, transition);
+        } else if (output instanceof Output.MembershipChanged changed) {
+            invariants.onMembershipChanged(this, changed);
+        } else if (output instanceof Output.RestoreSnapshot) {
+            beforeRestore = log.confirmed();
+        } else if (output instanceof Output.LogLost lost) {
+            throw new InvariantViolation("NoFalseAlarm", "member " + id + " was informed that entries " + (lost.lastIndex() + 1)
+                    + " to " + lost.ackedIndex() + " are lost, but its disk has all confirmed data");
+        }
+    }
+
+    @Override
+    public long id() {
+        return id;
+    }
+
+    @Override
+    public RaftStatus status() {
+        return Objects.requireNonNull(core, "the member is up").status();
+    }
+
+    @Override
+    public ReferenceLog referenceLog() {
+        return referenceLog;
+    }
+
+    @Override
+    public LogContents durableLog() {
+        LogContents confirmed = log.confirmed();
+        return beforeRestore != null && confirmed.base().index() > referenceLog.baseIndex() && confirmed.entries().isEmpty()
+                ? beforeRestore.with(confirmed.hardState())
+                : confirmed;
+    }
+}

@@ -1,0 +1,157 @@
+package dev.binnacle.simulation.machine;
+
+import java.util.ArrayList;
+import dev.binnacle.simulation.invariant.CheckedInvariants;
+import dev.binnacle.store.ClusterMember;
+import dev.binnacle.store.command.Command;
+import dev.binnacle.raft.Entry;
+import dev.binnacle.raft.EntryKind;
+import java.util.HashMap;
+import dev.binnacle.simulation.invariant.InvariantChecker;
+import java.util.List;
+import java.util.function.LongConsumer;
+import java.util.Map;
+import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.wal.log.RecoveredLog;
+import dev.binnacle.store.Result;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import dev.binnacle.simulation.invariant.StateSummary;
+import dev.binnacle.node.storage.StoreObserver;
+import dev.binnacle.store.StoreResponse;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import dev.binnacle.store.mvcc.View;
+import static java.nio.charset.StandardCharsets.UTF_8;
+/**
+ * What the cluster has committed and applied, as no client can know it: each entry counts when the first member applies
+ * it. The invariants and the checks of the clients compare with this.
+ */
+public final class ReplicatedState {
+    private static final int ENTRIES_PER_COMPARISON = 32;
+
+    private final Map<Long, ObservedServer> servers = new HashMap<>();
+    private final Map<Long, Long> machineNumbers = new HashMap<>();
+    private final InvariantChecker invariants;
+    private final List<MvccKeyValue> records = new ArrayList<>();
+    private final SortedMap<String, MvccKeyValue> keys = new TreeMap<>();
+    private final SortedSet<Long> compactions = new TreeSet<>();
+    private LongConsumer leaseListener = lease -> {};
+    private List<ClusterMember> members = List.of();
+    private long membersIndex;
+    private long appliedIndex;
+
+    public ReplicatedState(CheckedInvariants checked) {
+        this.invariants = new InvariantChecker(servers::get, checked);
+    }
+
+    public InvariantChecker invariants() {
+        return invariants;
+    }
+
+    /** Every version of every key, in the order of the revisions. */
+    public List<MvccKeyValue> records() {
+        return records;
+    }
+
+    /** The keys that exist now. */
+    public SortedMap<String, MvccKeyValue> keys() {
+        return keys;
+    }
+
+    public long revision() {
+        return records.isEmpty() ? 1 : records.get(records.size() - 1).modRevision();
+    }
+
+    public SortedSet<Long> compactions() {
+        return compactions;
+    }
+
+    public List<ClusterMember> members() {
+        return members;
+    }
+
+/** The number of the machine of a Raft server. Any other number stays as it is. */
+public long numberOf(long serverId) {
+    return machineNumbers.getOrDefault(serverId, serverId);
+}
+
+public long appliedIndex() {
+    return appliedIndex;
+}
+
+    public void onLeaseEnd(LongConsumer listener) {
+        leaseListener = listener;
+    }
+
+    void register(ObservedServer server, int machineNumber, RecoveredLog log) {
+        if (servers.isEmpty()) {
+            invariants.onFounded(log.entries());
+        }
+        servers.put(server.id(), server);
+        machineNumbers.put(server.id(), (long) machineNumber);
+    }
+
+    void onApplied(ObservedServer server, AppliedWrites writes) {
+        invariants.onApplied(server, new Entry(writes.index(), writes.term(), EntryKind.NOOP, new byte[0]), writes.digest());
+        if (writes.index() > appliedIndex) {
+            appliedIndex = writes.index();
+            for (MvccKeyValue record : writes.records()) {
+                records.add(record);
+                keys.compute(new String(record.key(), UTF_8), (key, before) -> record.version() == 0 ? null : record);
+            }
+            writes.endedLeases().forEach(this::endLease);
+        }
+    }
+
+    private void endLease(long lease) {
+        if (keys.values().stream().anyMatch(key -> key.lease() == lease)) {
+            invariants.reportViolation("LeaseTakesItsKeys", "keys of lease " + lease + " outlive it");
+        }
+        leaseListener.accept(lease);
+    }
+
+    /** Compares the state of a member with that of the others now and then, and follows the membership. */
+    StoreObserver newObserver(SimulatedProcess process, ObservedServer server) {
+        return new StoreObserver() {
+            private long comparedIndex;
+
+            @Override
+            public void applied(Command command, StoreResponse response) {
+                if (command instanceof Command.Compact compact && response.result() instanceof Result.Done) {
+                    compactions.add(compact.revision());
+                }
+            }
+
+            @Override
+            public void snapshotInstalled(View view) {
+                process.events().check(() -> invariants.onRestored(server, stateOf(view)));
+            }
+
+            @Override
+            public void published(View view, long appliedTerm) {
+                process.machine().setView(view);
+                if (view.appliedIndex() > membersIndex) {
+                    membersIndex = view.appliedIndex();
+                    members = view.members();
+                }
+                if (view.appliedIndex() % ENTRIES_PER_COMPARISON == 0 && view.appliedIndex() != comparedIndex) {
+                    comparedIndex = view.appliedIndex();
+                    process.events().check(() -> compare(server, view));
+                }
+            }
+        };
+    }
+
+    void compare(ObservedServer server, View view) {
+        invariants.onState(server, stateOf(view));
+    }
+
+    private static StateSummary stateOf(View view) {
+        String state = "revision " + view.revision() + ", compacted " + view.compactRevision() + ", leases "
+                + view.leases().stream().map(lease -> lease.leaseId() + ":" + lease.keys().size()).sorted().toList()
+                + ", auth revision " + view.authState().revision() + ", members " + view.members().size();
+        View.HashKv hash = view.hashKv(0);
+        return new StateSummary(view.appliedIndex(), state, hash.compactRevision(), hash.hash());
+    }
+}

@@ -1,0 +1,105 @@
+package dev.binnacle.simulation.machine;
+
+import dev.binnacle.etcd.token.AuthenticationConfig;
+import dev.binnacle.node.AuthenticationFactory;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.time.Duration;
+import dev.binnacle.node.EtcdServerFactory;
+import dev.binnacle.etcd.EtcdServices;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import dev.binnacle.etcd.rpc.MemberApi;
+import dev.binnacle.node.config.MemberConfig;
+import io.grpc.MethodDescriptor;
+import dev.binnacle.node.Network;
+import java.util.Objects;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import dev.binnacle.etcd.rpc.ReceivedMessage;
+import dev.binnacle.etcd.rpc.RpcMetrics;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerServiceDefinition;
+import dev.binnacle.etcd.service.ServiceEnvironment;
+import java.util.Set;
+import dev.binnacle.node.config.StartException;
+import java.util.concurrent.TimeUnit;
+/** Stands in for the client port: calls go to the production services as etcd's messages, without HTTP/2. */
+final class SimulatedClientPort implements Network.ClientPort {
+    private final SimulatedProcess process;
+    private final PrometheusRegistry registry;
+    private final SimulatedExecutor loop;
+    private final EtcdServices services;
+    private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
+    private final Set<SimulatedCall<?, ?>> calls = new LinkedHashSet<>();
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+    private boolean acceptsCalls;
+    private boolean isStopping;
+
+    SimulatedClientPort(SimulatedProcess process, MemberConfig config, MemberApi member, PrometheusRegistry registry) throws StartException {
+        this.process = process;
+        this.registry = registry;
+        this.loop = process.newExecutor("clients");
+        AuthenticationConfig flags = AuthenticationFactory.create(config);
+        this.services = new EtcdServices(
+                EtcdServerFactory.serverConfig(config),
+                new AuthenticationConfig(flags.tokenProvider(), flags.bcryptCost(), true),
+                member,
+                registry,
+                new RpcMetrics(registry, false, Duration.ofDays(1)),
+                new ServiceEnvironment(process.newExecutor("timer"), (name, threads, waiting) -> process.newExecutor(name), process::nowNs, process.random()));
+        for (ServerServiceDefinition service : services.definitions()) {
+            service.getMethods().forEach(method -> methods.put(method.getMethodDescriptor().getFullMethodName(), method));
+        }
+    }
+
+    boolean acceptsCalls() {
+        return acceptsCalls && !isStopping;
+    }
+
+    @Override
+    public void acceptCalls() {
+        acceptsCalls = true;
+    }
+
+    @SuppressWarnings("unchecked") // the services define each method with the types of its descriptor
+    <Q, R> ClientCall<Q> call(MethodDescriptor<Q, R> method, Caller caller, ClientCall.Listener<R> listener) {
+        var definition = (ServerMethodDefinition<ReceivedMessage<Q>, R>) Objects.requireNonNull(methods.get(method.getFullMethodName()));
+        SimulatedCall<Q, R> call = new SimulatedCall<>(definition, caller, listener, loop, process.events(), this::onEnd);
+        calls.add(call);
+        call.start();
+        return call;
+    }
+
+    private void onEnd(SimulatedCall<?, ?> call) {
+        calls.remove(call);
+        if (isStopping && calls.isEmpty()) {
+            finishStop();
+        }
+    }
+
+    /** Reads all metrics, as Prometheus does. */
+    void scrape() {
+        loop.execute(() -> registry.scrape(name -> name.startsWith("etcd_") || name.startsWith("binnacle_")));
+    }
+
+    void cancelCalls() {
+        List.copyOf(calls).forEach(SimulatedCall::disconnect);
+    }
+
+    @Override
+    public CompletionStage<Void> stop(Duration gracePeriod) {
+        isStopping = true;
+        services.endStreams();
+        var unused = loop.schedule(this::finishStop, calls.isEmpty() ? 0 : gracePeriod.toNanos(), TimeUnit.NANOSECONDS);
+        return stopped;
+    }
+
+    private void finishStop() {
+        if (stopped.complete(null)) {
+            cancelCalls();
+            services.close();
+        }
+    }
+}

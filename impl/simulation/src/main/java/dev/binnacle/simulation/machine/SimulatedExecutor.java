@@ -1,0 +1,145 @@
+package dev.binnacle.simulation.machine;
+
+import io.netty.util.concurrent.DefaultPromise;
+import io.netty.util.concurrent.AbstractEventExecutor;
+import java.util.ArrayDeque;
+import java.util.concurrent.Delayed;
+import java.util.Deque;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+/** A thread of a simulated process. Its tasks run in their order, each after a delay that the seed decides. */
+final class SimulatedExecutor extends AbstractEventExecutor {
+    private final SimulatedProcess process;
+    private final boolean usesDisk;
+    private final Deque<Runnable> tasks = new ArrayDeque<>();
+    private boolean isTurnScheduled;
+    private boolean isRunning;
+    private boolean isShutDown;
+
+    /** @param usesDisk whether its tasks take the time of the disk, and wait while it hangs */
+    SimulatedExecutor(SimulatedProcess process, boolean usesDisk) {
+        this.process = process;
+        this.usesDisk = usesDisk;
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        if (isShutDown) {
+            throw new RejectedExecutionException("the executor is shut down");
+        }
+        tasks.add(task);
+        scheduleTurn();
+    }
+
+    private void scheduleTurn() {
+        if (!isTurnScheduled && !tasks.isEmpty() && process.isAlive()) {
+            isTurnScheduled = true;
+            process.events().scheduleNs(process.nextDelayNs(usesDisk), this::takeTurn);
+        }
+    }
+
+    private void takeTurn() {
+        long waitMs = process.blockedMs(usesDisk);
+        if (waitMs > 0 && process.isAlive()) {
+            process.events().schedule(waitMs, this::takeTurn);
+            return;
+        }
+        runNextTask();
+        isTurnScheduled = false;
+        scheduleTurn();
+    }
+
+    /** Does nothing if no task waits, or one is running. */
+    void runNextTask() {
+        if (process.isAlive() && !isRunning && !tasks.isEmpty()) {
+            process.enter();
+            isRunning = true;
+            tasks.remove().run();
+            isRunning = false;
+        }
+    }
+
+    @Override
+    public io.netty.util.concurrent.ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+        DelayedTask delayed = new DelayedTask(task, process.events().nowNs() + process.virtualNs(unit.toNanos(delay)));
+        if (delay <= 0) {
+            execute(delayed);
+        } else {
+            process.events().scheduleNs(delayed.getDelay(TimeUnit.NANOSECONDS), () -> {
+                if (!isShutDown) {
+                    execute(delayed);
+                }
+            });
+        }
+        return delayed;
+    }
+
+    private final class DelayedTask extends DefaultPromise<Void> implements io.netty.util.concurrent.ScheduledFuture<Void>, Runnable {
+        private final Runnable task;
+        private final long dueNs;
+
+        DelayedTask(Runnable task, long dueNs) {
+            super(SimulatedExecutor.this);
+            this.task = task;
+            this.dueNs = dueNs;
+        }
+
+        @Override
+        public void run() {
+            if (!isCancelled()) {
+                task.run();
+            }
+        }
+
+        @Override
+        public long getDelay(TimeUnit unit) {
+            return unit.convert(dueNs - process.events().nowNs(), TimeUnit.NANOSECONDS);
+        }
+
+        @Override
+        public int compareTo(Delayed other) {
+            return Long.compare(getDelay(TimeUnit.NANOSECONDS), other.getDelay(TimeUnit.NANOSECONDS));
+        }
+    }
+
+    @Override
+    public boolean inEventLoop(Thread thread) {
+        return isRunning;
+    }
+
+    @Override
+    @SuppressWarnings("deprecation") // Netty deprecates a method of the JDK's interface
+    public void shutdown() {
+        isShutDown = true;
+    }
+
+    @Override
+    public boolean isShutdown() {
+        return isShutDown;
+    }
+
+    @Override
+    public boolean isShuttingDown() {
+        return isShutDown;
+    }
+
+    @Override
+    public boolean isTerminated() {
+        return isShutDown && tasks.isEmpty();
+    }
+
+    @Override
+    public io.netty.util.concurrent.Future<?> shutdownGracefully(long quietPeriod, long timeout, TimeUnit unit) {
+        throw new UnsupportedOperationException("members call shutdown");
+    }
+
+    @Override
+    public io.netty.util.concurrent.Future<?> terminationFuture() {
+        throw new UnsupportedOperationException("members do not wait for their executors");
+    }
+
+    @Override
+    public boolean awaitTermination(long timeout, TimeUnit unit) {
+        throw new UnsupportedOperationException("members do not wait for their executors");
+    }
+}

@@ -1,0 +1,99 @@
+package dev.binnacle.simulation.machine;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import dev.binnacle.simulation.scenario.SimulationConfig;
+import dev.binnacle.simulation.scenario.SimulationRandom;
+import java.util.TreeMap;
+import java.net.URI;
+/** Links between machines that delay, lose, duplicate and reorder, and that can be cut in one direction or both. */
+public final class SimulatedNetwork {
+    private static final int SLOW_DELAY_MS_MAX = 3_000;
+
+    private static final class Link {
+        private final SimulationRandom random;
+        private long lastArrivalNs;
+        private boolean isCut;
+
+        Link(SimulationRandom random) {
+            this.random = random;
+        }
+    }
+
+    private final EventQueue events;
+    private final long seed;
+    private final Map<Integer, Link> links = new TreeMap<>();
+    private final Map<URI, SimulatedTransport> listeners = new HashMap<>();
+    private SimulationConfig.NetworkSettings settings;
+
+    public SimulatedNetwork(EventQueue events, long seed, SimulationConfig.NetworkSettings settings) {
+        this.events = events;
+        this.seed = seed;
+        this.settings = settings;
+    }
+
+    /** Every link has its own random numbers, so that removing an action changes as little as possible elsewhere. */
+    private Link link(int from, int to) {
+        return links.computeIfAbsent(from << 8 | to, key -> new Link(new SimulationRandom(seed + key * 0x9E3779B97F4A7C15L)));
+    }
+
+    void listen(URI url, SimulatedTransport transport) {
+        listeners.put(url, transport);
+    }
+
+    /** Null if no process listens there. */
+    @Nullable
+    SimulatedTransport listenerAt(URI url) {
+        SimulatedTransport listener = listeners.get(url);
+        return listener != null && listener.isOpen() ? listener : null;
+    }
+
+    /** Runs {@code arrival} later, or never. */
+    void send(int from, int to, boolean mayBeDuplicated, Runnable arrival) {
+        Link link = link(from, to);
+        if (settings.loss() == 0 || !link.random.nextBoolean(settings.loss())) {
+            deliver(link, arrival);
+        }
+        if (mayBeDuplicated && settings.doubling() > 0 && link.random.nextBoolean(settings.doubling())) {
+            deliver(link, arrival);
+        }
+    }
+
+    /** As {@link #send}, for what TCP repeats until it arrives: it is lost only if the link is cut. */
+    void sendReliably(int from, int to, Runnable arrival) {
+        deliver(link(from, to), arrival);
+    }
+
+    private void deliver(Link link, Runnable arrival) {
+        boolean isSlow = settings.slowness() > 0 && link.random.nextBoolean(settings.slowness());
+        long arrivalNs = events.nowNs() + link.random.between(1, isSlow ? SLOW_DELAY_MS_MAX : Math.max(1, settings.delayMsMax())) * EventQueue.NS_PER_MS;
+        if (settings.isOrdered()) {
+            arrivalNs = Math.max(arrivalNs, link.lastArrivalNs);
+            link.lastArrivalNs = arrivalNs;
+        }
+        events.scheduleNs(arrivalNs - events.nowNs(), () -> {
+            if (!link.isCut) {
+                arrival.run();
+            }
+        });
+    }
+
+    public void setCut(int from, int to, boolean isCut) {
+        link(from, to).isCut = isCut;
+    }
+
+    public boolean isCut(int from, int to) {
+        return link(from, to).isCut;
+    }
+
+    public void reconnectAll() {
+        links.values().forEach(link -> link.isCut = false);
+    }
+
+    /** Ends all faults. Messages in flight still arrive at their planned time. */
+    public void heal() {
+        reconnectAll();
+        settings = SimulationConfig.NetworkSettings.HEALTHY;
+    }
+}
