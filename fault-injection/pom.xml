@@ -34,6 +34,13 @@
     <dependency>
       <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-simulation</artifactId>
+      <exclusions>
+        <!-- Campaigns log nothing. -->
+        <exclusion>
+          <groupId>ch.qos.logback</groupId>
+          <artifactId>logback-classic</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>

@@ -44,6 +44,14 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- The contract that the simulated backend shares with the real one. -->
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-backend</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- Holds the steps of simulated cores against the TLA+ modules. -->
     <dependency>
       <groupId>de.hhu.stups</groupId>

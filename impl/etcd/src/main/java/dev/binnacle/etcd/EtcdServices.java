@@ -80,13 +80,14 @@ public final class EtcdServices implements AutoCloseable {
         ServiceContext context = createContext(config.limits());
         MemberMetrics.register(registry, member, context.commandRunner(), leaderMonitor);
         MethodFactory methods = new MethodFactory(
-                new CallPreconditions(member, metrics, new Authenticator(member, authentication)),
+                new CallPreconditions(member, metrics, new Authenticator(member, authentication), leaderMonitor),
                 metrics,
                 streamingCalls,
                 config.limits().messageBytesMax(),
                 new ClientMemory(config.limits().responseBytesMax(), environment.clockNs()));
         this.definitions = createServices(config.limits(), context, methods, authentication.tokenProvider());
         leaderMonitor.start();
+        member.onDiskHang(streamingCalls::setDiskHanging);
     }
 
     private ServiceContext createContext(ServerConfig.ServerLimits limits) {
@@ -98,15 +99,14 @@ public final class EtcdServices implements AutoCloseable {
                 new ResponseMapper(member),
                 new CommandRunner(member.replicator(), limits.requestBytesMax(), requestMetrics),
                 requestMetrics,
-                metricFactory,
-                environment.random());
+                metricFactory);
     }
 
     private List<ServerServiceDefinition> createServices(
             ServerConfig.ServerLimits limits, ServiceContext context, MethodFactory methods, TokenProvider tokens) {
         RangeStreamHandler rangeStreamHandler =
                 new RangeStreamHandler(context, readExecutor, methods.responseMemory(), limits.requestBytesMax());
-        KeyQueue keyQueue = new KeyQueue(context, readExecutor, environment.timer());
+        KeyQueue keyQueue = new KeyQueue(context, readExecutor, environment);
         WatchMemory watchMemory = new WatchMemory(limits.watchBytesMax(), task -> {
             var unused = environment.timer().schedule(task, WATCH_READ_MS_MIN, TimeUnit.MILLISECONDS);
         });
@@ -117,7 +117,11 @@ public final class EtcdServices implements AutoCloseable {
                 new KvService(context, readExecutor).definition(methods, rangeStreamHandler),
                 new WatchService(member, watchResponses, watchMetrics, watchMemory, limits.openWatchBytesMax())
                         .definition(methods),
-                new LeaseService(context, new RequestValidator(limits.txnOpsMax()), limits.leaseTtlSecondsMin())
+                new LeaseService(
+                                context,
+                                new RequestValidator(limits.txnOpsMax()),
+                                limits.leaseTtlSecondsMin(),
+                                environment.random())
                         .definition(methods),
                 new ClusterService(context).definition(methods),
                 new MaintenanceService(context, readExecutor).definition(methods),

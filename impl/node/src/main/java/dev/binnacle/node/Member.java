@@ -4,21 +4,31 @@ import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.node.agent.Worker;
 import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.config.StartException;
+import dev.binnacle.node.healing.ReplacementRequest;
 import dev.binnacle.node.membership.Bootstrap;
+import dev.binnacle.node.membership.DataLostException;
 import dev.binnacle.node.peer.PeerClient;
+import dev.binnacle.node.storage.DataDirRecord;
 import dev.binnacle.node.storage.MemberStorage;
+import dev.binnacle.node.storage.StorageOpener;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The life of a member: it opens its files or finds its cluster, runs a {@link Node}, and stops it. All of that happens
+ * The life of a member: it opens its files or finds its cluster, runs a {@link Node}, and stops it. If it has lost data,
+ * at its start or later, it gets a new generation from the leader and runs a new node on empty files. All of that happens
  * on one worker, which never waits for another thread; the public methods may be called on any thread.
  */
 public final class Member {
@@ -30,10 +40,15 @@ public final class Member {
     private final Listener listener;
     private final Worker worker;
     private final PeerClient peerClient;
+    private final StorageOpener opener;
     private final CompletableFuture<Termination> termination = new CompletableFuture<>();
 
     // owned by the worker
     private @Nullable Node node;
+    private Supplier<CompletionStage<?>> stopWaiting = () -> CompletableFuture.completedFuture(null);
+    private CompletionStage<?> closed = CompletableFuture.completedFuture(null);
+    private int attemptCount; // the steps of an earlier attempt to start do not run
+    private boolean hasStarted;
     private boolean isStopping;
 
     /** Called on the member's worker. */
@@ -54,6 +69,7 @@ public final class Member {
         this.environment = environment;
         this.listener = listener;
         this.worker = new Worker(environment.scheduler().newExecutor("member"), this::onFailure);
+        this.opener = new StorageOpener(config, environment.files(), environment.random());
         this.peerClient = new PeerClient(environment.network()::openPeerClient, worker);
     }
 
@@ -82,13 +98,11 @@ public final class Member {
     // ---- start
 
     private void open() throws IOException, StartException {
-        Optional<MemberStorage> storage = MemberStorage.open(config, environment.files());
+        Optional<MemberStorage> storage = opener.open();
         if (storage.isPresent()) {
             run(storage.get());
         } else {
-            then(
-                    Bootstrap.initialState(config, peerClient),
-                    state -> run(MemberStorage.create(config, environment.files(), state)));
+            then(Bootstrap.initialState(config, opener.isEmpty(), peerClient), state -> run(opener.create(state)));
         }
     }
 
@@ -96,15 +110,16 @@ public final class Member {
         peerClient.close();
         Node started = Node.assemble(config, environment, storage);
         node = started;
-        var unused = started.failure().thenAcceptAsync(reason -> end(reason, true), worker);
+        var unused = started.failure().thenAcceptAsync(reason -> onNodeFailure(started, reason), worker);
         then(
                 started.defragmentIfWorthIt(),
                 defragmented -> then(started.connect(), checked -> {
                     started.start();
-                    listener.onStarted(started.isRejoining());
-                    then(
-                            worker.await(started.published(), PUBLISH_TIMEOUT),
-                            isPublished -> serve(started, isPublished));
+                    if (!hasStarted) {
+                        hasStarted = true;
+                        listener.onStarted(started.isRejoining());
+                    }
+                    then(worker.await(started.ready(), PUBLISH_TIMEOUT), isPublished -> serve(started, isPublished));
                 }));
     }
 
@@ -113,16 +128,72 @@ public final class Member {
      * One that has still to receive the data of its cluster does not.
      */
     private void serve(Node started, boolean isPublished) {
-        if (!isPublished) {
+        if (!isPublished && !started.isHealing()) {
             LOG.warn("timed out waiting for the cluster: until it has a leader, this member serves only serializable"
                     + " reads and snapshots");
         }
-        then(started.knowsCluster() ? CompletableFuture.completedFuture(true) : started.published(), done -> {
+        then(started.hasData() ? CompletableFuture.completedFuture(true) : started.ready(), done -> {
             started.acceptCalls();
             LOG.info("ready to serve client requests");
             listener.onReady();
         });
     }
+
+    // ---- healing
+
+    private void onNodeFailure(Node failed, Termination reason) {
+        if (node == failed) {
+            healOrEnd(reason, true);
+        }
+    }
+
+    private void healOrEnd(Termination reason, boolean isGraceful) {
+        Optional<DataLostException> loss = DataLostException.of(reason.cause());
+        if (loss.isEmpty() || isStopping) {
+            end(reason, isGraceful);
+            return;
+        }
+        attemptCount++;
+        then(close(false), done -> heal(loss.get(), reason.exitCode()));
+    }
+
+    private void heal(DataLostException loss, int exitCode) throws IOException, StartException {
+        Set<URI> urls = peerUrls(loss);
+        if (urls.isEmpty() || config.storage().forcesNewCluster()) {
+            String remedy =
+                    "; no other member can send the data again: restore a backup (binnacle restore), or, if only the log is"
+                            + " lost, delete what is left of it and go on with the older state of the database (--force-new-cluster)";
+            end(new Termination(exitCode, loss.getMessage() + remedy, loss), false);
+            return;
+        }
+        ReplacementRequest request = new ReplacementRequest(config, loss, peerClient, worker, environment.clock());
+        PrometheusRegistry registry = new PrometheusRegistry();
+        new NodeMetrics(registry).registerCondition(() -> true, () -> false);
+        Network.ClientPort port = environment.network().openWaitingPort(request::status, registry);
+        stopWaiting = () -> {
+            request.cancel();
+            return port.stop(Duration.ZERO);
+        };
+        then(
+                request.run(urls),
+                granted -> then(close(false), done -> {
+                    if (granted.isPresent()) {
+                        run(opener.replace(granted.get().state(), granted.get().generation()));
+                    } else {
+                        open();
+                    }
+                }));
+    }
+
+    /** The flags may name members that were removed long ago, so they count only if the data dir knows nothing. */
+    private Set<URI> peerUrls(DataLostException loss) throws IOException, StartException {
+        Set<URI> urls = new TreeSet<>(loss.witnesses());
+        Optional<DataDirRecord> record = opener.record();
+        urls.addAll(record.isPresent() ? record.get().peerUrls() : Bootstrap.otherUrls(config));
+        return urls;
+    }
+
+    // ---- steps
 
     private interface Step<T> {
         void run(T result) throws IOException, StartException;
@@ -132,12 +203,13 @@ public final class Member {
         void run() throws IOException, StartException;
     }
 
-    /** Runs {@code next} on the worker after {@code previous}, unless the member stops in the meantime. */
+    /** Runs {@code next} on the worker after {@code previous}, unless the member stops or begins again in the meantime. */
     private <T> void then(CompletionStage<T> previous, Step<T> next) {
+        int attempt = attemptCount;
         var unused = previous.whenComplete((result, failure) -> worker.execute(() -> {
-            if (failure == null) {
+            if (attempt == attemptCount && failure == null) {
                 attempt(() -> next.run(result));
-            } else {
+            } else if (attempt == attemptCount) {
                 onStartFailure(
                         failure instanceof CompletionException && failure.getCause() != null
                                 ? failure.getCause()
@@ -152,14 +224,14 @@ public final class Member {
                 step.run();
             }
         } catch (IOException e) {
-            onStartFailure(MemberStorage.explain(config, e));
+            onStartFailure(opener.explain(e));
         } catch (StartException | RuntimeException e) {
             onStartFailure(e);
         }
     }
 
     private void onStartFailure(Throwable failure) {
-        end(Termination.ofStart(failure), false);
+        healOrEnd(Termination.ofStart(failure), false);
     }
 
     // ---- end
@@ -174,16 +246,26 @@ public final class Member {
         }
         isStopping = true;
         log(reason);
-        peerClient.close();
-        CompletionStage<?> stopped =
-                node == null ? CompletableFuture.completedFuture(null) : node.stop(worker, isGraceful);
-        var unused = stopped.whenComplete((done, failure) -> {
+        var unused = close(isGraceful).whenComplete((done, failure) -> {
             if (failure != null) {
                 LOG.error("cannot stop in order", failure);
             }
             worker.shutDown();
             termination.complete(reason);
         });
+    }
+
+    /** Closes whatever is open. Completes when that is done, also for earlier calls. */
+    private CompletionStage<?> close(boolean isGraceful) {
+        Node running = node;
+        node = null;
+        CompletionStage<?> waitingPort = stopWaiting.get();
+        stopWaiting = () -> CompletableFuture.completedFuture(null);
+        peerClient.close();
+        closed = closed.thenCompose(done -> waitingPort)
+                .thenCompose(done ->
+                        running == null ? CompletableFuture.completedFuture(null) : running.stop(worker, isGraceful));
+        return closed;
     }
 
     private static void log(Termination reason) {

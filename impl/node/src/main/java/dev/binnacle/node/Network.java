@@ -8,6 +8,7 @@ import dev.binnacle.wal.format.WalIdentity;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** The ports of a member. */
 public interface Network {
@@ -26,4 +27,7 @@ public interface Network {
         /** Ends the streams, waits up to {@code gracePeriod} for calls in progress, and then cancels them. */
         CompletionStage<Void> stop(Duration gracePeriod);
     }
+
+    /** Listens on the client URLs for a member without data. It answers only health checks, with {@code reason}, and metrics. */
+    ClientPort openWaitingPort(Supplier<String> reason, PrometheusRegistry registry) throws StartException;
 }

@@ -28,13 +28,18 @@ import dev.binnacle.node.consensus.TransferWaiters;
 import dev.binnacle.node.consensus.agent.CommitIndexCoalescer;
 import dev.binnacle.node.consensus.agent.ConsensusAgent;
 import dev.binnacle.node.consensus.agent.CoreDriver;
+import dev.binnacle.node.consensus.agent.DiskStallDetector;
 import dev.binnacle.node.consensus.agent.OutputDispatcher;
 import dev.binnacle.node.consensus.agent.RequestQueues;
 import dev.binnacle.node.corruption.CorruptionChecks;
 import dev.binnacle.node.corruption.MemberHash;
+import dev.binnacle.node.healing.HealingLeader;
+import dev.binnacle.node.healing.LogVerifier;
+import dev.binnacle.node.healing.PeerAdmission;
 import dev.binnacle.node.member.LeadershipRelease;
 import dev.binnacle.node.member.LeaseRequests;
 import dev.binnacle.node.member.LocalMember;
+import dev.binnacle.node.member.MemberCondition;
 import dev.binnacle.node.member.MembershipRequests;
 import dev.binnacle.node.member.StoreRequests;
 import dev.binnacle.node.membership.ReconfigurationRules;
@@ -46,6 +51,7 @@ import dev.binnacle.node.peer.PeerNetwork;
 import dev.binnacle.node.peer.PeerRequestHandler;
 import dev.binnacle.node.snapshot.LogCompactor;
 import dev.binnacle.node.snapshot.SnapshotWorker;
+import dev.binnacle.node.storage.DataDirRecord;
 import dev.binnacle.node.storage.DiskSpaceLimit;
 import dev.binnacle.node.storage.MemberStorage;
 import dev.binnacle.node.storage.SlowApplyMonitor;
@@ -76,7 +82,7 @@ import org.slf4j.LoggerFactory;
 /** A running member. This class creates its parts and connects them; it starts and stops them in the right order. */
 final class Node {
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
-    private static final int TICKS_PER_HEARTBEAT = 2;
+
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(7);
     private static final long NS_PER_MS = 1_000_000L;
 
@@ -84,6 +90,7 @@ final class Node {
     private final MemberStorage storage;
     private final MemberEnvironment environment;
     private final Clock clock;
+    private final RaftTiming timing;
     private final MemoryLimits memoryLimits;
     private final RequestDeadlines deadlines;
     private final CompletableFuture<Termination> failure = new CompletableFuture<>();
@@ -107,6 +114,10 @@ final class Node {
     private final LocalMember localMember;
     private final CorruptionChecks corruptionChecks;
     private final MemberPublisher publisher;
+    private final MemberCondition condition;
+    private final PeerAdmission admission;
+    private final HealingLeader healing;
+    private final Worker fileWorker;
 
     private List<AgentRunner> diskAgents = List.of();
     private @Nullable AgentRunner consensusRunner;
@@ -116,9 +127,10 @@ final class Node {
         this.config = config;
         this.environment = environment;
         this.clock = environment.clock();
+        this.timing = new RaftTiming(config.timing());
         this.memoryLimits = environment.memoryLimits();
         this.deadlines = new RequestDeadlines(clock, requestTimeoutNs());
-        this.inbox = new ConsensusInbox(memoryLimits.queuedCountMax(), consensusSignal);
+        this.inbox = new ConsensusInbox(memoryLimits.queues().queuedCountMax(), consensusSignal);
         this.storage = storage.withoutEntries();
         long memberId = storage.identity().memberId();
         // Sequence numbers start above those of the time before a restart: a member handles less than 2^20 proposals
@@ -126,26 +138,15 @@ final class Node {
         this.pendingProposals = new PendingProposals(
                 memberId,
                 clock.wallTimeMs() << 20,
-                2 * memoryLimits.queuedCountMax(),
-                memoryLimits.pendingSizeBytesMax());
+                2 * memoryLimits.queues().queuedCountMax(),
+                memoryLimits.queues().pendingSizeBytesMax());
         this.peers = new PeerNetwork(memberId, Duration.ofNanos(requestTimeoutNs()));
-        this.wal = new WalAgent(
-                storage.wal(),
-                storage.recovered().hardState(),
-                walSignal,
-                consensusSignal,
-                new WalMetrics(registry),
-                config.storage().backend().isSynced());
-        this.store = new StoreAgent(
-                storage.backend(),
-                new StoreConfig(config.cluster().learnersMax(), memoryLimits.responseSizeBytesMax()),
-                pendingProposals,
-                storeSignal,
-                new SlowApplyMonitor(registry, config.timing().slowApplyMs()),
-                clock);
-        Consensus core =
-                environment.coreFactory().startCore(raftConfig(memberId), storage.recovered(), store.appliedIndex());
-        this.consensusState = new ConsensusState(core.status(), clock);
+        this.wal = createWalAgent();
+        this.store = createStoreAgent();
+        Consensus core = environment
+                .coreFactory()
+                .startCore(raftConfig(storage.serverId()), storage.recovered(), store.appliedIndex());
+        this.consensusState = new ConsensusState(core.status(), clock, peers::memberIdOf);
         this.leaderRequests = new LeaderRequests(consensusState, deadlines);
         this.consensus = new ConsensusClient(
                 pendingProposals,
@@ -153,8 +154,18 @@ final class Node {
                 inbox,
                 () -> consensusState.commitIndex() - store.appliedIndex(),
                 deadlines);
-        this.snapshotWorker = new SnapshotWorker(
-                newWorker("snapshot"), store, wal, inbox, consensusState, new SnapshotMetrics(registry));
+        this.condition =
+                new MemberCondition(storage.identity(), storage.dataDir().generation(), this::members);
+        this.admission = new PeerAdmission(
+                storage.dataDir(),
+                environment.files(),
+                config.urls().initialAdvertisePeer().get(0),
+                this::members,
+                this::onFailure);
+        this.healing = new HealingLeader(admission, consensusState, consensus, store, peers);
+        this.fileWorker = newWorker("snapshot");
+        this.snapshotWorker =
+                new SnapshotWorker(fileWorker, store, wal, inbox, consensusState, new SnapshotMetrics(registry));
         this.consensusAgent = createConsensusAgent(core);
         this.localMember = createLocalMember();
         this.corruptionChecks = new CorruptionChecks(
@@ -163,14 +174,7 @@ final class Node {
                 config.storage().corruptionChecks(),
                 this::proposeAsRoot,
                 newWorker("corruption-check"));
-        this.publisher = new MemberPublisher(
-                new Command.PublishMember(
-                        memberId,
-                        config.cluster().memberName(),
-                        config.urls().advertiseClient().stream()
-                                .map(Object::toString)
-                                .toList()),
-                consensus);
+        this.publisher = createPublisher();
         store.addObserver(createLogCompactor(storage.recovered()));
         addBackgroundWork();
     }
@@ -183,6 +187,39 @@ final class Node {
             storage.close();
             throw e;
         }
+    }
+
+    private WalAgent createWalAgent() {
+        return new WalAgent(
+                storage.wal(),
+                storage.recovered().hardState(),
+                walSignal,
+                consensusSignal,
+                new WalMetrics(registry),
+                config.storage().backend().isSynced());
+    }
+
+    /** Only the leader checks {@code --max-learners}: what an entry does must not depend on the flags of a member. */
+    private StoreAgent createStoreAgent() {
+        return new StoreAgent(
+                storage.backend(),
+                new StoreConfig(Integer.MAX_VALUE, memoryLimits.responseSizeBytesMax()),
+                pendingProposals,
+                storeSignal,
+                new SlowApplyMonitor(registry, config.timing().slowApplyMs()),
+                clock);
+    }
+
+    private List<ClusterMember> members() {
+        return store.view().members();
+    }
+
+    private MemberPublisher createPublisher() {
+        List<String> clientUrls =
+                config.urls().advertiseClient().stream().map(Object::toString).toList();
+        var command = new Command.PublishMember(
+                storage.identity().memberId(), config.cluster().memberName(), clientUrls);
+        return new MemberPublisher(command, consensus, condition::isHealing);
     }
 
     private Worker newWorker(String name) {
@@ -206,25 +243,14 @@ final class Node {
         return CompletableFuture.completedFuture(null);
     }
 
-    private int electionTicks() {
-        return Math.max(TICKS_PER_HEARTBEAT + 1, (int) (config.timing().electionMs() * NS_PER_MS / tickNs()));
-    }
-
-    private RaftConfig raftConfig(long memberId) {
-        int electionTicks = electionTicks();
-        RaftConfig.Timing timing =
-                new RaftConfig.Timing(TICKS_PER_HEARTBEAT, electionTicks, Math.max(1, electionTicks / 2));
+    private RaftConfig raftConfig(long serverId) {
         return new RaftConfig(
-                memberId,
+                serverId,
                 environment.random().nextLong(),
-                timing,
+                timing.ofCore(),
                 memoryLimits.raftLimits(),
                 config.timing().usesPreVote(),
                 true);
-    }
-
-    private long tickNs() {
-        return config.timing().heartbeatMs() * NS_PER_MS / TICKS_PER_HEARTBEAT;
     }
 
     private long requestTimeoutNs() {
@@ -248,13 +274,16 @@ final class Node {
                 new OutputDispatcher(wal, store, snapshotWorker, heartbeats, consensusState, requests);
         CoreDriver driver =
                 new CoreDriver(core, outputs, consensusState, wal, store, memoryLimits.unappliedSizeBytesMax());
-        return new ConsensusAgent(driver, requests, inbox, consensusState, clock, tickNs());
+        DiskStallDetector stalls =
+                new DiskStallDetector(consensusState, timing.electionTicks(), condition::setDiskHanging);
+        return new ConsensusAgent(driver, requests, inbox, consensusState, stalls, clock, timing.tickNs());
     }
 
     private LocalMember createLocalMember() {
         LeaderLeases leases = new LeaderLeases(
-                clock::leaseTimeNs,
+                clock,
                 config.timing().electionMs(),
+                callback -> LeaseRequests.passRenewalPath(consensus, store, callback),
                 (term, revoke) -> consensus.proposeOnceInTerm(
                         term, store.view().authState().asRoot(revoke)));
         store.addObserver(leases);
@@ -273,7 +302,7 @@ final class Node {
                 peers,
                 config.cluster().checksReconfiguration());
         LocalMember member = new LocalMember(
-                storage.identity(),
+                condition,
                 consensusState,
                 consensus,
                 createStoreRequests(compactor),
@@ -283,6 +312,7 @@ final class Node {
         NodeMetrics metrics = new NodeMetrics(registry);
         metrics.registerStore(store, member);
         metrics.registerReads(member);
+        metrics.registerCondition(condition::isHealing, condition::isDiskHanging);
         metrics.registerLeases(leases);
         metrics.registerPromotions(membership);
         metrics.registerFeatures(config.service().featureGates());
@@ -314,17 +344,13 @@ final class Node {
     }
 
     private FirstElection firstElection() {
-        int electionTicks = electionTicks();
-        boolean advances = config.timing().elections().advancesFirst();
-        FirstElection.TickCounts ticks =
-                new FirstElection.TickCounts(2 * electionTicks, advances ? electionTicks - 2 * TICKS_PER_HEARTBEAT : 0);
         return new FirstElection(
                 inbox,
                 consensusState,
                 () -> (int) peers.stats().values().stream()
                         .filter(PeerStats::isConnected)
                         .count(),
-                ticks);
+                timing.ofFirstElection());
     }
 
     private LogCompactor createLogCompactor(RecoveredLog recovered) {
@@ -340,6 +366,7 @@ final class Node {
         store.addObserver(firstElection());
         store.addObserver(new PeerMetrics(registry, storage.identity().memberId(), peers::stats));
         store.addObserver(publisher);
+        store.addObserver(healing);
         environment.newMonitors().forEach(store::addObserver);
         consensusState.addListener(transferWaiters);
         consensusState.addListener((before, now) -> store.execute(agent -> leaderRequests.onLeaderChange()));
@@ -356,7 +383,13 @@ final class Node {
                 requestTimeoutNs()));
         store.addObserver(new ClusterVersionProposer(consensusState, this::proposeAsRoot));
         store.addObserver(new MembershipMonitor(
-                storage.identity().memberId(), consensusState, clock, peers::setMembers, this::onRemoval));
+                storage.identity().memberId(), consensusState, clock, this::onMembersChanged, this::onRemoval));
+    }
+
+    private void onMembersChanged(List<ClusterMember> members) {
+        peers.setMembers(members);
+        fileWorker.execute(() -> admission.setPeerUrls(
+                DataDirRecord.urlsOfOthers(members, storage.identity().memberId())));
     }
 
     private void proposeAsRoot(Command command) {
@@ -368,10 +401,12 @@ final class Node {
         PeerRequestHandler handler = new PeerRequestHandler(
                 localMember,
                 localMember,
+                healing,
                 inbox,
                 this::onRemoval,
-                corruptionChecks.hasher(),
-                (view, revision) -> MemberHash.of(view, revision).encode());
+                new PeerRequestHandler.HashSource(
+                        corruptionChecks.hasher(),
+                        (view, revision) -> MemberHash.of(view, revision).encode()));
         peers.start(environment.network().openPeerPort(storage.identity(), handler));
         List<ClusterMember> members = store.view().members();
         peers.setMembers(members.isEmpty() ? storage.initialMembers() : members);
@@ -390,22 +425,27 @@ final class Node {
         consensusRunner =
                 new EventLoopAgentRunner(peers.eventLoop(), clock, consensusSignal, this::onFailure, consensusAgent);
         consensusRunner.start();
+        new LogVerifier(storage.wal(), fileWorker).start();
         clientPort = environment.network().openClientPort(localMember, registry);
     }
 
-    /** Completes when the name and client URLs of this member are replicated. */
-    CompletionStage<Boolean> published() {
-        return publisher.published();
+    /** Completes when the cluster knows this member, and it can serve. */
+    CompletionStage<Boolean> ready() {
+        return publisher.ready();
     }
 
-    /** Whether this member knows its cluster, from its data or as one of the initial members. */
-    boolean knowsCluster() {
-        return !store.view().members().isEmpty();
+    /** Whether this member has the data of its cluster, or is one of the initial members. */
+    boolean hasData() {
+        return !members().isEmpty() && !condition.isHealing();
     }
 
     /** Whether this member has started with data, in a cluster whose other members can serve without it. */
     boolean isRejoining() {
         return storage.initialMembers().isEmpty() && store.view().members().size() > 2;
+    }
+
+    boolean isHealing() {
+        return condition.isHealing();
     }
 
     /** Serves gRPC and JSON calls from now on. Until then the client port has only health checks and metrics. */
@@ -442,14 +482,14 @@ final class Node {
         CompletableFuture<?> stopped = released.thenCompose(done ->
                         clientPort == null ? CompletableFuture.completedFuture(null) : clientPort.stop(gracePeriod))
                 .thenComposeAsync(done -> stop(consensusRunner, worker), worker)
-                .thenRun(peers::close);
+                .thenRun(peers::close)
+                .thenCompose(done -> worker.await(snapshotWorker.close(), STOP_TIMEOUT));
         for (AgentRunner agent : diskAgents) {
             stopped = stopped.thenCompose(done -> stop(agent, worker));
         }
         return stopped.thenRun(() -> {
             pendingProposals.failAll(RequestFailure.STOPPED);
             corruptionChecks.close();
-            snapshotWorker.close();
             if (diskAgents.isEmpty()) {
                 storage.close();
             }

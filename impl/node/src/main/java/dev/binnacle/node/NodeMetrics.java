@@ -15,6 +15,7 @@ import dev.binnacle.store.mvcc.View;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Registers the metrics that combine several parts of a member. */
@@ -115,5 +116,16 @@ final class NodeMetrics {
                 .labelNames(labels)
                 .callback(values)
                 .register(registry);
+    }
+
+    void registerCondition(BooleanSupplier isHealing, BooleanSupplier isDiskHanging) {
+        factory.gauge(
+                "binnacle_member_healing",
+                "Whether this member has lost its data and is not yet whole again.",
+                () -> isHealing.getAsBoolean() ? 1 : 0);
+        factory.gauge(
+                "binnacle_disk_hanging",
+                "Whether the disk has not confirmed a write for three election timeouts.",
+                () -> isDiskHanging.getAsBoolean() ? 1 : 0);
     }
 }

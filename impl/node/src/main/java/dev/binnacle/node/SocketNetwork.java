@@ -2,6 +2,7 @@ package dev.binnacle.node;
 
 import dev.binnacle.etcd.EtcdServer;
 import dev.binnacle.etcd.ServerConfig;
+import dev.binnacle.etcd.WaitingServer;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.config.StartException;
@@ -18,6 +19,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The ports of a member as sockets of the machine. */
 final class SocketNetwork implements Network {
@@ -59,17 +62,29 @@ final class SocketNetwork implements Network {
     public ClientPort openClientPort(MemberApi member, PrometheusRegistry registry) throws StartException {
         EtcdServer server =
                 EtcdServerFactory.start(config, serverConfig, AuthenticationFactory.create(config), member, registry);
-        return new ClientPort() {
-            @Override
-            public void acceptCalls() {
-                server.acceptCalls();
-            }
+        return new SocketPort(server::acceptCalls, server::stop);
+    }
 
-            @Override
-            public CompletionStage<Void> stop(Duration gracePeriod) {
-                server.stop(gracePeriod);
-                return CompletableFuture.completedFuture(null);
-            }
-        };
+    @Override
+    public ClientPort openWaitingPort(Supplier<String> reason, PrometheusRegistry registry) throws StartException {
+        try {
+            WaitingServer server = WaitingServer.start(serverConfig, reason, registry);
+            return new SocketPort(() -> {}, gracePeriod -> server.close());
+        } catch (IOException | IllegalArgumentException e) {
+            throw StartException.of("client port: ", e);
+        }
+    }
+
+    private record SocketPort(Runnable opener, Consumer<Duration> stopper) implements ClientPort {
+        @Override
+        public void acceptCalls() {
+            opener.run();
+        }
+
+        @Override
+        public CompletionStage<Void> stop(Duration gracePeriod) {
+            stopper.accept(gracePeriod);
+            return CompletableFuture.completedFuture(null);
+        }
     }
 }

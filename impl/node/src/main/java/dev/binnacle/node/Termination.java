@@ -3,7 +3,7 @@ package dev.binnacle.node;
 import dev.binnacle.backend.BackendException;
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.node.config.StartException;
-import dev.binnacle.node.consensus.agent.LogLostException;
+import dev.binnacle.node.membership.DataLostException;
 import dev.binnacle.wal.format.WalException;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +36,7 @@ public record Termination(
                 && !(cause instanceof StartException
                         || cause instanceof WalException
                         || cause instanceof BackendException
-                        || cause instanceof LogLostException);
+                        || cause instanceof DataLostException);
     }
 
     private static String messageOf(Throwable failure) {

@@ -18,7 +18,9 @@ public record ConfigurationChange(Kind kind, long memberId, byte[] context) {
         PROMOTE,
         REMOVE,
         /** Replaces only {@code context}; voters and learners stay as they are. */
-        UPDATE
+        UPDATE,
+        /** Removes a server, and adds that of the next generation of its member as a learner; see {@link ServerIds}. */
+        REPLACE
     }
 
     /** Payload bytes: kind (1), member id (8, big endian), context (the rest). */

@@ -29,6 +29,11 @@ public record Membership(List<Long> voters, List<Long> learners) {
         return learners.contains(memberId);
     }
 
+    /** The voters, then the learners. */
+    public List<Long> all() {
+        return Stream.concat(voters.stream(), learners.stream()).toList();
+    }
+
     public boolean contains(long memberId) {
         return isVoter(memberId) || isLearner(memberId);
     }
@@ -43,7 +48,7 @@ public record Membership(List<Long> voters, List<Long> learners) {
                 && switch (change.kind()) {
                     case ADD_VOTER, ADD_LEARNER -> !contains(memberId);
                     case PROMOTE -> isLearner(memberId);
-                    case REMOVE -> isLearner(memberId) || (isVoter(memberId) && voters.size() > 1);
+                    case REMOVE, REPLACE -> isLearner(memberId) || (isVoter(memberId) && voters.size() > 1);
                     case UPDATE -> contains(memberId);
                 };
     }
@@ -60,6 +65,8 @@ public record Membership(List<Long> voters, List<Long> learners) {
             case PROMOTE -> new Membership(plus(voters, memberId), minus(learners, memberId));
             case REMOVE -> new Membership(minus(voters, memberId), minus(learners, memberId));
             case UPDATE -> this;
+            case REPLACE ->
+                new Membership(minus(voters, memberId), plus(minus(learners, memberId), ServerIds.of(memberId, 1)));
         };
     }
 

@@ -40,7 +40,7 @@ public record RaftConfig(
      * @param inflightCountMax unacknowledged AppendEntries per follower
      * @param inflightSizeBytesMax size of the entries in them
      * @param snapshotChunkSizeBytesMax bytes of one snapshot chunk
-     * @param uncommittedSizeBytesMax size of the unapplied entries from which on a leader rejects proposals
+     * @param unappliedSizeBytesMax a leader rejects proposals while its unapplied entries have this size
      * @param logSizeBytesMax size of the log in memory. Beyond it, applied entries are only on disk
      */
     public record Limits(
@@ -48,7 +48,7 @@ public record RaftConfig(
             int inflightCountMax,
             long inflightSizeBytesMax,
             int snapshotChunkSizeBytesMax,
-            long uncommittedSizeBytesMax,
+            long unappliedSizeBytesMax,
             long logSizeBytesMax) {
         public static final Limits DEFAULT = new Limits(1 << 20, 256, 32L << 20, 1 << 20, 256L << 20, 256L << 20);
     }

@@ -1,13 +1,13 @@
 package dev.binnacle.simulation;
 
-import java.util.List;
-import org.slf4j.LoggerFactory;
-import dev.binnacle.simulation.scenario.SimulationScenario;
-import dev.binnacle.simulation.machine.Timeline;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import dev.binnacle.simulation.machine.Timeline;
+import dev.binnacle.simulation.scenario.SimulationScenario;
+import java.util.List;
+import org.slf4j.LoggerFactory;
 
 /** A run with its timeline, which includes what the members log. */
 record RecordedRun(SimulationResult result, List<Timeline.Event> events) {
@@ -38,7 +38,9 @@ record RecordedRun(SimulationResult result, List<Timeline.Event> events) {
     private static String textOf(ILoggingEvent event) {
         StringBuilder text = new StringBuilder(event.getFormattedMessage());
         if (event.getKeyValuePairs() != null) {
-            event.getKeyValuePairs().forEach(pair -> text.append(' ').append(pair.key).append('=').append(pair.value));
+            event.getKeyValuePairs()
+                    .forEach(pair ->
+                            text.append(' ').append(pair.key).append('=').append(pair.value));
         }
         return text.toString();
     }

@@ -14,13 +14,15 @@ import java.util.function.UnaryOperator;
  */
 final class ScenarioShrinker {
     private static final List<UnaryOperator<SimulationConfig>> SIMPLER_CONFIGS = List.of(
-config -> config.with(new SimulationConfig.NetworkSettings(0, 0, 0, 2, true)),
-config -> withLoss(config, 0),
-config -> withLoss(config, config.network().loss()),
-config -> config.with(new SimulationConfig.DiskSettings(0, 0, 0)),
-config -> config.with(new SimulationConfig.DiskSettings(config.disk().latencyMsMax(), 0, 0)),
-config -> new SimulationConfig(config.members(), config.network(), config.disk(), false),
-config -> config.with(config.members().withVoterCount(Math.max(1, config.members().voterCount() - 1))));
+            config -> config.with(new SimulationConfig.NetworkSettings(0, 0, 0, 2, true)),
+            config -> withLoss(config, 0),
+            config -> withLoss(config, config.network().loss()),
+            config -> config.with(new SimulationConfig.DiskSettings(0, 0, 0)),
+            config ->
+                    config.with(new SimulationConfig.DiskSettings(config.disk().latencyMsMax(), 0, 0)),
+            config -> new SimulationConfig(config.members(), config.network(), config.disk(), false),
+            config -> config.with(
+                    config.members().withVoterCount(Math.max(1, config.members().voterCount() - 1))));
 
     private final Function<SimulationScenario, SimulationResult> runner;
     private final int runCountMax;
@@ -104,15 +106,9 @@ config -> config.with(config.members().withVoterCount(Math.max(1, config.members
         }
     }
 
-
-
-
-
-
-
-/** No message is duplicated or very slow. */
-private static SimulationConfig withLoss(SimulationConfig config, double loss) {
-    SimulationConfig.NetworkSettings network = config.network();
-    return config.with(new SimulationConfig.NetworkSettings(loss, 0, 0, network.delayMsMax(), network.isOrdered()));
-}
+    /** No message is duplicated or very slow. */
+    private static SimulationConfig withLoss(SimulationConfig config, double loss) {
+        SimulationConfig.NetworkSettings network = config.network();
+        return config.with(new SimulationConfig.NetworkSettings(loss, 0, 0, network.delayMsMax(), network.isOrdered()));
+    }
 }

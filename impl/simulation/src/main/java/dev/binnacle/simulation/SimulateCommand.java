@@ -1,7 +1,5 @@
 package dev.binnacle.simulation;
 
-import java.util.List;
-import java.util.stream.LongStream;
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.cli.Subcommand;
 import dev.binnacle.simulation.explore.ExplorationBounds;
@@ -11,7 +9,9 @@ import dev.binnacle.simulation.scenario.SimulationScenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
 public final class SimulateCommand extends Subcommand {
     private static final long PROGRESS_EVERY_MS = 5_000;
     private static final long DEFAULT_RUN_COUNT = 1_000;
-private static final int SEEDS_PER_CORE = 16;
+    private static final int SEEDS_PER_CORE = 16;
 
     @Option(
             names = "--seed",
@@ -54,8 +54,12 @@ private static final int SEEDS_PER_CORE = 16;
             description = "Runs to use for shrinking a failing scenario, 0 for none (default: ${DEFAULT-VALUE}).")
     private int shrinkRunCountMax = 500;
 
-@Option(names = "--page", paramLabel = "<file>", description = "Write the timeline of a single run, or of the failed one, to this file (default: seed-N.html after a violation).")
-private @Nullable Path pageFile;
+    @Option(
+            names = "--page",
+            paramLabel = "<file>",
+            description =
+                    "Write the timeline of a single run, or of the failed one, to this file (default: seed-N.html after a violation).")
+    private @Nullable Path pageFile;
 
     @Option(
             names = "--scenario",
@@ -120,73 +124,78 @@ private @Nullable Path pageFile;
         }
         SimulationResult result = Simulation.run(scenario);
         out().println(result.summary());
-writePageIfAsked(scenario);
-return result.isOk() ? ExitCodes.SUCCESS : ExitCodes.FAILURE;
+        writePageIfAsked(scenario);
+        return result.isOk() ? ExitCodes.SUCCESS : ExitCodes.FAILURE;
     }
 
-/** Runs seeds on all cores, and reports the lowest one that fails. */
-private int runSeeds() throws IOException {
-    long firstSeed = seed == null ? 1 : seed;
-    long defaultRunCount = minutes != null ? Long.MAX_VALUE : seed != null ? 1 : DEFAULT_RUN_COUNT;
-    long countMax = runCountMax == null ? defaultRunCount : runCountMax;
-    long durationMsMax = minutes == null ? Long.MAX_VALUE : 60_000 * minutes;
-    long startMs = System.currentTimeMillis();
-    long reportMs = startMs + PROGRESS_EVERY_MS;
-    long runCount = 0;
-    long eventCount = 0;
-    while (runCount < countMax && System.currentTimeMillis() - startMs < durationMsMax) {
-        long batchCount = Math.min(countMax - runCount, (long) SEEDS_PER_CORE * Runtime.getRuntime().availableProcessors());
-        for (SimulationResult result : runInParallel(firstSeed + runCount, batchCount)) {
-            runCount++;
-            eventCount += result.statistics().eventCount();
-            if (!result.isOk()) {
-                return reportFailure(result);
+    /** Runs seeds on all cores, and reports the lowest one that fails. */
+    private int runSeeds() throws IOException {
+        long firstSeed = seed == null ? 1 : seed;
+        long defaultRunCount = minutes != null ? Long.MAX_VALUE : seed != null ? 1 : DEFAULT_RUN_COUNT;
+        long countMax = runCountMax == null ? defaultRunCount : runCountMax;
+        long durationMsMax = minutes == null ? Long.MAX_VALUE : 60_000 * minutes;
+        long startMs = System.currentTimeMillis();
+        long reportMs = startMs + PROGRESS_EVERY_MS;
+        long runCount = 0;
+        long eventCount = 0;
+        while (runCount < countMax && System.currentTimeMillis() - startMs < durationMsMax) {
+            long batchCount = Math.min(
+                    countMax - runCount,
+                    (long) SEEDS_PER_CORE * Runtime.getRuntime().availableProcessors());
+            for (SimulationResult result : runInParallel(firstSeed + runCount, batchCount)) {
+                runCount++;
+                eventCount += result.statistics().eventCount();
+                if (!result.isOk()) {
+                    return reportFailure(result);
+                }
+                if (countMax == 1) {
+                    out().println(result.summary());
+                    out().println(result.scenario().config());
+                    writePageIfAsked(result.scenario());
+                }
             }
-            if (countMax == 1) {
-                out().println(result.summary());
-                out().println(result.scenario().config());
-                writePageIfAsked(result.scenario());
+            if (System.currentTimeMillis() >= reportMs) {
+                reportMs = System.currentTimeMillis() + PROGRESS_EVERY_MS;
+                out().println(progress(runCount, eventCount, startMs));
             }
         }
-        if (System.currentTimeMillis() >= reportMs) {
-            reportMs = System.currentTimeMillis() + PROGRESS_EVERY_MS;
-            out().println(progress(runCount, eventCount, startMs));
+        out().println(progress(runCount, eventCount, startMs) + ", no violation");
+        return ExitCodes.SUCCESS;
+    }
+
+    private static List<SimulationResult> runInParallel(long firstSeed, long count) {
+        return LongStream.range(0, count)
+                .parallel()
+                .mapToObj(offset -> Simulation.run(firstSeed + offset))
+                .toList();
+    }
+
+    private void writePageIfAsked(SimulationScenario scenario) throws IOException {
+        if (pageFile != null) {
+            writePage(scenario, pageFile);
         }
     }
-    out().println(progress(runCount, eventCount, startMs) + ", no violation");
-    return ExitCodes.SUCCESS;
-}
 
-private static List<SimulationResult> runInParallel(long firstSeed, long count) {
-    return LongStream.range(0, count).parallel().mapToObj(offset -> Simulation.run(firstSeed + offset)).toList();
-}
-
-private void writePageIfAsked(SimulationScenario scenario) throws IOException {
-    if (pageFile != null) {
-        writePage(scenario, pageFile);
+    private void writePage(SimulationScenario scenario, Path file) throws IOException {
+        Files.writeString(file, TimelinePage.of(RecordedRun.of(scenario)));
+        out().println("timeline: " + file);
     }
-}
-
-private void writePage(SimulationScenario scenario, Path file) throws IOException {
-    Files.writeString(file, TimelinePage.of(RecordedRun.of(scenario)));
-    out().println("timeline: " + file);
-}
 
     /** Prints the violation and how to replay it, and writes a shrunk scenario and its timeline. */
     private int reportFailure(SimulationResult result) throws IOException {
         out().println(result.summary());
         out().println(result.replayCommand());
         SimulationScenario failing = result.scenario();
-SimulationScenario small = failing;
-if (shrinkRunCountMax > 0) {
+        SimulationScenario small = failing;
+        if (shrinkRunCountMax > 0) {
             out().println("shrinking " + failing.actions().size() + " actions ...");
             small = ScenarioShrinker.shrink(failing, shrinkRunCountMax);
             Path file = Path.of("seed-" + failing.seed() + ".scenario");
             Files.writeString(file, ScenarioFormat.format(small));
             out().println(Simulation.run(small).summary());
             out().println(small.actions().size() + " actions are left; replay: ./binnacle simulate --scenario " + file);
-}
-writePage(small, pageFile == null ? Path.of("seed-" + failing.seed() + ".html") : pageFile);
+        }
+        writePage(small, pageFile == null ? Path.of("seed-" + failing.seed() + ".html") : pageFile);
         return ExitCodes.FAILURE;
     }
 

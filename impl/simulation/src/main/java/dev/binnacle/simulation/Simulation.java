@@ -1,31 +1,30 @@
 package dev.binnacle.simulation;
 
-import java.util.function.BooleanSupplier;
-import dev.binnacle.store.ClusterMember;
-import java.util.stream.Collectors;
-import dev.binnacle.simulation.machine.EventQueue;
-import java.util.HashSet;
-import dev.binnacle.simulation.machine.Machine;
-import java.util.Map;
-import java.util.regex.Pattern;
 import dev.binnacle.raft.RaftStatus;
-import dev.binnacle.simulation.machine.ReplicatedState;
-import java.util.Set;
-import dev.binnacle.simulation.machine.SimulatedNetwork;
-import dev.binnacle.simulation.machine.SimulationContext;
-import java.util.stream.Stream;
-import dev.binnacle.simulation.machine.Timeline;
 import dev.binnacle.simulation.cluster.SimulatedCluster;
 import dev.binnacle.simulation.invariant.CheckedInvariants;
 import dev.binnacle.simulation.invariant.InvariantChecker;
 import dev.binnacle.simulation.invariant.InvariantViolation;
-import dev.binnacle.simulation.scenario.ActionType;
+import dev.binnacle.simulation.machine.EventQueue;
+import dev.binnacle.simulation.machine.Machine;
+import dev.binnacle.simulation.machine.ReplicatedState;
+import dev.binnacle.simulation.machine.SimulatedNetwork;
+import dev.binnacle.simulation.machine.SimulationContext;
+import dev.binnacle.simulation.machine.Timeline;
 import dev.binnacle.simulation.scenario.ScenarioAction;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.simulation.scenario.SimulationScenario;
+import dev.binnacle.store.ClusterMember;
 import java.math.BigInteger;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,71 +38,86 @@ public final class Simulation {
      */
     public static final int PROGRESS_MS_MAX = 20_000;
 
-/** Twenty times the number of events of the busiest runs. */
-private static final int EVENT_COUNT_MAX = 5_000_000;
+    /** Twenty times the number of events of the busiest runs. */
+    private static final int EVENT_COUNT_MAX = 5_000_000;
 
-private static final int SEEDS_PER_PROOF_CHECK = 8;
-private static final int PROBE_MS = 200;
-private static final Pattern MEMBER_ID = Pattern.compile("-?\\d{12,}");
+    private static final int SEEDS_PER_PROOF_CHECK = 8;
+    private static final int PROBE_MS = 200;
+    private static final Pattern MEMBER_ID = Pattern.compile("-?\\d{12,}");
 
-private final SimulationScenario scenario;
-private final EventQueue events = new EventQueue();
-private final ReplicatedState state;
-private final SimulatedCluster cluster;
+    private final SimulationScenario scenario;
+    private final EventQueue events = new EventQueue();
+    private final ReplicatedState state;
+    private final SimulatedCluster cluster;
 
-private Simulation(SimulationScenario scenario, CheckedInvariants checked, Timeline timeline, @Nullable Consumer<String> traceLines) {
-    this.scenario = scenario;
-    this.state = new ReplicatedState(checked);
-    SimulationRandom random = new SimulationRandom(scenario.seed());
-    var network = new SimulatedNetwork(events, random.nextLong(), scenario.config().network());
-    Consumer<String> trace = traceLines == null ? null : line -> traceLines.accept(withMachineNumbers(line));
-    this.cluster = new SimulatedCluster(scenario, new SimulationContext(events, network, state, timeline, trace), random.split());
-}
+    private Simulation(
+            SimulationScenario scenario,
+            CheckedInvariants checked,
+            Timeline timeline,
+            @Nullable Consumer<String> traceLines) {
+        this.scenario = scenario;
+        this.state = new ReplicatedState(checked);
+        SimulationRandom random = new SimulationRandom(scenario.seed());
+        var network = new SimulatedNetwork(
+                events, random.nextLong(), scenario.config().network());
+        Consumer<String> trace = traceLines == null ? null : line -> traceLines.accept(withMachineNumbers(line));
+        this.cluster = new SimulatedCluster(
+                scenario, new SimulationContext(events, network, state, timeline, trace), random.split());
+    }
 
-/** Member ids have 19 digits, which nobody can tell apart. */
-private String withMachineNumbers(String text) {
-    return MEMBER_ID.matcher(text).replaceAll(id -> String.valueOf(state.numberOf(new BigInteger(id.group()).longValue())));
-}
+    /** Member ids have 19 digits, which nobody can tell apart. */
+    private String withMachineNumbers(String text) {
+        return MEMBER_ID
+                .matcher(text)
+                .replaceAll(id -> String.valueOf(state.numberOf(new BigInteger(id.group()).longValue())));
+    }
 
-/** Runs the scenario of the seed to its end or to the first violation. */
-public static SimulationResult run(long seed) {
-    return run(SimulationScenario.generate(seed));
-}
+    /** Runs the scenario of the seed to its end or to the first violation. */
+    public static SimulationResult run(long seed) {
+        return run(SimulationScenario.generate(seed));
+    }
 
-static SimulationResult run(SimulationScenario scenario) {
-    return run(scenario, new Timeline(false));
-}
+    static SimulationResult run(SimulationScenario scenario) {
+        return run(scenario, new Timeline(false));
+    }
 
-/** Checking the invariant of Raft's proof takes several times as long as a run, so only some seeds have it. */
-static SimulationResult run(SimulationScenario scenario, Timeline timeline) {
-    boolean isProofChecked = scenario.seed() % SEEDS_PER_PROOF_CHECK == 0;
-    return new Simulation(scenario, isProofChecked ? CheckedInvariants.ALL : CheckedInvariants.PROPERTIES, timeline, null).run();
-}
+    /** Checking the invariant of Raft's proof takes several times as long as a run, so only some seeds have it. */
+    static SimulationResult run(SimulationScenario scenario, Timeline timeline) {
+        boolean isProofChecked = scenario.seed() % SEEDS_PER_PROOF_CHECK == 0;
+        return new Simulation(
+                        scenario, isProofChecked ? CheckedInvariants.ALL : CheckedInvariants.PROPERTIES, timeline, null)
+                .run();
+    }
 
-/** The same run, with only the invariant of Raft's proof and the client history checked. */
-public static SimulationResult runWithProofOnly(long seed) {
-    return new Simulation(SimulationScenario.generate(seed), CheckedInvariants.PROOF, new Timeline(false), null).run();
-}
+    /** The same run, with only the invariant of Raft's proof and the client history checked. */
+    public static SimulationResult runWithProofOnly(long seed) {
+        return new Simulation(SimulationScenario.generate(seed), CheckedInvariants.PROOF, new Timeline(false), null)
+                .run();
+    }
 
-/**
- * Runs the scenario of the seed without invariant checks, and without the loss of data, which a trace cannot show.
- * {@code traceLines} gets one line for each step of each core, in the order of the steps.
- */
-public static SimulationResult runTraced(long seed, Consumer<String> traceLines) {
-    SimulationScenario generated = SimulationScenario.generate(seed);
-    List<ScenarioAction> actions = generated.actions().stream().filter(action -> action.type() != ActionType.FLIP_BIT).toList();
-    return new Simulation(generated.withActions(actions), CheckedInvariants.NONE, new Timeline(false), traceLines).run();
-}
+    /**
+     * Runs the scenario of the seed without invariant checks, and without the loss of data, which a trace cannot show.
+     * {@code traceLines} gets one line for each step of each core, in the order of the steps.
+     */
+    public static SimulationResult runTraced(long seed, Consumer<String> traceLines) {
+        SimulationScenario generated = SimulationScenario.generate(seed);
+        List<ScenarioAction> actions = generated.actions().stream()
+                .filter(action -> !action.type().losesData())
+                .toList();
+        return new Simulation(generated.withActions(actions), CheckedInvariants.NONE, new Timeline(false), traceLines)
+                .run();
+    }
 
-private SimulationResult run() {
+    private SimulationResult run() {
         Throwable violation = null;
         try {
             cluster.start();
-scenario.actions().forEach(action -> events.schedule(action.atMs(), () -> {
-if (action.atMs() <= scenario.faultsMs()) {
-cluster.perform(action);
-}
-}));
+            scenario.actions()
+                    .forEach(action -> events.schedule(action.atMs(), () -> {
+                        if (action.atMs() <= scenario.faultsMs()) {
+                            cluster.perform(action);
+                        }
+                    }));
             runUntil(scenario.faultsMs());
             cluster.heal();
             awaitProgress();
@@ -121,47 +135,53 @@ cluster.perform(action);
         return new SimulationResult(scenario, figures, invariants.hash(), events.nowMs(), violation);
     }
 
-private void runUntil(long endMs) {
-    while (events.runNext(endMs)) {
-        if (events.scheduledCount() > EVENT_COUNT_MAX) {
-            throw new InvariantViolation("Progress", "more than " + EVENT_COUNT_MAX + " events: members keep working without end");
+    private void runUntil(long endMs) {
+        while (events.runNext(endMs)) {
+            if (events.scheduledCount() > EVENT_COUNT_MAX) {
+                throw new InvariantViolation(
+                        "Progress", "more than " + EVENT_COUNT_MAX + " events: members keep working without end");
+            }
         }
     }
-}
 
-/** Progress: without faults, every current member serves writes and reads. */
-private void awaitProgress() {
-    Set<Machine> served = new HashSet<>();
-    await("not every member serves", () -> {
-        Map<Machine, ClusterMember> waiting = cluster.members();
-        boolean hasMembers = !waiting.isEmpty();
-        waiting.keySet().removeIf(machine -> served.contains(machine) || machine.isRetired());
-        waiting.forEach((machine, member) -> cluster.clients().probe(machine, member.isLearner(), () -> served.add(machine)));
-        return hasMembers && waiting.isEmpty();
-    });
-}
-
-/** Once there are no new requests, all current members reach the same state, and all watches get its events. */
-private void awaitAgreement() {
-    await("the members do not agree", () -> current().allMatch(machine -> machine.appliedIndex() == state.appliedIndex()));
-    current().forEach(Machine::compareState);
-    await("a watch lacks events", cluster.clients()::haveWatchesCaughtUp);
-}
-
-private Stream<Machine> current() {
-    return cluster.members().keySet().stream().filter(machine -> !machine.isRetired());
-}
-
-private void await(String failure, BooleanSupplier condition) {
-    long deadlineMs = events.nowMs() + PROGRESS_MS_MAX;
-    while (!condition.getAsBoolean()) {
-        if (events.nowMs() >= deadlineMs) {
-            String states = cluster.members().keySet().stream()
-                    .map(machine -> "m" + machine.number() + " " + machine.raftStatus().map(RaftStatus::toString).orElse("is down"))
-                    .collect(Collectors.joining("; "));
-            throw new InvariantViolation("Progress", failure + " within " + PROGRESS_MS_MAX + " ms: " + withMachineNumbers(states));
-        }
-        runUntil(events.nowMs() + PROBE_MS);
+    /** Progress: without faults, every current member serves writes and reads. */
+    private void awaitProgress() {
+        Set<Machine> served = new HashSet<>();
+        await("not every member serves", () -> {
+            Map<Machine, ClusterMember> waiting = cluster.members();
+            boolean hasMembers = !waiting.isEmpty();
+            waiting.keySet().removeIf(machine -> served.contains(machine) || machine.isRetired());
+            waiting.forEach((machine, member) -> cluster.clients()
+                    .probe(machine, member.isLearner() && !member.isHealing(), () -> served.add(machine)));
+            return hasMembers && waiting.isEmpty();
+        });
     }
-}
+
+    /** Once there are no new requests, all current members reach the same state, and all watches get its events. */
+    private void awaitAgreement() {
+        await(
+                "the members do not agree",
+                () -> current().allMatch(machine -> machine.appliedIndex() == state.appliedIndex()));
+        current().forEach(Machine::compareState);
+        await("a watch lacks events", cluster.clients()::haveWatchesCaughtUp);
+    }
+
+    private Stream<Machine> current() {
+        return cluster.members().keySet().stream().filter(machine -> !machine.isRetired());
+    }
+
+    private void await(String failure, BooleanSupplier condition) {
+        long deadlineMs = events.nowMs() + PROGRESS_MS_MAX;
+        while (!condition.getAsBoolean()) {
+            if (events.nowMs() >= deadlineMs) {
+                String states = cluster.members().keySet().stream()
+                        .map(machine -> "m" + machine.number() + " "
+                                + machine.raftStatus().map(RaftStatus::toString).orElse("is down"))
+                        .collect(Collectors.joining("; "));
+                throw new InvariantViolation(
+                        "Progress", failure + " within " + PROGRESS_MS_MAX + " ms: " + withMachineNumbers(states));
+            }
+            runUntil(events.nowMs() + PROBE_MS);
+        }
+    }
 }

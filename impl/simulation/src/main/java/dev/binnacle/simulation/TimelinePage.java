@@ -1,8 +1,9 @@
 package dev.binnacle.simulation;
 
-import java.util.stream.IntStream;
-import dev.binnacle.simulation.scenario.ScenarioFormat;
 import dev.binnacle.simulation.machine.Timeline;
+import dev.binnacle.simulation.scenario.ScenarioFormat;
+import java.util.stream.IntStream;
+
 /** A page that shows what each member did, sent and suffered, up to the violation. It needs no other file. */
 final class TimelinePage {
     /** Of messages only the last ones are shown; they are most of the events. */
@@ -28,35 +29,57 @@ final class TimelinePage {
 
     static String of(RecordedRun run) {
         SimulationResult result = run.result();
-        int memberCount = Math.max(1, run.events().stream().mapToInt(Timeline.Event::member).max().orElse(1));
+        int memberCount = Math.max(
+                1, run.events().stream().mapToInt(Timeline.Event::member).max().orElse(1));
         StringBuilder page = new StringBuilder(HEAD)
-                .append("<title>Seed ").append(result.scenario().seed()).append("</title>\n<h1>")
+                .append("<title>Seed ")
+                .append(result.scenario().seed())
+                .append("</title>\n<h1>")
                 .append(escape(result.isOk() ? "No violation" : result.violatedProperty() + " is violated"))
-                .append("</h1>\n<p>").append(escape(result.summary()))
-                .append("</p>\n<details><summary>Scenario</summary><pre>").append(escape(ScenarioFormat.format(result.scenario())))
+                .append("</h1>\n<p>")
+                .append(escape(result.summary()))
+                .append("</p>\n<details><summary>Scenario</summary><pre>")
+                .append(escape(ScenarioFormat.format(result.scenario())))
                 .append("</pre></details>\n")
                 .append("<input type=checkbox id=messages checked><label for=messages>messages</label>\n")
                 .append("<input type=checkbox id=requests checked><label for=requests>requests</label>\n")
                 .append("<table><tr><th>ms</th>");
-        IntStream.rangeClosed(1, memberCount).forEach(number -> page.append("<th>m").append(number).append("</th>"));
-        long skippedCount = run.events().stream().filter(event -> event.kind() == Timeline.Kind.MESSAGE).count() - MESSAGE_COUNT_MAX;
+        IntStream.rangeClosed(1, memberCount)
+                .forEach(number -> page.append("<th>m").append(number).append("</th>"));
+        long skippedCount = run.events().stream()
+                        .filter(event -> event.kind() == Timeline.Kind.MESSAGE)
+                        .count()
+                - MESSAGE_COUNT_MAX;
         for (Timeline.Event event : run.events()) {
             if (event.kind() != Timeline.Kind.MESSAGE || skippedCount-- <= 0) {
                 appendRow(page, event, memberCount);
             }
         }
-        appendRow(page, new Timeline.Event(result.endMs(), Timeline.CLUSTER, Timeline.Kind.FAULT, result.summary()), memberCount);
+        appendRow(
+                page,
+                new Timeline.Event(result.endMs(), Timeline.CLUSTER, Timeline.Kind.FAULT, result.summary()),
+                memberCount);
         return page.append("\n</table></html>\n").toString();
     }
 
     private static void appendRow(StringBuilder page, Timeline.Event event, int memberCount) {
-        page.append("\n<tr class=").append(event.kind()).append("><td>").append(event.atMs()).append("</td>");
+        page.append("\n<tr class=")
+                .append(event.kind())
+                .append("><td>")
+                .append(event.atMs())
+                .append("</td>");
         if (event.member() == Timeline.CLUSTER) {
-            page.append("<td colspan=").append(memberCount).append('>').append(escape(event.text())).append("</td>");
+            page.append("<td colspan=")
+                    .append(memberCount)
+                    .append('>')
+                    .append(escape(event.text()))
+                    .append("</td>");
             return;
         }
         for (int number = 1; number <= memberCount; number++) {
-            page.append("<td>").append(number == event.member() ? escape(event.text()) : "").append("</td>");
+            page.append("<td>")
+                    .append(number == event.member() ? escape(event.text()) : "")
+                    .append("</td>");
         }
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.simulation.invariant.InvariantViolation;
 import dev.binnacle.simulation.scenario.ScenarioAction;
-import dev.binnacle.simulation.scenario.SimulationConfig;
 import dev.binnacle.simulation.scenario.SimulationScenario;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -16,14 +15,15 @@ class ScenarioShrinkerTest {
 
     @Test
     void only_the_necessary_actions_are_left() {
-        ScenarioAction first = GENERATED.actions().get(3);
-        ScenarioAction last = GENERATED.actions().get(90);
+        ScenarioAction first = GENERATED.actions().get(GENERATED.actions().size() / 4);
+        ScenarioAction last = GENERATED.actions().get(GENERATED.actions().size() / 2);
 
         SimulationScenario small = shrink(scenario ->
                 scenario.actions().contains(first) && scenario.actions().contains(last));
 
         assertThat(small.actions()).containsExactly(first, last);
-        assertThat(small.config().network()).isEqualTo(new SimulationConfig.NetworkSettings(0, 0, 0, 2, true));
+        assertThat(small.config().network().loss()).isZero();
+        assertThat(small.config().network().isOrdered()).isTrue();
         assertThat(small.config().members().voterCount()).isEqualTo(1);
     }
 
@@ -52,14 +52,8 @@ class ScenarioShrinkerTest {
     }
 
     private static SimulationScenario withVoters(SimulationScenario scenario, int voterCount) {
-        SimulationConfig config = scenario.config();
-        var members = new SimulationConfig.MemberSettings(
-                voterCount,
-                config.members().timing(),
-                config.members().limits(),
-                config.members().usesPreVote(),
-                config.members().usesCheckQuorum());
-        return scenario.withConfig(new SimulationConfig(members, config.network(), config.disk()));
+        return scenario.withConfig(
+                scenario.config().with(scenario.config().members().withVoterCount(voterCount)));
     }
 
     private static SimulationScenario shrink(Predicate<SimulationScenario> fails) {

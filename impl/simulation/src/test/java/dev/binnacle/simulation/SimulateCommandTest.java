@@ -93,4 +93,15 @@ class SimulateCommandTest {
                 Stream.concat(Stream.of("simulate"), Stream.of(arguments)).toArray(String[]::new);
         return Main.run(words, new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8));
     }
+
+    @Test
+    void the_page_shows_members_messages_faults_and_log_lines(@TempDir Path directory) throws IOException {
+        Path page = directory.resolve("run.html");
+        Path scenario = Path.of("src/test/resources/regressions/emptied-member.scenario");
+
+        assertThat(run("--scenario", scenario.toString(), "--page", page.toString()))
+                .isZero();
+
+        assertThat(page).content().contains("<th>m3</th>", "wipe member=2", "to m2: ", "this member has lost data");
+    }
 }

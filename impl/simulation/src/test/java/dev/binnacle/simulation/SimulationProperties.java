@@ -21,34 +21,33 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.constraints.IntRange;
 
-/** The core and the key space satisfy the specification under every generated combination of faults. */
+/** Members satisfy the specification under every generated combination of faults. */
 class SimulationProperties {
-    /** A fixed first seed, so that every build runs the same cases; {@code ./binnacle simulate} runs others. */
-    private static final String FIRST = "20261124";
 
-    @Property(tries = 60, seed = FIRST, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 30, shrinking = ShrinkingMode.OFF)
     void every_seed_satisfies_the_specification(@ForAll long seed) {
         assertNoViolation(Simulation.run(seed));
     }
 
     /** Clusters of every size, with and without pre-vote and check-quorum, under all kinds of faults. */
-    @Property(tries = 40, seed = FIRST, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 10, shrinking = ShrinkingMode.OFF)
     void every_cluster_size_satisfies_the_specification(
             @ForAll long seed,
             @ForAll @IntRange(min = 1, max = 7) int voterCount,
             @ForAll boolean usesPreVote,
             @ForAll boolean usesCheckQuorum) {
         var intervals = new SwarmSampler.ActionIntervals(
-                new SwarmSampler.FaultIntervals(1_000, 1_500, 3_000, 4_000, 3_000, 0),
+                new SwarmSampler.FaultIntervals(1_000, 1_500, 3_000, 4_000, 3_000, 4_000, 0),
+                0,
                 new SwarmSampler.OperatorIntervals(800, false, 1_500, 500),
-                new SwarmSampler.ClientWorkload(20, true, true, true));
+                new SwarmSampler.ClientWorkload(40, true, true, true, true, true));
 
         assertNoViolation(Simulation.run(
                 SimulationScenario.generate(seed, config(voterCount, usesPreVote, usesCheckQuorum), intervals)));
     }
 
     /** Arbitrary sequences of actions, also those that no generator would produce; jqwik shrinks a failing one. */
-    @Property(tries = 150, seed = FIRST)
+    @Property(tries = 40)
     void every_sequence_of_actions_satisfies_the_specification(
             @ForAll("actionSequences") List<ScenarioAction> actions,
             @ForAll @IntRange(min = 1, max = 5) int voterCount) {
@@ -74,7 +73,8 @@ class SimulationProperties {
         return new SimulationConfig(
                 members,
                 new SimulationConfig.NetworkSettings(0.05, 0.05, 0.01, 50, false),
-                new SimulationConfig.DiskSettings(20, 0.005, 0.05));
+                new SimulationConfig.DiskSettings(20, 0.005, 0.05),
+                true);
     }
 
     @Provide

@@ -9,7 +9,9 @@ public enum HandshakeRefusal {
     /** The URL belongs to a different member than expected. */
     MEMBER_ID("member ID mismatch"),
     /** The member that opened the connection was removed from the cluster. */
-    REMOVED("the member has been permanently removed from the cluster");
+    REMOVED("the member has been permanently removed from the cluster"),
+    /** One of the two members does not have the data dir with which the other one knows it. */
+    DATA_DIR("data dir mismatch");
 
     private final String description;
 

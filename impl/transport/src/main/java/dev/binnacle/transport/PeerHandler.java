@@ -32,4 +32,17 @@ public interface PeerHandler {
 
     /** Called whenever another member refuses a connection. The transport keeps trying to connect. */
     default void onRefused(long byMemberId, HandshakeRefusal reason) {}
+
+    /** Returns what this member tells another one in a handshake about the data dirs of both, at most 512 bytes. */
+    default byte[] introductionFor(long memberId) {
+        return new byte[0];
+    }
+
+    /**
+     * Returns whether messages may be exchanged with a member that has introduced itself like this. Both ends of a
+     * connection decide before its first message. It may wait for the disk at the first contact.
+     */
+    default boolean admits(long memberId, byte[] introduction) {
+        return true;
+    }
 }

@@ -38,6 +38,11 @@ public final class PasswordHasher implements Executor, AutoCloseable {
         this.pool = environment.pools().create("etcd-password", threadCount, QUEUED_MAX);
     }
 
+    /** The source of salts, which is good enough for tokens, too. */
+    RandomGenerator random() {
+        return random;
+    }
+
     /** Runs {@code task}, which hashes or checks a password, on the thread pool. */
     @Override
     public void execute(Runnable task) {

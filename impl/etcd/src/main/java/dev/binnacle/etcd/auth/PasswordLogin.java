@@ -37,7 +37,7 @@ public final class PasswordLogin {
 
     public PasswordLogin(ServiceContext context, TokenProvider tokenProvider, PasswordHasher passwordHasher) {
         this.member = context.member();
-        this.random = context.random();
+        this.random = passwordHasher.random();
         this.responseMapper = context.responseMapper();
         this.commandRunner = context.commandRunner();
         this.tokenProvider = tokenProvider;

@@ -10,6 +10,7 @@ import dev.binnacle.etcd.rpc.UnaryCall;
 import dev.binnacle.etcd.service.CommandRunner;
 import dev.binnacle.etcd.service.ReadExecutor;
 import dev.binnacle.etcd.service.ServiceContext;
+import dev.binnacle.etcd.service.ServiceEnvironment;
 import dev.binnacle.etcd.token.VerifiedIdentity;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.MvccKeyValue;
@@ -60,12 +61,12 @@ public final class KeyQueue {
     private final RandomGenerator random;
     private final ScheduledExecutorService scheduler;
 
-    public KeyQueue(ServiceContext context, ReadExecutor readExecutor, ScheduledExecutorService scheduler) {
+    public KeyQueue(ServiceContext context, ReadExecutor readExecutor, ServiceEnvironment environment) {
         this.member = context.member();
         this.commandRunner = context.commandRunner();
         this.readExecutor = readExecutor;
-        this.random = context.random();
-        this.scheduler = scheduler;
+        this.random = environment.random();
+        this.scheduler = environment.timer();
     }
 
     /**

@@ -51,9 +51,9 @@ public final class LeaseService {
     private final RequestValidator rules;
     private final long ttlSecondsMin;
 
-    public LeaseService(ServiceContext context, RequestValidator rules, long ttlSecondsMin) {
+    public LeaseService(ServiceContext context, RequestValidator rules, long ttlSecondsMin, RandomGenerator random) {
         this.member = context.member();
-        this.random = context.random();
+        this.random = random;
         this.responseMapper = context.responseMapper();
         this.commandRunner = context.commandRunner();
         this.rules = rules;

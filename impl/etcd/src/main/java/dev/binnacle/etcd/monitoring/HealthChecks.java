@@ -46,7 +46,7 @@ final class HealthChecks {
         switch (check) {
             case DATA_CORRUPTION -> callback.accept(corruption());
             case SERIALIZABLE_READ -> callback.accept(read(member.view()));
-            case LINEARIZABLE_READ -> member.linearizableView((view, failure) -> callback.accept(read(view, failure)));
+            case LINEARIZABLE_READ -> readLinearizably(callback);
             case NON_LEARNER -> callback.accept(member.isLearner() ? "not supported for learner" : "");
         }
     }
@@ -66,10 +66,21 @@ final class HealthChecks {
         }
         if (isSerializable) {
             callback.accept(asRangeError(read(member.view())));
+        } else if (!member.hindrance().isEmpty()) {
+            callback.accept(member.hindrance());
         } else if (member.leaderId() == 0) {
             callback.accept("RAFT NO LEADER");
         } else {
             member.linearizableView((view, failure) -> callback.accept(asRangeError(read(view, failure))));
+        }
+    }
+
+    private void readLinearizably(Consumer<String> callback) {
+        String hindrance = member.hindrance();
+        if (hindrance.isEmpty()) {
+            member.linearizableView((view, failure) -> callback.accept(read(view, failure)));
+        } else {
+            callback.accept(hindrance);
         }
     }
 

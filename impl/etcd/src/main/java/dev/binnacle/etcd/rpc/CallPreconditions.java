@@ -18,9 +18,12 @@ public final class CallPreconditions {
 
     private final MemberApi member;
     private final RpcMetrics metrics;
+    private final LeaderMonitor leaderMonitor;
     private final Authenticator authenticator;
 
-    public CallPreconditions(MemberApi member, RpcMetrics metrics, Authenticator authenticator) {
+    public CallPreconditions(
+            MemberApi member, RpcMetrics metrics, Authenticator authenticator, LeaderMonitor leaderMonitor) {
+        this.leaderMonitor = leaderMonitor;
         this.member = member;
         this.metrics = metrics;
         this.authenticator = authenticator;
@@ -42,7 +45,7 @@ public final class CallPreconditions {
             return EtcdErrors.INVALID_CLIENT_API_VERSION;
         }
         metrics.countClientRequest(type, versionName);
-        return member.leaderId() == 0 && requiresLeader(headers) ? EtcdErrors.NO_LEADER : null;
+        return !leaderMonitor.expectsLeader() && requiresLeader(headers) ? EtcdErrors.NO_LEADER : null;
     }
 
     static boolean requiresLeader(Metadata headers) {

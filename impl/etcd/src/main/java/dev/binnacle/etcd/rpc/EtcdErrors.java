@@ -32,6 +32,9 @@ public final class EtcdErrors {
     static final Status CORRUPT = status(Status.DATA_LOSS, "etcdserver: corrupt cluster");
     public static final Status NO_LEADER = status(Status.UNAVAILABLE, "etcdserver: no leader");
     public static final Status NOT_LEADER = status(Status.FAILED_PRECONDITION, "etcdserver: not leader");
+    /** Not an error of etcd. Its clients reopen a stream that ends with this code, on any member. */
+    static final Status DISK_HANGS = status(Status.UNAVAILABLE, "etcdserver: the disk of this member does not respond");
+
     public static final Status STOPPED = status(Status.UNAVAILABLE, "etcdserver: server stopped");
     /** etcd sends UNKNOWN, because it does not map this error to its intended code, RESOURCE_EXHAUSTED. */
     public static final Status TOO_MANY_REQUESTS = status(Status.UNKNOWN, "etcdserver: too many requests");

@@ -15,6 +15,7 @@ public final class LeaderMonitor {
     private final ScheduledExecutorService scheduler;
     private final long leaderlessMsMax;
     private final AtomicLong notifications = new AtomicLong();
+    private volatile boolean hadLeaderLately;
     private final LongAdder leaderChanges = new LongAdder();
 
     public LeaderMonitor(
@@ -31,6 +32,7 @@ public final class LeaderMonitor {
 
     public void start() {
         member.onLeaderChange(this::onLeaderChange);
+        hadLeaderLately = member.leaderId() != 0;
     }
 
     /** How often a leader was elected or became known. */
@@ -38,12 +40,30 @@ public final class LeaderMonitor {
         return leaderChanges.sum();
     }
 
+    /**
+     * Whether calls that require a leader are accepted. That lasts an election timeout beyond the loss of a leader: this
+     * member notices a crash at once, just when the clients of the leader come here, and etcd's clients give a watch up
+     * that is refused. etcd itself needs that long to notice.
+     */
+    boolean expectsLeader() {
+        return hadLeaderLately || member.leaderId() != 0;
+    }
+
     private void onLeaderChange(long leaderId) {
         long notification = notifications.incrementAndGet();
         if (leaderId != 0) {
             leaderChanges.increment();
+            hadLeaderLately = true;
         } else if (!scheduler.isShutdown()) {
+            var unusedGrace = scheduler.schedule(
+                    () -> endGrace(notification), leaderlessMsMax / ELECTION_TIMEOUTS_MAX, TimeUnit.MILLISECONDS);
             var unused = scheduler.schedule(() -> closeStreams(notification), leaderlessMsMax, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void endGrace(long notification) {
+        if (notifications.get() == notification) {
+            hadLeaderLately = false;
         }
     }
 

@@ -10,6 +10,7 @@ public final class StreamingCallRegistry {
     // By number, so that their order does not depend on addresses in memory.
     private final Map<Long, StreamingCall<?>> streams = new ConcurrentHashMap<>();
     private volatile boolean isStopped;
+    private volatile boolean isDiskHanging;
 
     void add(StreamingCall<?> stream) {
         long number = nextNumber.getAndIncrement();
@@ -17,6 +18,16 @@ public final class StreamingCallRegistry {
         stream.onClose(() -> streams.remove(number));
         if (isStopped) {
             stream.closeAsync(EtcdErrors.STOPPED);
+        } else if (isDiskHanging) {
+            stream.closeAsync(EtcdErrors.DISK_HANGS);
+        }
+    }
+
+    /** A member whose disk hangs applies nothing, so its streams would stay silent. They end, and so do new ones. */
+    public void setDiskHanging(boolean isHanging) {
+        isDiskHanging = isHanging;
+        if (isHanging) {
+            streams.values().forEach(stream -> stream.closeAsync(EtcdErrors.DISK_HANGS));
         }
     }
 

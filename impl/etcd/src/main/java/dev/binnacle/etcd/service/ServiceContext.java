@@ -2,7 +2,6 @@ package dev.binnacle.etcd.service;
 
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.MetricFactory;
-import java.util.random.RandomGenerator;
 
 /** The member and the helpers that every service uses. */
 public record ServiceContext(
@@ -11,5 +10,4 @@ public record ServiceContext(
         ResponseMapper responseMapper,
         CommandRunner commandRunner,
         RequestMetrics requestMetrics,
-        MetricFactory metricFactory,
-        RandomGenerator random) {}
+        MetricFactory metricFactory) {}

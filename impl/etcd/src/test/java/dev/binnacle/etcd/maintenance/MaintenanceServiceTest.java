@@ -21,7 +21,9 @@ import dev.binnacle.etcd.fixture.TestServer;
 import dev.binnacle.etcd.rpc.Authenticator;
 import dev.binnacle.etcd.rpc.CallPreconditions;
 import dev.binnacle.etcd.rpc.EtcdErrors;
+import dev.binnacle.etcd.rpc.LeaderMonitor;
 import dev.binnacle.etcd.rpc.RpcMetrics;
+import dev.binnacle.etcd.rpc.StreamingCallRegistry;
 import dev.binnacle.etcd.token.AuthenticationConfig;
 import dev.binnacle.store.Alarm;
 import io.grpc.InternalMetadata;
@@ -30,10 +32,12 @@ import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.stub.MetadataUtils;
+import io.netty.util.concurrent.GlobalEventExecutor;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -234,7 +238,12 @@ class MaintenanceServiceTest {
         CallPreconditions gate = new CallPreconditions(
                 server.member,
                 new RpcMetrics(new PrometheusRegistry()),
-                new Authenticator(server.member, AuthenticationConfig.defaults()));
+                new Authenticator(server.member, AuthenticationConfig.defaults()),
+                new LeaderMonitor(
+                        server.member,
+                        new StreamingCallRegistry(),
+                        GlobalEventExecutor.INSTANCE,
+                        Duration.ofSeconds(1)));
 
         // Called directly, because the gRPC client cannot send such bytes.
         assertThat(gate.check(versionHeader(new byte[] {'3', (byte) 0xff}), "unary", false))

@@ -30,7 +30,7 @@ public class ConsensusStateStress {
             HardState.NONE,
             new RaftStatus.Positions(1, 0, 0, 0),
             Membership.EMPTY,
-            Map.of()), Clock.SYSTEM);
+            Map.of()), Clock.SYSTEM, id -> id);
 
     @Actor
     public void consensus() {

@@ -14,6 +14,7 @@ public final class ClusterVersionProposer implements StoreObserver {
     private final ConsensusState state;
     private final Consumer<Command> proposer;
     private long nextNs;
+    private long appliedTerm;
     private boolean isSet;
 
     public ClusterVersionProposer(ConsensusState state, Consumer<Command> proposer) {
@@ -24,6 +25,15 @@ public final class ClusterVersionProposer implements StoreObserver {
     @Override
     public void started(long nowNs) {
         nextNs = nowNs;
+    }
+
+    /** A new leader proposes at once: no member is ready before the version is decided. */
+    @Override
+    public void published(View view, long newAppliedTerm) {
+        if (newAppliedTerm != appliedTerm) {
+            appliedTerm = newAppliedTerm;
+            nextNs -= INTERVAL_NS;
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.binnacle.node.background;
 
+import dev.binnacle.node.agent.Clock;
 import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
 import dev.binnacle.node.storage.StoreObserver;
 import dev.binnacle.raft.RoleName;
@@ -13,19 +14,24 @@ import dev.binnacle.store.mvcc.View.LeaseInfo;
 import dev.binnacle.store.request.LeaseTimes;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.LongSupplier;
+import java.util.function.Consumer;
 
 /**
- * The remaining time of each lease, which only the leader knows. It renews leases, and proposes to revoke those that
- * have expired. All methods but {@link #leadershipEpoch} run on the store thread.
+ * The remaining time of each lease, which only the leader knows. It renews leases, and proposes to revoke those that have
+ * expired. All methods but {@link #leadershipEpoch} run on the store thread.
+ *
+ * <p>No lease ends while its renewals cannot be served. Before each scan the leader goes the way of a renewal, and the
+ * time of all leases stands still while that is overdue.
  */
 public final class LeaderLeases implements StoreObserver {
     private static final long SCAN_INTERVAL_NS = 500_000_000L;
+    private static final long OVERDUE_NS = 200_000_000L;
     private static final long NS_PER_MS = 1_000_000L;
     private static final int REVOKES_PER_SCAN_MAX = 500;
 
     private final LeaseClock clock = new LeaseClock();
-    private final LongSupplier clockNs;
+    private final Clock time;
+    private final RenewalPath renewalPath;
     private final long electionMs;
     private final RevokeProposer revokeProposer;
     private boolean isPrimary;
@@ -33,6 +39,9 @@ public final class LeaderLeases implements StoreObserver {
     private long term;
     private volatile long leadershipEpoch; // written on the store thread, read by any
     private long nextScanNs;
+    private volatile boolean isScanning;
+    private long overdueFromNs;
+    private long stoodStillNs;
     private final LongAdder renewals = new LongAdder();
     private final LongAdder expirations = new LongAdder();
 
@@ -45,10 +54,16 @@ public final class LeaderLeases implements StoreObserver {
         void propose(long term, Command.LeaseRevoke revoke);
     }
 
-    /** @param clockNs such as {@link System#nanoTime} */
-    public LeaderLeases(LongSupplier clockNs, long electionMs, RevokeProposer revokeProposer) {
-        this.clockNs = clockNs;
+    /** What a renewal must pass before it is served. */
+    public interface RenewalPath {
+        /** Calls back on the store thread with true, or on any thread with false. */
+        void pass(Consumer<Boolean> callback);
+    }
+
+    public LeaderLeases(Clock time, long electionMs, RenewalPath renewalPath, RevokeProposer revokeProposer) {
+        this.time = time;
         this.electionMs = electionMs;
+        this.renewalPath = renewalPath;
         this.revokeProposer = revokeProposer;
     }
 
@@ -69,6 +84,7 @@ public final class LeaderLeases implements StoreObserver {
     @Override
     public void published(View view, long appliedTerm) {
         if (awaitsFirstEntry && appliedTerm == term) {
+            onRenewalsServed();
             clock.promote(nowMs(), electionMs, view.leases());
             leadershipEpoch = clock.leadershipEpoch();
             awaitsFirstEntry = false;
@@ -157,10 +173,31 @@ public final class LeaderLeases implements StoreObserver {
     @Override
     public void runPeriodic(long nowNs, View view) {
         nextScanNs = nowNs + SCAN_INTERVAL_NS;
-        if (isPrimary) {
-            for (long leaseId : clock.expired(nowMs(), REVOKES_PER_SCAN_MAX)) {
-                revokeProposer.propose(term, new Command.LeaseRevoke(leaseId));
-            }
+        if (isPrimary && clock.isEmpty()) {
+            onRenewalsServed();
+        } else if (isPrimary && !isScanning) {
+            isScanning = true;
+            long epoch = leadershipEpoch;
+            renewalPath.pass(isPassed -> {
+                isScanning = false;
+                if (isPassed && isStillPrimary(epoch)) {
+                    onRenewalsServed();
+                    revokeExpired();
+                }
+            });
+        }
+    }
+
+    private void onRenewalsServed() {
+        long nowNs = time.nowNs();
+        stoodStillNs += isPrimary ? Math.max(0, nowNs - overdueFromNs) : 0;
+        nextScanNs = nowNs + SCAN_INTERVAL_NS;
+        overdueFromNs = nextScanNs + OVERDUE_NS;
+    }
+
+    private void revokeExpired() {
+        for (long leaseId : clock.expired(nowMs(), REVOKES_PER_SCAN_MAX)) {
+            revokeProposer.propose(term, new Command.LeaseRevoke(leaseId));
         }
     }
 
@@ -170,6 +207,7 @@ public final class LeaderLeases implements StoreObserver {
     }
 
     private long nowMs() {
-        return clockNs.getAsLong() / NS_PER_MS;
+        long overdueNs = Math.max(0, time.nowNs() - overdueFromNs);
+        return Math.floorDiv(time.leaseTimeNs() - stoodStillNs - overdueNs, NS_PER_MS);
     }
 }

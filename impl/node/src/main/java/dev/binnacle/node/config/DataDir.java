@@ -9,6 +9,8 @@ import java.nio.file.Path;
  * ROOT/member/kv                  the database
  * ROOT/member/wal                 the log, unless --wal-dir names another place
  * ROOT/member/snap                a file where etcd needs a directory, so that etcd refuses to start here
+ * ROOT/member/data-dir            the id of this data dir, and those of the other members
+ * ROOT/member/set-aside           after a loss of data: the former database; its log is in set-aside of the log
  * ROOT/member/many-keys           tells the launcher to choose the G1 collector
  * ROOT/fixtures                   certificates of --auto-tls
  *
@@ -67,6 +69,16 @@ public record DataDir(Path root, Path wal) {
 
     public Path migrationRecord() {
         return member().resolve("migrated-from-etcd");
+    }
+
+    /** Which data dir this is, and with which data dirs the other members are known. */
+    public Path record() {
+        return member().resolve("data-dir");
+    }
+
+    /** Where a member keeps the files of {@code directory} that it no longer trusts. */
+    public static Path setAsideByHealing(Path directory) {
+        return directory.resolve("set-aside");
     }
 
     public Path manyKeysMark() {

@@ -92,6 +92,13 @@ public final class ConsensusClient implements CommandReplicator {
         }
     }
 
+    /** Runs {@code task} once {@link ConsensusState#raftStatus} is up to date, or at once if the member is overloaded. */
+    public void withCurrentStatus(Runnable task) {
+        if (!inbox.offerStatusRequest(task)) {
+            task.run();
+        }
+    }
+
     /** Transfers leadership from this member; succeeds once the transferee is the leader. */
     public void transferLeadership(long transfereeId, ResponseCallback<Boolean> callback) {
         transferWaiters.await(transfereeId, deadlines.nextNs(), callback);

@@ -30,6 +30,8 @@ public final class ConsensusInbox {
         void onMembershipChange(ConfigurationChange change);
 
         void onInput(Input input);
+
+        void onStatusRequest(Runnable whenPublished);
     }
 
     private interface Item {
@@ -60,6 +62,11 @@ public final class ConsensusInbox {
 
     public boolean offerMembershipChange(ConfigurationChange change) {
         return queue.offer(handler -> handler.onMembershipChange(change));
+    }
+
+    /** Runs {@code whenPublished} on the consensus thread, after the core has published its current status. */
+    public boolean offerStatusRequest(Runnable whenPublished) {
+        return queue.offer(handler -> handler.onStatusRequest(whenPublished));
     }
 
     /** Messages of other members, and results of what the core requested. */

@@ -6,10 +6,17 @@ import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.Output;
 import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.raft.RoleName;
+import dev.binnacle.raft.ServerIds;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongUnaryOperator;
 
-/** What the consensus agent publishes for the other threads. Only that agent calls the methods that change it. */
+/**
+ * What the consensus agent publishes for the other threads. Only that agent calls the methods that change it. The core
+ * knows server ids; all ids that this class returns are those of their members.
+ */
 public final class ConsensusState {
     /**
      * Role, term and leader of one moment.
@@ -24,14 +31,21 @@ public final class ConsensusState {
     }
 
     private final Clock clock;
+    private final LongUnaryOperator memberIdOf;
+    private Membership servers; // owned by the consensus agent
     private final List<LeadershipListener> listeners = new CopyOnWriteArrayList<>();
     private volatile LeadershipStatus leadership;
     private volatile long commitIndex;
     private volatile Membership membership = Membership.EMPTY;
     private volatile RaftStatus raftStatus;
 
-    /** @param initialStatus of the core before its first step */
-    public ConsensusState(RaftStatus initialStatus, Clock clock) {
+    /**
+     * @param initialStatus of the core before its first step
+     * @param memberIdOf maps a server id
+     */
+    public ConsensusState(RaftStatus initialStatus, Clock clock, LongUnaryOperator memberIdOf) {
+        this.memberIdOf = memberIdOf;
+        this.servers = initialStatus.membership();
         this.clock = clock;
         this.raftStatus = initialStatus;
         this.leadership = new LeadershipStatus(
@@ -50,8 +64,8 @@ public final class ConsensusState {
 
     public void setLeadership(Output.Transition transition) {
         LeadershipStatus before = leadership;
-        LeadershipStatus now =
-                new LeadershipStatus(transition.to(), transition.term(), transition.leaderId(), clock.nowNs());
+        LeadershipStatus now = new LeadershipStatus(
+                transition.to(), transition.term(), memberIdOf.applyAsLong(transition.leaderId()), clock.nowNs());
         leadership = now;
         for (LeadershipListener listener : listeners) {
             listener.leadershipChanged(before, now);
@@ -63,11 +77,29 @@ public final class ConsensusState {
     }
 
     public void setMembership(Membership newMembership) {
-        membership = newMembership;
+        servers = newMembership;
+        membership = membersOf(newMembership);
+    }
+
+    private Membership membersOf(Membership ofServers) {
+        return new Membership(
+                ofServers.voters().stream().map(memberIdOf::applyAsLong).toList(),
+                ofServers.learners().stream().map(memberIdOf::applyAsLong).toList());
+    }
+
+    /** The id under which the core knows a member. Consensus agent only. */
+    public long serverIdOf(long memberId) {
+        return ServerIds.find(memberId, servers.all());
     }
 
     public void setRaftStatus(RaftStatus status) {
-        raftStatus = status;
+        if (membership.equals(Membership.EMPTY)) {
+            membership = membersOf(status.membership()); // the core reports only changes
+        }
+        Map<Long, Long> matchIndexes = new TreeMap<>();
+        status.matchIndexes().forEach((serverId, index) -> matchIndexes.put(memberIdOf.applyAsLong(serverId), index));
+        raftStatus = new RaftStatus(
+                status.role(), status.hardState(), leadership.leaderId(), status.positions(), membership, matchIndexes);
     }
 
     public LeadershipStatus leadership() {

@@ -12,6 +12,7 @@ import dev.binnacle.store.request.LeaseTimes;
 import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.request.ResponseCallback;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Requests about the remaining time of leases, which only the leader serves. The leader first confirms its leadership
@@ -84,6 +85,15 @@ public final class LeaseRequests {
 
     void leaseIds(ResponseCallback<List<Long>> callback) {
         store.execute(agent -> callback.succeed(leases.leaseIds(agent.view())));
+    }
+
+    /** Goes the way of a renewal without renewing anything; see {@link LeaderLeases.RenewalPath}. */
+    public static void passRenewalPath(ConsensusClient consensus, StoreAgent store, Consumer<Boolean> callback) {
+        consensus.read((view, failure) -> {
+            if (failure != null || !store.tryExecute(agent -> callback.accept(true))) {
+                callback.accept(false);
+            }
+        });
     }
 
     private static boolean isLeader(LeadershipStatus leadership) {

@@ -1,6 +1,8 @@
 package dev.binnacle.node.member;
 
 import dev.binnacle.etcd.rpc.MemberApi;
+import dev.binnacle.etcd.rpc.MemberApi.DatabaseCopy;
+import dev.binnacle.etcd.rpc.MemberApi.WatchStreamHandle;
 import dev.binnacle.node.consensus.ConsensusClient;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.membership.ReconfigurationRules;
@@ -34,19 +36,21 @@ public final class LocalMember implements MemberApi, LeaderApi, StoreObserver {
     private final StoreRequests store;
     private final LeaseRequests leases;
     private final MembershipRequests membership;
+    private final MemberCondition condition;
     private final LongAdder slowReads = new LongAdder();
     private final LongAdder failedReads = new LongAdder();
     private volatile IntConsumer rangeListener = count -> {};
     private volatile BiConsumer<AuthCommand, Result> authListener = (command, result) -> {};
 
     public LocalMember(
-            WalIdentity identity,
+            MemberCondition condition,
             ConsensusState state,
             ConsensusClient consensus,
             StoreRequests store,
             LeaseRequests leases,
             MembershipRequests membership) {
-        this.identity = identity;
+        this.condition = condition;
+        this.identity = condition.identity();
         this.state = state;
         this.consensus = consensus;
         this.store = store;
@@ -68,6 +72,16 @@ public final class LocalMember implements MemberApi, LeaderApi, StoreObserver {
     public boolean isLearner() {
         ClusterMember self = ReconfigurationRules.find(view().members(), identity.memberId());
         return self != null && self.isLearner();
+    }
+
+    @Override
+    public String hindrance() {
+        return condition.hindrance();
+    }
+
+    @Override
+    public void onDiskHang(Consumer<Boolean> listener) {
+        condition.onDiskHang(listener);
     }
 
     // ---- consensus

@@ -127,7 +127,7 @@ public final class MembershipRequests {
     }
 
     void promoteAsLeader(long learnerId, ResponseCallback<List<ClusterMember>> callback) {
-        decidePromotion(learnerId, (members, failure) -> {
+        ResponseCallback<List<ClusterMember>> counted = (members, failure) -> {
             if (failure == null) {
                 promotions.increment();
             } else if (failure != RequestFailure.LEADER_CHANGED) {
@@ -136,7 +136,8 @@ public final class MembershipRequests {
                         .increment();
             }
             callback.accept(members, failure);
-        });
+        };
+        consensus.withCurrentStatus(() -> decidePromotion(learnerId, counted));
     }
 
     private void decidePromotion(long learnerId, ResponseCallback<List<ClusterMember>> callback) {
@@ -154,7 +155,7 @@ public final class MembershipRequests {
             callback.fail(RequestFailure.NOT_ENOUGH_STARTED_MEMBERS);
         } else if (!ReconfigurationRules.isLearnerReady(
                 status.matchIndexes().getOrDefault(learnerId, 0L),
-                status.positions().lastIndex())) {
+                status.positions().commitIndex())) {
             callback.fail(RequestFailure.LEARNER_NOT_READY);
         } else {
             replicate(ConfigurationChange.Kind.PROMOTE, learnerId, new Command.PromoteMember(learnerId), callback);

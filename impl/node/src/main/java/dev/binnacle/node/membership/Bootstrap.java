@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -32,6 +33,9 @@ import java.util.concurrent.CompletionException;
  */
 public final class Bootstrap {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+
+    /** The other members of a new cluster may not run yet. One that answers later corrects this member in its handshake. */
+    private static final Duration FOUNDING_TIMEOUT = Duration.ofSeconds(1);
 
     private Bootstrap() {}
 
@@ -52,27 +56,49 @@ public final class Bootstrap {
     /**
      * Fails with a {@link StartException}, at once or later.
      *
-     * @param client sends requests to the other members
+     * @param isEmpty whether the member has no files. It then fails with a {@link DataLostException} if another member
+     *     answers and knows that this one has run before
      */
-    public static CompletableFuture<InitialState> initialState(MemberConfig config, PeerClient client)
+    public static CompletableFuture<InitialState> initialState(MemberConfig config, boolean isEmpty, PeerClient client)
             throws StartException {
         MemberConfig found = ClusterDiscovery.resolve(
                 config, token -> ClusterIds.ofInitialMember(sorted(config.urls().initialAdvertisePeer()), token));
-        if (!found.cluster().joinsExisting()) {
-            return CompletableFuture.completedFuture(stateOfNewCluster(found));
-        }
+        boolean joins = found.cluster().joinsExisting();
         checkOwnName(found);
-        return client.askForMembers(otherUrls(found), REQUEST_TIMEOUT).thenApply(answers -> {
-            try {
-                return joinCluster(found, answers);
-            } catch (StartException e) {
-                throw new CompletionException(e);
-            }
-        });
+        List<URI> urls = joins || isEmpty ? otherUrls(found) : List.of();
+        return client.askForMembers(urls, joins ? REQUEST_TIMEOUT : FOUNDING_TIMEOUT)
+                .thenApply(answers -> {
+                    if (isEmpty) {
+                        answers.clusters().forEach((url, cluster) -> requireNotStarted(found, url, cluster));
+                    }
+                    try {
+                        return joins ? joinCluster(found, answers) : stateOfNewCluster(found);
+                    } catch (StartException e) {
+                        throw new CompletionException(e);
+                    }
+                });
+    }
+
+    private static void requireNotStarted(MemberConfig config, URI witness, ClusterMembers cluster) {
+        if (findSelf(config, cluster.members())
+                .filter(ClusterMember::hasStarted)
+                .isPresent()) {
+            throw new DataLostException(
+                    "the data dir " + config.directories().dataDir() + " is empty, but the member at " + witness
+                            + " knows that this member has already been bootstrapped",
+                    List.of(witness));
+        }
+    }
+
+    /** The member with the peer URLs of {@code --initial-advertise-peer-urls}. */
+    public static Optional<ClusterMember> findSelf(MemberConfig config, List<ClusterMember> members) {
+        return members.stream()
+                .filter(member -> hasUrls(member, config.urls().initialAdvertisePeer()))
+                .findFirst();
     }
 
     /** The peer URLs of the other members in {@code --initial-cluster}. */
-    private static List<URI> otherUrls(MemberConfig config) {
+    public static List<URI> otherUrls(MemberConfig config) {
         return config.cluster().initialMembers().entrySet().stream()
                 .filter(member -> !member.getKey().equals(config.cluster().memberName()))
                 .flatMap(member -> member.getValue().stream())
@@ -161,11 +187,10 @@ public final class Bootstrap {
         ClusterMembers cluster = answers.clusters().values().iterator().next();
         checkSameMembers(config.cluster().initialMembers(), cluster.members());
         List<String> own = sorted(config.urls().initialAdvertisePeer());
-        for (ClusterMember member : cluster.members()) {
-            if (hasUrls(member, config.urls().initialAdvertisePeer())) {
-                WalIdentity identity = new WalIdentity(cluster.clusterId(), member.memberId());
-                return new InitialState(identity, cluster.members(), List.of());
-            }
+        Optional<ClusterMember> self = findSelf(config, cluster.members());
+        if (self.isPresent()) {
+            return new InitialState(
+                    new WalIdentity(cluster.clusterId(), self.get().memberId()), cluster.members(), List.of());
         }
         throw new StartException("no member of the existing cluster has the peer URLs " + String.join(",", own)
                 + "; add this member first (etcdctl member add), then start it with the same URLs");

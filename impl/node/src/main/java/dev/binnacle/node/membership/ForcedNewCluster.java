@@ -7,13 +7,14 @@ import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Membership;
+import dev.binnacle.raft.ServerIds;
+import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
 import dev.binnacle.wal.log.RecoveredLog;
 import dev.binnacle.wal.log.WriteAheadLog;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,14 +27,16 @@ public final class ForcedNewCluster {
     private static final Logger LOG = LoggerFactory.getLogger(ForcedNewCluster.class);
 
     private final RecoveredLog log;
-    private final long memberId;
+    private final long serverId;
+    private final List<Long> memberIds = new ArrayList<>();
     private final long term;
     private final List<Entry> entries = new ArrayList<>();
     private Membership membership;
 
-    private ForcedNewCluster(RecoveredLog log) {
+    private ForcedNewCluster(RecoveredLog log, int generation, List<ClusterMember> members) {
+        members.forEach(member -> memberIds.add(member.memberId()));
         this.log = log;
-        this.memberId = log.identity().memberId();
+        this.serverId = ServerIds.of(log.identity().memberId(), generation);
         this.term = log.hardState().term() + 1;
         this.membership = log.snapshot().membership();
     }
@@ -42,32 +45,37 @@ public final class ForcedNewCluster {
      * Changes {@code wal} and returns its new content. Returns {@code recovered} if this member already is the only
      * one.
      *
+     * @param members those in the database
      * @throws StartException if this member was removed from its cluster
      */
-    public static RecoveredLog apply(WriteAheadLog wal, RecoveredLog recovered) throws StartException {
-        return new ForcedNewCluster(recovered).apply(wal);
+    public static RecoveredLog apply(
+            WriteAheadLog wal, RecoveredLog recovered, int generation, List<ClusterMember> members)
+            throws StartException {
+        return new ForcedNewCluster(recovered, generation, members).apply(wal);
     }
 
     private RecoveredLog apply(WriteAheadLog wal) throws StartException {
         keepEntries();
-        if (!membership.contains(memberId)) {
+        if (!membership.contains(serverId)) {
             throw new StartException("--force-new-cluster: this member was removed from its cluster; restore a new one"
                     + " from its database file instead (binnacle restore DATA_DIR/member/kv/data.mdb)");
         }
-        List<Long> others = Stream.concat(membership.voters().stream(), membership.learners().stream())
-                .filter(other -> other != memberId)
-                .toList();
+        List<Long> others =
+                membership.all().stream().filter(other -> other != serverId).toList();
         if (others.isEmpty()) {
             return log;
         }
         int keptCount = entries.size();
-        if (membership.isLearner(memberId)) {
-            append(ConfigurationChange.Kind.PROMOTE, memberId, new Command.PromoteMember(memberId));
+        if (membership.isLearner(serverId)) {
+            append(
+                    ConfigurationChange.Kind.PROMOTE,
+                    serverId,
+                    new Command.PromoteMember(log.identity().memberId()));
         }
         for (long other : others) {
-            append(ConfigurationChange.Kind.REMOVE, other, new Command.RemoveMember(other));
+            append(ConfigurationChange.Kind.REMOVE, other, new Command.RemoveMember(ServerIds.find(other, memberIds)));
         }
-        HardState hardState = new HardState(term, memberId, lastIndex());
+        HardState hardState = new HardState(term, serverId, lastIndex());
         wal.append(hardState, entries.subList(keptCount, entries.size()));
         wal.force();
         LOG.atWarn()
@@ -82,8 +90,11 @@ public final class ForcedNewCluster {
     private void keepEntries() {
         for (Entry entry : log.entries()) {
             if (entry.kind() == EntryKind.CONFIGURATION) {
-                Membership next = membership.with(ConfigurationChange.decode(entry.payload()));
-                boolean isRemoval = membership.contains(memberId) && !next.contains(memberId);
+                ConfigurationChange change = ConfigurationChange.decode(entry.payload());
+                memberIds.add(
+                        change.memberId()); // the first change of a member that the database lacks has its member id
+                Membership next = membership.with(change);
+                boolean isRemoval = membership.contains(serverId) && !next.contains(serverId);
                 if (isRemoval && entry.index() > log.hardState().commitIndex()) {
                     return;
                 }

@@ -1,6 +1,7 @@
 package dev.binnacle.node.membership;
 
 import dev.binnacle.raft.Membership;
+import dev.binnacle.raft.ServerIds;
 import dev.binnacle.store.ClusterMember;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -14,12 +15,12 @@ public final class MembershipCodec {
 
     private MembershipCodec() {}
 
-    /** The ids of the voters and learners. */
+    /** The server ids of the voters and learners. */
     public static Membership membershipOf(List<ClusterMember> members) {
         List<Long> voters = new ArrayList<>();
         List<Long> learners = new ArrayList<>();
         for (ClusterMember member : members) {
-            (member.isLearner() ? learners : voters).add(member.memberId());
+            (member.isLearner() ? learners : voters).add(ServerIds.of(member.memberId(), member.generation()));
         }
         return new Membership(voters, learners);
     }

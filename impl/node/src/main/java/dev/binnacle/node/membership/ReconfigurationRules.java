@@ -2,6 +2,7 @@ package dev.binnacle.node.membership;
 
 import dev.binnacle.node.consensus.ProposalHeader;
 import dev.binnacle.raft.ConfigurationChange;
+import dev.binnacle.raft.ServerIds;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
@@ -35,14 +36,18 @@ public final class ReconfigurationRules {
         if (command instanceof Command.AddMember add) {
             return rejectionOfAdd(add.member(), view);
         }
-        ClusterMember member = find(view.members(), change.memberId());
-        if (member == null) {
+        long memberId = ServerIds.find(
+                change.memberId(),
+                view.members().stream().map(ClusterMember::memberId).toList());
+        ClusterMember member = find(view.members(), memberId);
+        if (member == null
+                || (command instanceof Command.ReplaceDataDir replace && replace.generation() != member.generation())) {
             return Optional.of(RequestFailure.MEMBER_NOT_FOUND);
         }
         if (command instanceof Command.PromoteMember && !member.isLearner()) {
             return Optional.of(RequestFailure.MEMBER_NOT_LEARNER);
         }
-        if (command instanceof Command.UpdateMember update && isTaken(update.peerUrls(), change.memberId(), view)) {
+        if (command instanceof Command.UpdateMember update && isTaken(update.peerUrls(), memberId, view)) {
             return Optional.of(RequestFailure.PEER_URL_EXISTS);
         }
         return Optional.empty();
@@ -118,9 +123,9 @@ public final class ReconfigurationRules {
                 : Optional.empty();
     }
 
-    /** Whether a learner has at least 90 % of the leader's log. */
-    public static boolean isLearnerReady(long learnerMatchIndex, long leaderLastIndex) {
-        return learnerMatchIndex * 100 >= leaderLastIndex * LEARNER_READY_PERCENT;
+    /** Whether a learner has at least 90 % of the committed log. */
+    public static boolean isLearnerReady(long learnerMatchIndex, long commitIndex) {
+        return learnerMatchIndex * 100 >= commitIndex * LEARNER_READY_PERCENT;
     }
 
     public static @Nullable ClusterMember find(List<ClusterMember> members, long memberId) {

@@ -2,6 +2,7 @@ package dev.binnacle.node.peer;
 
 import dev.binnacle.node.agent.Worker;
 import dev.binnacle.node.peer.PeerRpcCodec.ClusterMembers;
+import dev.binnacle.store.request.ResponseCallback;
 import dev.binnacle.transport.Transport;
 import java.net.URI;
 import java.time.Duration;
@@ -51,6 +52,15 @@ public final class PeerClient implements AutoCloseable {
                     });
         }
         return urls.isEmpty() ? CompletableFuture.completedFuture(answers) : result;
+    }
+
+    /** Asks the member at {@code url}, which must be the leader, to give this member a new generation. */
+    public void replaceDataDir(
+            URI url, long memberId, Duration timeout, ResponseCallback<PeerRpcCodec.NewGeneration> callback) {
+        var unused = request(url, PeerRpcCodec.REPLACE_DATA_DIR, PeerRpcCodec.encodeLong(memberId), timeout)
+                .thenApply(PeerRpcCodec.NewGeneration::decode)
+                .whenComplete((reply, failure) ->
+                        callback.accept(reply, failure == null ? null : PeerNetwork.failureOf(failure)));
     }
 
     private CompletableFuture<byte[]> request(URI url, int method, byte[] body, Duration timeout) {

@@ -1,6 +1,7 @@
 package dev.binnacle.node.peer;
 
 import dev.binnacle.raft.Message;
+import dev.binnacle.raft.ServerIds;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.request.ResponseCallback;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +29,11 @@ public final class PeerNetwork implements AutoCloseable {
     private final long memberId;
     private final Duration requestTimeout;
     private volatile @Nullable Transport transport;
+    private volatile List<Long> memberIds;
 
     public PeerNetwork(long memberId, Duration requestTimeout) {
         this.memberId = memberId;
+        this.memberIds = List.of(memberId);
         this.requestTimeout = requestTimeout;
     }
 
@@ -79,7 +83,7 @@ public final class PeerNetwork implements AutoCloseable {
         request(proposerId, PeerRpcCodec.PROPOSALS_REFUSED, body.array(), reply -> reply, (reply, failure) -> {});
     }
 
-    private static RequestFailure failureOf(Throwable exception) {
+    static RequestFailure failureOf(Throwable exception) {
         Throwable cause = exception.getCause() == null ? exception : exception.getCause();
         if (cause instanceof PeerException peer) {
             return switch (peer.kind()) {
@@ -93,6 +97,8 @@ public final class PeerNetwork implements AutoCloseable {
 
     /** Connects to all of {@code members} but this one, and disconnects from others. */
     public void setMembers(List<ClusterMember> members) {
+        memberIds = Stream.concat(Stream.of(memberId), members.stream().map(ClusterMember::memberId))
+                .toList();
         Map<Long, List<URI>> peerUrls = new HashMap<>();
         for (ClusterMember member : members) {
             if (member.memberId() != memberId) {
@@ -105,6 +111,16 @@ public final class PeerNetwork implements AutoCloseable {
         if (current != null) {
             current.setPeers(peerUrls);
         }
+    }
+
+    /** The member of a Raft server. */
+    public long memberIdOf(long serverId) {
+        return ServerIds.find(serverId, memberIds);
+    }
+
+    public boolean isConnected(long peerId) {
+        PeerStats peer = stats().get(peerId);
+        return peer != null && peer.isConnected();
     }
 
     /** The state of the connection to each other member, by its id. */

@@ -1,11 +1,11 @@
 package dev.binnacle.node.peer;
 
 import dev.binnacle.etcd.rpc.MemberApi;
-import dev.binnacle.node.config.EtcdVersion;
 import dev.binnacle.node.consensus.ConsensusInbox;
 import dev.binnacle.node.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.raft.Input;
 import dev.binnacle.raft.Message;
+import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.request.ResponseCallback;
@@ -26,28 +26,27 @@ public final class PeerRequestHandler implements PeerHandler {
 
     private final MemberApi member;
     private final LeaderApi leader;
+    private final DataDirApi dataDirs;
     private final ConsensusInbox consensus;
     private final Runnable onRemoval;
-    private final Executor hasher;
-    private final HashEncoder hashEncoder;
+    private final HashSource hashes;
 
     /**
      * @param onRemoval runs when another member reports that this one was removed from the cluster
-     * @param hasher runs the hash encoder
      */
     public PeerRequestHandler(
             MemberApi member,
             LeaderApi leader,
+            DataDirApi dataDirs,
             ConsensusInbox consensus,
             Runnable onRemoval,
-            Executor hasher,
-            HashEncoder hashEncoder) {
+            HashSource hashes) {
         this.member = member;
         this.leader = leader;
+        this.dataDirs = dataDirs;
         this.consensus = consensus;
         this.onRemoval = onRemoval;
-        this.hasher = hasher;
-        this.hashEncoder = hashEncoder;
+        this.hashes = hashes;
     }
 
     @Override
@@ -85,6 +84,7 @@ public final class PeerRequestHandler implements PeerHandler {
             case PeerRpcCodec.MEMBERS ->
                 responder.succeed(PeerRpcCodec.encode(
                         new ClusterMembers(member.clusterId(), member.view().members())));
+            case PeerRpcCodec.REPLACE_DATA_DIR -> replaceDataDir(PeerRpcCodec.decodeLong(body), responder);
             case PeerRpcCodec.HASH_KV -> hashKv(PeerRpcCodec.decodeLong(body), responder);
             case PeerRpcCodec.PROPOSALS_REFUSED -> {
                 for (ByteBuffer sequences = ByteBuffer.wrap(body); sequences.hasRemaining(); ) {
@@ -96,16 +96,30 @@ public final class PeerRequestHandler implements PeerHandler {
         }
     }
 
+    private void replaceDataDir(long memberId, Responder responder) {
+        dataDirs.replaceDataDir(memberId, replyCallback(responder, members -> {
+            int generation = members.stream()
+                    .filter(each -> each.memberId() == memberId)
+                    .mapToInt(ClusterMember::generation)
+                    .findFirst()
+                    .orElseThrow();
+            return new PeerRpcCodec.NewGeneration(generation, new ClusterMembers(member.clusterId(), members)).encode();
+        }));
+    }
+
     /** On a thread of its own, because it reads all records. */
     private void hashKv(long revision, Responder responder) {
-        hasher.execute(() -> {
+        hashes.executor().execute(() -> {
             try {
-                responder.succeed(hashEncoder.encode(member.view(), revision));
+                responder.succeed(hashes.encoder().encode(member.view(), revision));
             } catch (IllegalArgumentException e) {
                 responder.refuse(String.valueOf(e.getMessage())); // compacted, or in the future
             }
         });
     }
+
+    /** @param executor runs the encoder */
+    public record HashSource(Executor executor, HashEncoder encoder) {}
 
     /** Computes the hash of all records through a revision. */
     @FunctionalInterface
@@ -135,21 +149,7 @@ public final class PeerRequestHandler implements PeerHandler {
 
     @Override
     public PeerHttpResponse onHttpRequest(String method, String pathAndQuery, byte[] body) {
-        String path = pathAndQuery.split("\\?", 2)[0];
-        return switch (path) {
-            case "/members" ->
-                PeerHttpResponse.json(200, PeerRpcCodec.json(member.view().members()));
-            case "/version" ->
-                PeerHttpResponse.json(200, EtcdVersion.json(member.view().clusterVersion()));
-            case "/raft/probing" -> PeerHttpResponse.text(200, "{\"OK\":true,\"Now\":\"" + Instant.now() + "\"}\n");
-            case "/downgrade/enabled" ->
-                member.leaderId() == 0
-                        ? PeerHttpResponse.text(500, "failed linearized read: there is no leader\n")
-                        : PeerHttpResponse.text(
-                                200,
-                                String.valueOf(!member.view().downgradeTarget().isEmpty()));
-            default -> PeerHttpResponse.text(404, "404 page not found\n");
-        };
+        return PeerHttpEndpoints.get(member, Instant.now(), pathAndQuery);
     }
 
     @Override
@@ -167,5 +167,15 @@ public final class PeerRequestHandler implements PeerHandler {
         if (reason == HandshakeRefusal.REMOVED) {
             onRemoval.run();
         }
+    }
+
+    @Override
+    public byte[] introductionFor(long memberId) {
+        return dataDirs.introductionFor(memberId);
+    }
+
+    @Override
+    public boolean admits(long memberId, byte[] introduction) {
+        return dataDirs.admits(memberId, introduction);
     }
 }

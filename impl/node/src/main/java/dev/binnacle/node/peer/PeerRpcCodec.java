@@ -6,6 +6,7 @@ import dev.binnacle.store.command.CommandCodec;
 import dev.binnacle.store.request.LeaseTimes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** The requests between members beside Raft's messages, as {@code request → reply}. All numbers are big endian. */
@@ -31,7 +32,27 @@ public final class PeerRpcCodec {
     /** Sequence numbers (8 each) of the receiver's proposals for which the leader has no memory → nothing. */
     public static final int PROPOSALS_REFUSED = 6;
 
+    /** Member id (8) of a member that has lost its data → its new generation (4), then the reply to {@link #MEMBERS}. */
+    public static final int REPLACE_DATA_DIR = 7;
+
     private PeerRpcCodec() {}
+
+    /** The reply to {@link #REPLACE_DATA_DIR}. */
+    public record NewGeneration(int generation, ClusterMembers cluster) {
+        byte[] encode() {
+            byte[] members = PeerRpcCodec.encode(cluster);
+            return ByteBuffer.allocate(Integer.BYTES + members.length)
+                    .putInt(generation)
+                    .put(members)
+                    .array();
+        }
+
+        public static NewGeneration decode(byte[] body) {
+            return new NewGeneration(
+                    ByteBuffer.wrap(body).getInt(),
+                    decodeClusterMembers(Arrays.copyOfRange(body, Integer.BYTES, body.length)));
+        }
+    }
 
     /** The reply to {@link #MEMBERS}. */
     public record ClusterMembers(long clusterId, List<ClusterMember> members) {}

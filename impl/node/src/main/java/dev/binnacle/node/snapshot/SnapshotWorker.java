@@ -30,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * this happens on a thread of its own, which exists only while there is work. A leader streams a snapshot from its
  * database; a follower writes a new database beside the current one.
  */
-public final class SnapshotWorker implements AutoCloseable {
+public final class SnapshotWorker {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotWorker.class);
 
     /**
@@ -350,12 +352,15 @@ public final class SnapshotWorker implements AutoCloseable {
         }
     }
 
-    @Override
-    public void close() {
-        executor.execute(() -> {
-            List.copyOf(outgoing.keySet()).forEach(this::close);
-            receiver.close();
-        });
+    /** Ends the worker. Completes when it uses no file any more. */
+    public CompletionStage<Void> close() {
+        CompletableFuture<Void> closed = CompletableFuture.runAsync(
+                () -> {
+                    List.copyOf(outgoing.keySet()).forEach(this::close);
+                    receiver.close();
+                },
+                executor);
         executor.shutDown();
+        return closed;
     }
 }

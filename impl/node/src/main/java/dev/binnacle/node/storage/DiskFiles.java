@@ -15,6 +15,7 @@ import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.WalConfig;
 import dev.binnacle.wal.log.WriteAheadLog;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -22,6 +23,8 @@ import java.util.Optional;
 
 /** A data dir in the file system of the machine. */
 public final class DiskFiles implements MemberFiles {
+    private static final int RECORD_BYTES_MAX = 1 << 20;
+
     private final MemberConfig config;
     private final DataDir dataDir;
     private Path logDirectory;
@@ -91,6 +94,36 @@ public final class DiskFiles implements MemberFiles {
     @Override
     public boolean hasFreeSpace() {
         return DiskSpaceLimit.hasFreeSpace(dataDir.root()) && DiskSpaceLimit.hasFreeSpace(dataDir.wal());
+    }
+
+    @Override
+    public Optional<byte[]> readRecord() throws IOException {
+        if (!Files.exists(dataDir.record())) {
+            return Optional.empty();
+        }
+        try (InputStream in = Files.newInputStream(dataDir.record())) {
+            return Optional.of(in.readNBytes(RECORD_BYTES_MAX));
+        }
+    }
+
+    @Override
+    public synchronized void writeRecord(byte[] bytes) throws IOException {
+        Path unfinished = dataDir.record().resolveSibling(dataDir.record().getFileName() + ".unfinished");
+        Files.write(unfinished, bytes);
+        DurableFiles.DISK.force(unfinished);
+        DurableFiles.DISK.rename(unfinished, dataDir.record());
+        DurableFiles.DISK.forceDirectory(dataDir.member());
+    }
+
+    @Override
+    public boolean hasDatabase() {
+        return Files.exists(dataDir.database());
+    }
+
+    @Override
+    public void setAside(boolean keepsFiles) throws IOException {
+        new SetAsideFiles(dataDir).add(keepsFiles);
+        logDirectory = dataDir.wal();
     }
 
     public static BackendConfig backendConfig(MemberConfig config) {

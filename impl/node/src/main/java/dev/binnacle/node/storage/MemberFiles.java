@@ -23,4 +23,20 @@ public interface MemberFiles {
 
     /** Whether log and database can grow by what a member accepts in a short time. Thread-safe. */
     boolean hasFreeSpace();
+
+    /** The bytes of the {@link DataDirRecord}; empty if there is none. */
+    Optional<byte[]> readRecord() throws IOException;
+
+    /** Replaces the record atomically and durably. Thread-safe. */
+    void writeRecord(byte[] bytes) throws IOException;
+
+    /** Whether there are files of a database, whatever they contain. */
+    boolean hasDatabase();
+
+    /**
+     * Takes log and database out of use, so that new ones can be created. Nothing may be open.
+     *
+     * @param keepsFiles whether they are kept in place of those that were set aside before, if the disk has the room
+     */
+    void setAside(boolean keepsFiles) throws IOException;
 }

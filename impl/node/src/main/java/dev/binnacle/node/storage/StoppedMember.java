@@ -6,6 +6,7 @@ import dev.binnacle.node.config.DataDir;
 import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.config.StartException;
 import dev.binnacle.node.consensus.ProposalHeader;
+import dev.binnacle.node.membership.DataLostException;
 import dev.binnacle.node.migration.EtcdMigration;
 import dev.binnacle.node.migration.EtcdReturn;
 import dev.binnacle.raft.Entry;
@@ -18,6 +19,7 @@ import dev.binnacle.wal.format.WalException;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.RecoveredLog;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -47,15 +49,15 @@ public final class StoppedMember implements AutoCloseable {
     }
 
     private static MemberStorage openStorage(MemberConfig config) throws StartException {
+        StorageOpener opener = new StorageOpener(config, new DiskFiles(config), new SecureRandom());
         try {
-            Optional<MemberStorage> storage = EtcdMigration.hasStarted(DataDir.of(config))
-                    ? MemberStorage.open(config, new DiskFiles(config))
-                    : Optional.empty();
+            Optional<MemberStorage> storage =
+                    EtcdMigration.hasStarted(DataDir.of(config)) ? opener.open() : Optional.empty();
             return storage.orElseThrow(() -> new StartException("there is no data of a member in "
                     + config.directories().dataDir() + "; pass the flags --data-dir and --wal-dir of the member"));
         } catch (IOException e) {
-            throw MemberStorage.explain(config, e);
-        } catch (WalException | BackendException e) {
+            throw opener.explain(e);
+        } catch (WalException | BackendException | DataLostException e) {
             throw StartException.of("", e);
         }
     }

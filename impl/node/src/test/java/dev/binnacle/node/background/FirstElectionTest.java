@@ -34,7 +34,8 @@ class FirstElectionTest {
                         new RaftStatus.Positions(1, 3, 3, 3),
                         new Membership(List.of(1L, 2L, 3L), List.of()),
                         Map.of()),
-                Clock.SYSTEM);
+                Clock.SYSTEM,
+                id -> id);
         FirstElection election =
                 new FirstElection(inbox, state, () -> connectedCount, new FirstElection.TickCounts(40, 16));
         TickCounter counter = new TickCounter();
@@ -63,6 +64,9 @@ class FirstElectionTest {
 
         @Override
         public void onRefusal(long sequence) {}
+
+        @Override
+        public void onStatusRequest(Runnable whenPublished) {}
 
         @Override
         public void onRead(ReadRequest request) {}

@@ -2,6 +2,7 @@ package dev.binnacle.node.background;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.node.agent.Clock;
 import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
 import dev.binnacle.raft.RoleName;
 import dev.binnacle.store.Result;
@@ -23,7 +24,8 @@ class LeaderLeasesTest {
 
     private static final long AFTER_EXPIRY_NS = Long.MAX_VALUE / 2;
 
-    private final LeaderLeases leases = new LeaderLeases(() -> 0, 1_000, (term, revoke) -> {});
+    private final LeaderLeases leases =
+            new LeaderLeases(Clock.withLeaseTime(() -> 0), 1_000, path -> path.accept(true), (term, revoke) -> {});
 
     private static LeadershipStatus leaderIn(long term) {
         return new LeadershipStatus(RoleName.LEADER, term, 1, 0);
@@ -70,7 +72,8 @@ class LeaderLeasesTest {
                 new Class<?>[] {View.class},
                 (proxy, method, arguments) -> List.of(new View.LeaseInfo(7, 2, 0, List.of())));
         AtomicLong clockNs = new AtomicLong();
-        LeaderLeases expiredLeases = new LeaderLeases(clockNs::get, 1_000, (term, revoke) -> terms.add(term));
+        LeaderLeases expiredLeases = new LeaderLeases(
+                Clock.withLeaseTime(clockNs::get), 1_000, path -> path.accept(true), (term, revoke) -> terms.add(term));
 
         lead(expiredLeases, 5, oneLease);
         clockNs.set(AFTER_EXPIRY_NS);

@@ -21,12 +21,15 @@ class MemberPublisherTest {
     private final List<ResponseCallback<StoreResponse>> attempts = new ArrayList<>();
 
     private MemberPublisher publisher(boolean isOverloaded) {
-        return new MemberPublisher(new Command.PublishMember(1, "n1", List.of()), (command, callback) -> {
-            attempts.add(callback);
-            if (isOverloaded) {
-                callback.fail(RequestFailure.TOO_MANY_REQUESTS);
-            }
-        });
+        return new MemberPublisher(
+                new Command.PublishMember(1, "n1", List.of()),
+                (command, callback) -> {
+                    attempts.add(callback);
+                    if (isOverloaded) {
+                        callback.fail(RequestFailure.TOO_MANY_REQUESTS);
+                    }
+                },
+                () -> false);
     }
 
     /** Otherwise the refusals of an overloaded member would fill the stack. */
@@ -38,7 +41,7 @@ class MemberPublisherTest {
         assertThat(attempts).hasSize(1);
         publisher.runPeriodic(1, view);
         assertThat(attempts).hasSize(2);
-        assertThat(publisher.published().toCompletableFuture()).isNotDone();
+        assertThat(publisher.ready().toCompletableFuture()).isNotDone();
     }
 
     @Test
@@ -50,8 +53,34 @@ class MemberPublisherTest {
 
         attempts.get(0).succeed(new StoreResponse(1, new Result.Done()));
         publisher.runPeriodic(2, view);
-
         assertThat(attempts).hasSize(1);
-        assertThat(publisher.published().toCompletableFuture()).isCompletedWithValue(true);
+    }
+
+    @Test
+    void a_member_is_ready_only_when_the_cluster_version_is_decided() {
+        MemberPublisher publisher = publisher(false);
+        KeySpace keySpace = KeySpace.open(new MemoryBackend(), StoreConfig.DEFAULT);
+        publisher.runPeriodic(0, view);
+        attempts.get(0).succeed(new StoreResponse(1, new Result.Done()));
+
+        publisher.published(keySpace.view(), 1);
+        assertThat(publisher.ready().toCompletableFuture()).isNotDone();
+
+        keySpace.apply(1, 1, new Command.SetClusterVersion("3.7.0"));
+        publisher.published(keySpace.view(), 1);
+        assertThat(publisher.ready().toCompletableFuture()).isCompletedWithValue(true);
+    }
+
+    /** A new member otherwise waits for the timeout of a command that it gets only within its first snapshot. */
+    @Test
+    void a_snapshot_makes_a_pending_attempt_be_repeated() {
+        MemberPublisher publisher = publisher(false);
+        publisher.runPeriodic(0, view);
+
+        publisher.snapshotInstalled(view);
+
+        assertThat(publisher.nextRunNs(0)).isZero();
+        publisher.runPeriodic(0, view);
+        assertThat(attempts).hasSize(2);
     }
 }

@@ -35,7 +35,8 @@ class RequestTimeoutsTest {
                     new RaftStatus.Positions(1, 9, 5, 5),
                     Membership.EMPTY,
                     Map.of()),
-            Clock.SYSTEM);
+            Clock.SYSTEM,
+            id -> id);
     private final PendingProposals proposals = new PendingProposals(1, 0, 1 << 16, 1L << 20);
     private boolean isIsolated;
     private final RequestTimeouts timeouts = new RequestTimeouts(

@@ -22,7 +22,8 @@ class ConsensusStateTest {
                     new RaftStatus.Positions(1, 9, 5, 5),
                     Membership.EMPTY,
                     Map.of()),
-            Clock.SYSTEM);
+            Clock.SYSTEM,
+            id -> id);
 
     @Test
     void a_leader_is_not_leader_in_an_earlier_term() {

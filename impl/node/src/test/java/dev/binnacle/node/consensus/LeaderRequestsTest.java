@@ -27,7 +27,8 @@ class LeaderRequestsTest {
                     new RaftStatus.Positions(1, 9, 5, 5),
                     Membership.EMPTY,
                     Map.of()),
-            Clock.SYSTEM);
+            Clock.SYSTEM,
+            id -> id);
     private final LeaderRequests requests = new LeaderRequests(state, new RequestDeadlines(Clock.SYSTEM, 0));
     private final List<Long> requestedLeaders = new ArrayList<>();
     private final List<ResponseCallback<String>> attemptCallbacks = new ArrayList<>();

@@ -43,7 +43,7 @@ class ForcedNewClusterTest {
     private RecoveredLog force() throws StartException {
         RecoveredLog forced;
         try (WriteAheadLog wal = open()) {
-            forced = ForcedNewCluster.apply(wal, wal.recovered());
+            forced = ForcedNewCluster.apply(wal, wal.recovered(), 0, List.of());
         }
         try (WriteAheadLog restarted = open()) {
             RecoveredLog found = restarted.recovered();

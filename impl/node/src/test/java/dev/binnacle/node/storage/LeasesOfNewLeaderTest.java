@@ -28,7 +28,8 @@ class LeasesOfNewLeaderTest {
     private static final long MEMBER = 1;
     private static final long TTL_SECONDS = 60;
 
-    private final LeaderLeases leases = new LeaderLeases(() -> 0, 1_000, (term, revoke) -> {});
+    private final LeaderLeases leases =
+            new LeaderLeases(Clock.withLeaseTime(() -> 0), 1_000, path -> path.accept(true), (term, revoke) -> {});
     private StoreAgent store;
 
     @BeforeEach

@@ -150,7 +150,7 @@ final class Leader extends RaftRole {
         long unappliedSizeBytes = log.sizeBytesBetween(node.appliedIndex(), log.lastIndex());
         return unappliedSizeBytes == 0
                 || unappliedSizeBytes + payload.length + Entry.OVERHEAD_BYTES
-                        <= node.config().limits().uncommittedSizeBytesMax();
+                        <= node.config().limits().unappliedSizeBytesMax();
     }
 
     /**

@@ -23,8 +23,11 @@ import java.util.function.Consumer;
  * the current step. Roles change this state through its methods; only this class changes the role.
  */
 final class RaftNode {
-    /** Entries that no follower needs take this fraction of the log's memory: the next leader may have to send the newest ones. */
-    private static final int RECENT_ENTRIES_FRACTION = 512;
+    /**
+     * The newest entries stay in memory even when every follower has them, because the next leader may have to send them.
+     * They may take the limit of the log in memory, divided by this number.
+     */
+    private static final int RECENT_ENTRIES_DIVISOR = 512;
 
     private final RaftConfig config;
     private final RaftLog log;
@@ -280,7 +283,7 @@ final class RaftNode {
             log.releaseThrough(appliedIndex, config.limits().logSizeBytesMax());
             log.releaseThrough(
                     Math.min(appliedIndex, role.replicatedIndex()),
-                    config.limits().logSizeBytesMax() / RECENT_ENTRIES_FRACTION);
+                    config.limits().logSizeBytesMax() / RECENT_ENTRIES_DIVISOR);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.binnacle.simulation.client;
 
+import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.etcd.api.AuthEnableRequest;
 import dev.binnacle.etcd.api.AuthGrpc;
 import dev.binnacle.etcd.api.AuthRoleAddRequest;
@@ -17,15 +18,14 @@ import dev.binnacle.etcd.api.AuthUserGrantRoleRequest;
 import dev.binnacle.etcd.api.AuthUserListRequest;
 import dev.binnacle.etcd.api.AuthUserRevokeRoleRequest;
 import dev.binnacle.etcd.api.AuthenticateRequest;
-import dev.binnacle.simulation.machine.Caller;
-import java.util.function.Consumer;
-import dev.binnacle.checker.etcd.EtcdRequest;
+import dev.binnacle.etcd.api.Permission;
+import dev.binnacle.etcd.api.UserAddOptions;
 import dev.binnacle.simulation.invariant.InvariantChecker;
+import dev.binnacle.simulation.machine.Caller;
 import dev.binnacle.simulation.machine.Machine;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import dev.binnacle.etcd.api.UserAddOptions;
-import dev.binnacle.etcd.api.Permission;
+import java.util.function.Consumer;
 
 /**
  * An administrator who turns authentication on and changes the permissions of the user ann, and ann herself.
@@ -74,13 +74,51 @@ final class AuthClient {
                 administer(machine, 0);
             }
         };
-        UserAddOptions noPassword = UserAddOptions.newBuilder().setNoPassword(true).build();
+        UserAddOptions noPassword =
+                UserAddOptions.newBuilder().setNoPassword(true).build();
         switch (setUpCount) {
-            case 0 -> send(machine, AuthGrpc.getUserAddMethod(), AuthUserAddRequest.newBuilder().setName("root").setOptions(noPassword).build(), next);
-            case 1 -> send(machine, AuthGrpc.getUserGrantRoleMethod(), AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root").build(), next);
-            case 2 -> send(machine, AuthGrpc.getUserAddMethod(), AuthUserAddRequest.newBuilder().setName(USER).setPassword(PASSWORD).build(), next);
-            case 3 -> send(machine, AuthGrpc.getRoleAddMethod(), AuthRoleAddRequest.newBuilder().setName(ROLE).build(), next);
-            case 4 -> send(machine, AuthGrpc.getUserGrantRoleMethod(), AuthUserGrantRoleRequest.newBuilder().setUser(USER).setRole(ROLE).build(), next);
+            case 0 ->
+                send(
+                        machine,
+                        AuthGrpc.getUserAddMethod(),
+                        AuthUserAddRequest.newBuilder()
+                                .setName("root")
+                                .setOptions(noPassword)
+                                .build(),
+                        next);
+            case 1 ->
+                send(
+                        machine,
+                        AuthGrpc.getUserGrantRoleMethod(),
+                        AuthUserGrantRoleRequest.newBuilder()
+                                .setUser("root")
+                                .setRole("root")
+                                .build(),
+                        next);
+            case 2 ->
+                send(
+                        machine,
+                        AuthGrpc.getUserAddMethod(),
+                        AuthUserAddRequest.newBuilder()
+                                .setName(USER)
+                                .setPassword(PASSWORD)
+                                .build(),
+                        next);
+            case 3 ->
+                send(
+                        machine,
+                        AuthGrpc.getRoleAddMethod(),
+                        AuthRoleAddRequest.newBuilder().setName(ROLE).build(),
+                        next);
+            case 4 ->
+                send(
+                        machine,
+                        AuthGrpc.getUserGrantRoleMethod(),
+                        AuthUserGrantRoleRequest.newBuilder()
+                                .setUser(USER)
+                                .setRole(ROLE)
+                                .build(),
+                        next);
             default -> send(machine, AuthGrpc.getAuthEnableMethod(), AuthEnableRequest.getDefaultInstance(), next);
         }
     }
@@ -88,8 +126,15 @@ final class AuthClient {
     private void change(Machine machine, long which) {
         switch ((int) (which % 8)) {
             case 0, 1 -> grant(machine);
-            case 2, 3 -> send(machine, AuthGrpc.getRoleRevokePermissionMethod(), AuthRoleRevokePermissionRequest.newBuilder().setRole(ROLE).setKey(Calls.bytes(PERMITTED_KEY)).build(),
-                    status -> mayBePermitted &= !status.isOk() || isGrantOutstanding);
+            case 2, 3 ->
+                send(
+                        machine,
+                        AuthGrpc.getRoleRevokePermissionMethod(),
+                        AuthRoleRevokePermissionRequest.newBuilder()
+                                .setRole(ROLE)
+                                .setKey(Calls.bytes(PERMITTED_KEY))
+                                .build(),
+                        status -> mayBePermitted &= !status.isOk() || isGrantOutstanding);
             case 4, 5 -> logIn(machine);
             case 6 -> list(machine);
             default -> changeOthers(machine);
@@ -100,38 +145,90 @@ final class AuthClient {
     private void grant(Machine machine) {
         mayBePermitted = true;
         grantCount++;
-        Permission permission = Permission.newBuilder().setPermType(Permission.Type.READWRITE).setKey(Calls.bytes(PERMITTED_KEY)).build();
-        send(machine, AuthGrpc.getRoleGrantPermissionMethod(), AuthRoleGrantPermissionRequest.newBuilder().setName(ROLE).setPerm(permission).build(),
+        Permission permission = Permission.newBuilder()
+                .setPermType(Permission.Type.READWRITE)
+                .setKey(Calls.bytes(PERMITTED_KEY))
+                .build();
+        send(
+                machine,
+                AuthGrpc.getRoleGrantPermissionMethod(),
+                AuthRoleGrantPermissionRequest.newBuilder()
+                        .setName(ROLE)
+                        .setPerm(permission)
+                        .build(),
                 status -> isGrantOutstanding |= !Calls.isRefusal(status));
     }
 
     private void logIn(Machine machine) {
-        Calls.asRoot(machine, AuthGrpc.getAuthenticateMethod(), AuthenticateRequest.newBuilder().setName(USER).setPassword("wrong").build(), (response, status) -> {
-            if (response != null) {
-                invariants.reportViolation("PermissionsHold", "ann has logged in with a wrong password");
-            }
-        });
-        Calls.asRoot(machine, AuthGrpc.getAuthenticateMethod(), AuthenticateRequest.newBuilder().setName(USER).setPassword(PASSWORD).build(), (response, status) -> {
-            token = response == null ? token : response.getToken();
-            isChanging = false;
-        });
+        Calls.asRoot(
+                machine,
+                AuthGrpc.getAuthenticateMethod(),
+                AuthenticateRequest.newBuilder()
+                        .setName(USER)
+                        .setPassword("wrong")
+                        .build(),
+                (response, status) -> {
+                    if (response != null) {
+                        invariants.reportViolation("PermissionsHold", "ann has logged in with a wrong password");
+                    }
+                });
+        Calls.asRoot(
+                machine,
+                AuthGrpc.getAuthenticateMethod(),
+                AuthenticateRequest.newBuilder()
+                        .setName(USER)
+                        .setPassword(PASSWORD)
+                        .build(),
+                (response, status) -> {
+                    token = response == null ? token : response.getToken();
+                    isChanging = false;
+                });
     }
 
     private void list(Machine machine) {
         Calls.asRoot(machine, AuthGrpc.getAuthStatusMethod(), AuthStatusRequest.getDefaultInstance());
         Calls.asRoot(machine, AuthGrpc.getUserListMethod(), AuthUserListRequest.getDefaultInstance());
         Calls.asRoot(machine, AuthGrpc.getRoleListMethod(), AuthRoleListRequest.getDefaultInstance());
-        Calls.asRoot(machine, AuthGrpc.getUserGetMethod(), AuthUserGetRequest.newBuilder().setName(USER).build());
-        send(machine, AuthGrpc.getRoleGetMethod(), AuthRoleGetRequest.newBuilder().setRole(ROLE).build(), status -> {});
+        Calls.asRoot(
+                machine,
+                AuthGrpc.getUserGetMethod(),
+                AuthUserGetRequest.newBuilder().setName(USER).build());
+        send(
+                machine,
+                AuthGrpc.getRoleGetMethod(),
+                AuthRoleGetRequest.newBuilder().setRole(ROLE).build(),
+                status -> {});
     }
 
     /** Changes that leave ann's permissions alone, but make the revision of her calls old. */
     private void changeOthers(Machine machine) {
-        Calls.asRoot(machine, AuthGrpc.getRoleAddMethod(), AuthRoleAddRequest.newBuilder().setName("other").build());
-        Calls.asRoot(machine, AuthGrpc.getUserRevokeRoleMethod(), AuthUserRevokeRoleRequest.newBuilder().setName(USER).setRole("other").build());
-        Calls.asRoot(machine, AuthGrpc.getRoleDeleteMethod(), AuthRoleDeleteRequest.newBuilder().setRole("other").build());
-        Calls.asRoot(machine, AuthGrpc.getUserDeleteMethod(), AuthUserDeleteRequest.newBuilder().setName("nobody").build());
-        send(machine, AuthGrpc.getUserChangePasswordMethod(), AuthUserChangePasswordRequest.newBuilder().setName(USER).setPassword(PASSWORD).build(), status -> {});
+        Calls.asRoot(
+                machine,
+                AuthGrpc.getRoleAddMethod(),
+                AuthRoleAddRequest.newBuilder().setName("other").build());
+        Calls.asRoot(
+                machine,
+                AuthGrpc.getUserRevokeRoleMethod(),
+                AuthUserRevokeRoleRequest.newBuilder()
+                        .setName(USER)
+                        .setRole("other")
+                        .build());
+        Calls.asRoot(
+                machine,
+                AuthGrpc.getRoleDeleteMethod(),
+                AuthRoleDeleteRequest.newBuilder().setRole("other").build());
+        Calls.asRoot(
+                machine,
+                AuthGrpc.getUserDeleteMethod(),
+                AuthUserDeleteRequest.newBuilder().setName("nobody").build());
+        send(
+                machine,
+                AuthGrpc.getUserChangePasswordMethod(),
+                AuthUserChangePasswordRequest.newBuilder()
+                        .setName(USER)
+                        .setPassword(PASSWORD)
+                        .build(),
+                status -> {});
     }
 
     private <Q, R> void send(Machine machine, MethodDescriptor<Q, R> method, Q request, Consumer<Status> onEnd) {
@@ -149,7 +246,9 @@ final class AuthClient {
         long grantCountBefore = grantCount;
         Consumer<Status> check = status -> {
             if (status.isOk() && wasForbidden && (grantCount == grantCountBefore || !key.equals(PERMITTED_KEY))) {
-                invariants.reportViolation("PermissionsHold", "m" + machine.number() + " lets ann access the key " + key + " without a permission");
+                invariants.reportViolation(
+                        "PermissionsHold",
+                        "m" + machine.number() + " lets ann access the key " + key + " without a permission");
             }
         };
         if (which % 4 < 2) {

@@ -1,15 +1,16 @@
 package dev.binnacle.simulation.client;
 
-import java.util.ArrayList;
-import dev.binnacle.simulation.machine.Caller;
-import java.util.function.Consumer;
 import dev.binnacle.checker.etcd.EtcdRequest;
-import dev.binnacle.simulation.machine.EventQueue;
 import dev.binnacle.simulation.invariant.InvariantChecker;
-import java.util.List;
+import dev.binnacle.simulation.machine.Caller;
+import dev.binnacle.simulation.machine.EventQueue;
 import dev.binnacle.simulation.machine.Machine;
 import io.grpc.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+
 /**
  * Liveness during faults. While a majority of the voters is healthy and connected, and nothing has changed for {@value
  * #ELECTION_TIMEOUTS_TO_RECOVER} election timeouts, each of them answers a write and a read within one more (Available).
@@ -36,7 +37,13 @@ final class AvailabilityProbe {
     private int roundCount;
 
     /** @param healthyMajority empty while there is none */
-    AvailabilityProbe(EventQueue events, InvariantChecker invariants, KeyValueClient keys, LeaseClient leases, Supplier<List<Machine>> healthyMajority, long electionMs) {
+    AvailabilityProbe(
+            EventQueue events,
+            InvariantChecker invariants,
+            KeyValueClient keys,
+            LeaseClient leases,
+            Supplier<List<Machine>> healthyMajority,
+            long electionMs) {
         this.events = events;
         this.invariants = invariants;
         this.keys = keys;
@@ -66,13 +73,21 @@ final class AvailabilityProbe {
         healthy = now;
         isLeaseHeld &= !healthy.isEmpty();
         if (isLeaseHeld && leases.hasEnded(HELD_LEASE)) {
-            invariants.reportViolation("LeaseRenewed", "a lease has ended although it was renewed through a healthy majority");
+            invariants.reportViolation(
+                    "LeaseRenewed", "a lease has ended although it was renewed through a healthy majority");
         }
         if (!healthy.isEmpty()) {
             Machine machine = healthy.get(roundCount++ % healthy.size());
             holdLease(machine);
             probe(machine, "a write", onEnd -> keys.put(machine, Caller.ROOT, "probe", 0, onEnd));
-            probe(machine, "a read", onEnd -> keys.range(machine, Caller.ROOT, new EtcdRequest.Range("probe", EtcdRequest.SINGLE, 0, 0, false), onEnd));
+            probe(
+                    machine,
+                    "a read",
+                    onEnd -> keys.range(
+                            machine,
+                            Caller.ROOT,
+                            new EtcdRequest.Range("probe", EtcdRequest.SINGLE, 0, 0, false),
+                            onEnd));
         }
         events.schedule(INTERVAL_MS, this::run);
     }
@@ -94,11 +109,21 @@ final class AvailabilityProbe {
         call.accept(result::add);
         events.schedule(electionMs, () -> {
             // As in etcd, a read fails when the leader changes, and a write when the users change; clients repeat them.
-            boolean isAnswered = result.stream().anyMatch(status -> status.isOk() || Calls.says(status, "leader changed") || status.getCode() == Status.Code.INVALID_ARGUMENT);
-            if (isDue && !isAnswered && changedMs < sentMs && healthyMajority.get().contains(machine)) {
-                invariants.reportViolation("Available", what + " that m" + machine.number() + " got at " + sentMs + " ms "
-                        + (result.isEmpty() ? "has no response" : "failed with " + result.get(0).getDescription())
-                        + ", although a majority has been healthy since " + changedMs + " ms");
+            boolean isAnswered = result.stream()
+                    .anyMatch(status -> status.isOk()
+                            || Calls.says(status, "leader changed")
+                            || status.getCode() == Status.Code.INVALID_ARGUMENT);
+            if (isDue
+                    && !isAnswered
+                    && changedMs < sentMs
+                    && healthyMajority.get().contains(machine)) {
+                invariants.reportViolation(
+                        "Available",
+                        what + " that m" + machine.number() + " got at " + sentMs + " ms "
+                                + (result.isEmpty()
+                                        ? "has no response"
+                                        : "failed with " + result.get(0).getDescription())
+                                + ", although a majority has been healthy since " + changedMs + " ms");
             }
         });
     }

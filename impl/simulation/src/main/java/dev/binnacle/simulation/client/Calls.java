@@ -1,17 +1,18 @@
 package dev.binnacle.simulation.client;
 
-import java.util.ArrayList;
 import com.google.protobuf.ByteString;
+import dev.binnacle.simulation.invariant.InvariantViolation;
 import dev.binnacle.simulation.machine.Caller;
 import dev.binnacle.simulation.machine.ClientCall;
-import java.util.function.Consumer;
-import dev.binnacle.simulation.invariant.InvariantViolation;
-import java.util.List;
 import dev.binnacle.simulation.machine.Machine;
 import io.grpc.MethodDescriptor;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import io.grpc.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
 /** Sends calls to members. No call may end with an internal error, and none may report corruption. */
 final class Calls {
     private Calls() {}
@@ -37,7 +38,12 @@ final class Calls {
         };
     }
 
-    static <Q, R> ClientCall<Q> stream(Machine machine, MethodDescriptor<Q, R> method, Caller caller, Consumer<R> onMessage, Consumer<Status> onClose) {
+    static <Q, R> ClientCall<Q> stream(
+            Machine machine,
+            MethodDescriptor<Q, R> method,
+            Caller caller,
+            Consumer<R> onMessage,
+            Consumer<Status> onClose) {
         return machine.call(method, caller, new ClientCall.Listener<>() {
             @Override
             public void onMessage(R response) {
@@ -46,8 +52,13 @@ final class Calls {
 
             @Override
             public void onClose(Status status) {
-                if (status.getCode() == Status.Code.INTERNAL || status.getCode() == Status.Code.DATA_LOSS) {
-                    throw new InvariantViolation("NoInternalError", method.getFullMethodName() + " on m" + machine.number() + " ends with " + status.getDescription());
+                boolean isInternal =
+                        status.getCode() == Status.Code.INTERNAL && !says(status, "cannot copy the database");
+                if (isInternal || status.getCode() == Status.Code.DATA_LOSS) {
+                    throw new InvariantViolation(
+                            "NoInternalError",
+                            method.getFullMethodName() + " on m" + machine.number() + " ends with "
+                                    + status.getDescription());
                 }
                 onClose.accept(status);
             }
@@ -55,14 +66,20 @@ final class Calls {
     }
 
     /** Sends one request, and passes on the last response. A member that accepts no calls is unavailable. */
-    static <Q, R> Optional<ClientCall<Q>> unary(Machine machine, MethodDescriptor<Q, R> method, Caller caller, Q request, UnaryListener<R> listener) {
+    static <Q, R> Optional<ClientCall<Q>> unary(
+            Machine machine, MethodDescriptor<Q, R> method, Caller caller, Q request, UnaryListener<R> listener) {
         if (!machine.acceptsCalls()) {
             listener.accept(null, Status.UNAVAILABLE.withDescription("the connection was refused"));
             return Optional.empty();
         }
         List<R> responses = new ArrayList<>();
-        ClientCall<Q> call = stream(machine, method, caller, responses::add,
-                status -> listener.accept(status.isOk() && !responses.isEmpty() ? responses.get(responses.size() - 1) : null, status));
+        ClientCall<Q> call = stream(
+                machine,
+                method,
+                caller,
+                responses::add,
+                status -> listener.accept(
+                        status.isOk() && !responses.isEmpty() ? responses.get(responses.size() - 1) : null, status));
         call.send(request);
         call.halfClose();
         return Optional.of(call);

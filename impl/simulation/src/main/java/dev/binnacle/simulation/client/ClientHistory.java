@@ -1,29 +1,31 @@
 package dev.binnacle.simulation.client;
 
-import java.util.ArrayList;
-import dev.binnacle.checker.revisions.EtcdFinding;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.checker.etcd.EtcdResponse;
+import dev.binnacle.checker.etcd.Watch;
+import dev.binnacle.checker.revisions.EtcdFinding;
+import dev.binnacle.checker.revisions.RevisionChecker;
 import dev.binnacle.history.History;
 import dev.binnacle.history.HistoryBuilder;
 import dev.binnacle.history.HistorySource;
+import dev.binnacle.history.Nil;
+import dev.binnacle.history.Outcome;
+import dev.binnacle.history.Shape;
 import dev.binnacle.simulation.invariant.InvariantViolation;
+import dev.binnacle.simulation.machine.ReplicatedState;
+import dev.binnacle.store.MvccKeyValue;
+import io.grpc.Status;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import dev.binnacle.store.MvccKeyValue;
-import dev.binnacle.history.Nil;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import dev.binnacle.history.Outcome;
-import dev.binnacle.simulation.machine.ReplicatedState;
-import dev.binnacle.checker.revisions.RevisionChecker;
-import dev.binnacle.history.Shape;
 import java.util.SortedMap;
-import io.grpc.Status;
 import java.util.TreeMap;
-import dev.binnacle.checker.Verdict;
-import dev.binnacle.checker.etcd.Watch;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import org.jspecify.annotations.Nullable;
+
 /** The history of one run as its clients saw it. The linearizability checker, which shares no code with the store, checks it. */
 final class ClientHistory {
     private final HistoryBuilder builder = new HistoryBuilder();
@@ -77,16 +79,29 @@ final class ClientHistory {
         state.compactions().forEach(revision -> addUnanswered(0, new EtcdRequest.Compact(revision)));
         SortedMap<Long, List<Watch.Event>> changes = new TreeMap<>();
         for (MvccKeyValue record : state.records()) {
-            var key = new dev.binnacle.checker.etcd.KeyValue(new String(record.key(), UTF_8), new String(record.value(), UTF_8), record.createRevision(), record.modRevision(), record.version(), record.lease());
-            changes.computeIfAbsent(key.mod(), revision -> new ArrayList<>()).add(new Watch.Event(key.version() > 0, key, null, null));
+            var key = new dev.binnacle.checker.etcd.KeyValue(
+                    new String(record.key(), UTF_8),
+                    new String(record.value(), UTF_8),
+                    record.createRevision(),
+                    record.modRevision(),
+                    record.version(),
+                    record.lease());
+            changes.computeIfAbsent(key.mod(), revision -> new ArrayList<>())
+                    .add(new Watch.Event(key.version() > 0, key, null, null));
             if (key.key().startsWith(LockClient.PREFIX)) {
-                addUnanswered(0, EtcdRequest.single(key.version() > 0 ? new EtcdRequest.Put(key.key(), key.value(), key.lease()) : new EtcdRequest.Delete(key.key(), EtcdRequest.SINGLE)));
+                addUnanswered(
+                        0,
+                        EtcdRequest.single(
+                                key.version() > 0
+                                        ? new EtcdRequest.Put(key.key(), key.value(), key.lease())
+                                        : new EtcdRequest.Delete(key.key(), EtcdRequest.SINGLE)));
             }
         }
         List<Watch.Response> responses = new ArrayList<>();
         changes.forEach((revision, events) -> responses.add(new Watch.Response(revision, events, false, 0)));
         addWatch(0, new Watch("\0", "\0", 1, false, responses));
-        History history = builder.build(HistorySource.of("simulation", "simulation").withModel("etcd").withClock(true));
+        History history = builder.build(
+                HistorySource.of("simulation", "simulation").withModel("etcd").withClock(true));
         EtcdFinding finding = RevisionChecker.check(history).finding();
         if (finding.verdict() != Verdict.LINEARIZABLE) {
             throw new InvariantViolation("Linearizable", String.join(" ", finding.sentences()));

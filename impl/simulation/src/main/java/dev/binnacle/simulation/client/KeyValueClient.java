@@ -1,25 +1,27 @@
 package dev.binnacle.simulation.client;
 
-import java.util.ArrayList;
-import dev.binnacle.simulation.machine.Caller;
-import dev.binnacle.simulation.machine.ClientCall;
-import dev.binnacle.etcd.api.CompactionRequest;
-import java.util.function.Consumer;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.checker.etcd.EtcdResponse;
-import java.util.function.Function;
+import dev.binnacle.etcd.api.CompactionRequest;
 import dev.binnacle.etcd.api.KVGrpc;
-import java.util.List;
-import dev.binnacle.simulation.machine.Machine;
-import io.grpc.MethodDescriptor;
-import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.etcd.api.RangeResponse;
+import dev.binnacle.simulation.machine.Caller;
+import dev.binnacle.simulation.machine.ClientCall;
+import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.machine.ReplicatedState;
 import dev.binnacle.simulation.scenario.ScenarioGenerator;
 import dev.binnacle.simulation.scenario.SimulationRandom;
+import dev.binnacle.store.MvccKeyValue;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
 /** Reads and writes keys, and records that in the history. */
 final class KeyValueClient {
     /** Greater than every key of this client, and less than those of locks. */
@@ -48,10 +50,12 @@ final class KeyValueClient {
     }
 
     /** Records the call, and tells {@code onEnd} its status. */
-    <Q, R> void send(Machine machine, Caller caller, EtcdRequest request, Exchange<Q, R> exchange, Consumer<Status> onEnd) {
+    <Q, R> void send(
+            Machine machine, Caller caller, EtcdRequest request, Exchange<Q, R> exchange, Consumer<Status> onEnd) {
         long invokedAt = history.invoke(request);
         Calls.unary(machine, exchange.method(), caller, exchange.message(), (response, status) -> {
-            history.complete(invokedAt, response == null ? null : exchange.toModel().apply(response), status);
+            history.complete(
+                    invokedAt, response == null ? null : exchange.toModel().apply(response), status);
             onEnd.accept(status);
         });
     }
@@ -61,27 +65,57 @@ final class KeyValueClient {
 
     void put(Machine machine, Caller caller, String key, long lease, Consumer<Status> onEnd) {
         EtcdRequest.Put put = newPut(key, lease);
-        send(machine, caller, EtcdRequest.single(put), new Exchange<>(KVGrpc.getPutMethod(), EtcdMessages.of(put),
-                response -> EtcdMessages.responseOf(response.getHeader(), EtcdMessages.resultOf(response))), onEnd);
+        send(
+                machine,
+                caller,
+                EtcdRequest.single(put),
+                new Exchange<>(
+                        KVGrpc.getPutMethod(),
+                        EtcdMessages.of(put),
+                        response -> EtcdMessages.responseOf(response.getHeader(), EtcdMessages.resultOf(response))),
+                onEnd);
     }
 
     void delete(Machine machine, String key, String end) {
         var delete = new EtcdRequest.Delete(key, end);
-        send(machine, Caller.ROOT, EtcdRequest.single(delete), new Exchange<>(KVGrpc.getDeleteRangeMethod(), EtcdMessages.of(delete),
-                response -> EtcdMessages.responseOf(response.getHeader(), EtcdMessages.resultOf(response))), status -> {});
+        send(
+                machine,
+                Caller.ROOT,
+                EtcdRequest.single(delete),
+                new Exchange<>(
+                        KVGrpc.getDeleteRangeMethod(),
+                        EtcdMessages.of(delete),
+                        response -> EtcdMessages.responseOf(response.getHeader(), EtcdMessages.resultOf(response))),
+                status -> {});
     }
 
     void range(Machine machine, Caller caller, EtcdRequest.Range range, Consumer<Status> onEnd) {
-        send(machine, caller, range, new Exchange<>(KVGrpc.getRangeMethod(), EtcdMessages.of(range),
-                response -> EtcdMessages.responseOf(response.getHeader(), EtcdMessages.resultOf(response))), onEnd);
+        send(
+                machine,
+                caller,
+                range,
+                new Exchange<>(
+                        KVGrpc.getRangeMethod(),
+                        EtcdMessages.of(range),
+                        response -> EtcdMessages.responseOf(response.getHeader(), EtcdMessages.resultOf(response))),
+                onEnd);
     }
 
     /** The chunks of a stream, merged, are the response of a range. */
     void rangeStream(Machine machine, EtcdRequest.Range range) {
         long invokedAt = history.invoke(range);
         RangeResponse.Builder merged = RangeResponse.newBuilder();
-        ClientCall<RangeRequest> call = Calls.stream(machine, KVGrpc.getRangeStreamMethod(), Caller.ROOT, chunk -> merged.mergeFrom(chunk.getRangeResponse()),
-                status -> history.complete(invokedAt, status.isOk() ? EtcdMessages.responseOf(merged.getHeader(), EtcdMessages.resultOf(merged.build())) : null, status));
+        ClientCall<RangeRequest> call = Calls.stream(
+                machine,
+                KVGrpc.getRangeStreamMethod(),
+                Caller.ROOT,
+                chunk -> merged.mergeFrom(chunk.getRangeResponse()),
+                status -> history.complete(
+                        invokedAt,
+                        status.isOk()
+                                ? EtcdMessages.responseOf(merged.getHeader(), EtcdMessages.resultOf(merged.build()))
+                                : null,
+                        status));
         call.send(EtcdMessages.of(range));
         call.halfClose();
     }
@@ -94,17 +128,29 @@ final class KeyValueClient {
 
     void compact(Machine machine, long back) {
         long revision = Math.max(1, state.revision() - back);
-        CompactionRequest message = CompactionRequest.newBuilder().setRevision(revision).setPhysical(back % 2 == 0).build();
-        send(machine, Caller.ROOT, new EtcdRequest.Compact(revision), new Exchange<>(KVGrpc.getCompactMethod(), message, response -> EtcdMessages.responseOf(response.getHeader())), status -> {});
+        CompactionRequest message = CompactionRequest.newBuilder()
+                .setRevision(revision)
+                .setPhysical(back % 2 == 0)
+                .build();
+        send(
+                machine,
+                Caller.ROOT,
+                new EtcdRequest.Compact(revision),
+                new Exchange<>(
+                        KVGrpc.getCompactMethod(), message, response -> EtcdMessages.responseOf(response.getHeader())),
+                status -> {});
     }
 
     /** If the key has not changed since now, sets it and reads another one. Otherwise reads both and sets the other. */
     void swap(Machine machine, String key, String other, long lease) {
         if (!key.equals(other)) {
-            txn(machine, new EtcdRequest.Txn(
-                    List.of(new EtcdRequest.Compare(key, EtcdRequest.Target.MOD, '<', state.revision() + 1, "")),
-                    List.of(newPut(key, lease), get(other)),
-                    List.of(get(key), get(other), newPut(other, 0))));
+            txn(
+                    machine,
+                    new EtcdRequest.Txn(
+                            List.of(new EtcdRequest.Compare(
+                                    key, EtcdRequest.Target.MOD, '<', state.revision() + 1, "")),
+                            List.of(newPut(key, lease), get(other)),
+                            List.of(get(key), get(other), newPut(other, 0))));
         }
     }
 
@@ -135,7 +181,8 @@ final class KeyValueClient {
             case LEASE -> now.lease();
             case VALUE -> 0;
         };
-        return new EtcdRequest.Compare(key, target, random.pick(List.of('=', '=', '!', '<', '>')), number, new String(now.value(), UTF_8));
+        return new EtcdRequest.Compare(
+                key, target, random.pick(List.of('=', '=', '!', '<', '>')), number, new String(now.value(), UTF_8));
     }
 
     private List<EtcdRequest.Step> anySteps(SimulationRandom random, int kind) {
@@ -143,16 +190,22 @@ final class KeyValueClient {
         int first = random.nextInt(ScenarioGenerator.KEY_COUNT);
         for (int i = kind == 0 ? 0 : random.between(0, 3); i > 0; i--) {
             String key = key(first + i); // a branch may write a key only once
-            steps.add(switch (kind == 1 ? 0 : random.between(0, 2)) {
-                case 0 -> new EtcdRequest.Get(key, end(random.nextBoolean(0.5)), random.between(0, 2));
-                case 1 -> newPut(key, 0);
-                default -> new EtcdRequest.Delete(key, EtcdRequest.SINGLE);
-            });
+            steps.add(
+                    switch (kind == 1 ? 0 : random.between(0, 2)) {
+                        case 0 -> new EtcdRequest.Get(key, end(random.nextBoolean(0.5)), random.between(0, 2));
+                        case 1 -> newPut(key, 0);
+                        default -> new EtcdRequest.Delete(key, EtcdRequest.SINGLE);
+                    });
         }
         return steps;
     }
 
     private void txn(Machine machine, EtcdRequest.Txn txn) {
-        send(machine, Caller.ROOT, txn, new Exchange<>(KVGrpc.getTxnMethod(), EtcdMessages.of(txn), EtcdMessages::responseOf), status -> {});
+        send(
+                machine,
+                Caller.ROOT,
+                txn,
+                new Exchange<>(KVGrpc.getTxnMethod(), EtcdMessages.of(txn), EtcdMessages::responseOf),
+                status -> {});
     }
 }

@@ -1,23 +1,24 @@
 package dev.binnacle.simulation.client;
 
-import dev.binnacle.simulation.machine.Caller;
-import java.util.function.Consumer;
 import dev.binnacle.checker.etcd.EtcdRequest;
-import dev.binnacle.simulation.machine.EventQueue;
-import java.util.HashMap;
-import java.util.HashSet;
-import dev.binnacle.simulation.invariant.InvariantChecker;
 import dev.binnacle.etcd.api.LeaseGrantRequest;
 import dev.binnacle.etcd.api.LeaseGrpc;
 import dev.binnacle.etcd.api.LeaseKeepAliveRequest;
 import dev.binnacle.etcd.api.LeaseLeasesRequest;
 import dev.binnacle.etcd.api.LeaseRevokeRequest;
 import dev.binnacle.etcd.api.LeaseTimeToLiveRequest;
+import dev.binnacle.simulation.invariant.InvariantChecker;
+import dev.binnacle.simulation.machine.Caller;
+import dev.binnacle.simulation.machine.EventQueue;
 import dev.binnacle.simulation.machine.Machine;
-import java.util.Map;
 import dev.binnacle.simulation.machine.ReplicatedState;
-import java.util.Set;
 import io.grpc.Status;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
 /**
  * Grants, renews and revokes leases. LeaseKept: the cluster does not end a lease before its time to live has passed since
  * it was granted or renewed. Clocks differ by up to {@link Machine#CLOCK_SPREAD_PERCENT}; if they jump, there is no such
@@ -57,43 +58,67 @@ final class LeaseClient {
 
     void grant(Machine machine, long lease, long ttlSeconds, Consumer<Status> onEnd) {
         long invokedMs = events.nowMs();
-        LeaseGrantRequest message = LeaseGrantRequest.newBuilder().setID(lease).setTTL(ttlSeconds).build();
-        keys.send(machine, Caller.ROOT, new EtcdRequest.Grant(lease), new KeyValueClient.Exchange<>(LeaseGrpc.getLeaseGrantMethod(), message, response -> {
-            guarantee(lease, invokedMs, response.getTTL());
-            return EtcdMessages.responseOf(response.getHeader());
-        }), onEnd);
+        LeaseGrantRequest message =
+                LeaseGrantRequest.newBuilder().setID(lease).setTTL(ttlSeconds).build();
+        keys.send(
+                machine,
+                Caller.ROOT,
+                new EtcdRequest.Grant(lease),
+                new KeyValueClient.Exchange<>(LeaseGrpc.getLeaseGrantMethod(), message, response -> {
+                    guarantee(lease, invokedMs, response.getTTL());
+                    return EtcdMessages.responseOf(response.getHeader());
+                }),
+                onEnd);
     }
 
     void revoke(Machine machine, long lease) {
         guaranteedUntilMs.put(lease, RELEASED);
-        LeaseRevokeRequest message = LeaseRevokeRequest.newBuilder().setID(lease).build();
-        keys.send(machine, Caller.ROOT, new EtcdRequest.Revoke(lease), new KeyValueClient.Exchange<>(LeaseGrpc.getLeaseRevokeMethod(), message, response -> EtcdMessages.responseOf(response.getHeader())), status -> {});
+        LeaseRevokeRequest message =
+                LeaseRevokeRequest.newBuilder().setID(lease).build();
+        keys.send(
+                machine,
+                Caller.ROOT,
+                new EtcdRequest.Revoke(lease),
+                new KeyValueClient.Exchange<>(
+                        LeaseGrpc.getLeaseRevokeMethod(),
+                        message,
+                        response -> EtcdMessages.responseOf(response.getHeader())),
+                status -> {});
     }
 
     void keepAlive(Machine machine, long lease) {
         long invokedMs = events.nowMs();
         boolean hadEnded = hasEnded(lease);
-        Calls.asRoot(machine, LeaseGrpc.getLeaseKeepAliveMethod(), LeaseKeepAliveRequest.newBuilder().setID(lease).build(), (response, status) -> {
-            if (response != null && response.getTTL() > 0) {
-                requireNotEnded(lease, hadEnded, "renews");
-                guarantee(lease, invokedMs, response.getTTL());
-            }
-        });
+        Calls.asRoot(
+                machine,
+                LeaseGrpc.getLeaseKeepAliveMethod(),
+                LeaseKeepAliveRequest.newBuilder().setID(lease).build(),
+                (response, status) -> {
+                    if (response != null && response.getTTL() > 0) {
+                        requireNotEnded(lease, hadEnded, "renews");
+                        guarantee(lease, invokedMs, response.getTTL());
+                    }
+                });
     }
 
     void timeToLive(Machine machine, long lease) {
         boolean hadEnded = hasEnded(lease);
-        Calls.asRoot(machine, LeaseGrpc.getLeaseTimeToLiveMethod(), LeaseTimeToLiveRequest.newBuilder().setID(lease).setKeys(true).build(), (response, status) -> {
-            if (response != null && response.getTTL() >= 0) {
-                requireNotEnded(lease, hadEnded, "reports a time to live of");
-            }
-        });
+        Calls.asRoot(
+                machine,
+                LeaseGrpc.getLeaseTimeToLiveMethod(),
+                LeaseTimeToLiveRequest.newBuilder().setID(lease).setKeys(true).build(),
+                (response, status) -> {
+                    if (response != null && response.getTTL() >= 0) {
+                        requireNotEnded(lease, hadEnded, "reports a time to live of");
+                    }
+                });
         Calls.asRoot(machine, LeaseGrpc.getLeaseLeasesMethod(), LeaseLeasesRequest.getDefaultInstance());
     }
 
     private void requireNotEnded(long lease, boolean hadEnded, String verb) {
         if (hadEnded) {
-            invariants.reportViolation("LeaseKept", "a member " + verb + " lease " + lease + ", which had ended before the request");
+            invariants.reportViolation(
+                    "LeaseKept", "a member " + verb + " lease " + lease + ", which had ended before the request");
         }
     }
 
@@ -116,7 +141,9 @@ final class LeaseClient {
     private void requireExpired(long lease) {
         long untilMs = guaranteedUntilMs.getOrDefault(lease, RELEASED);
         if (isTimeGuaranteed && events.nowMs() < untilMs) {
-            invariants.reportViolation("LeaseKept", "lease " + lease + " has ended at " + events.nowMs() + " ms, guaranteed until " + untilMs);
+            invariants.reportViolation(
+                    "LeaseKept",
+                    "lease " + lease + " has ended at " + events.nowMs() + " ms, guaranteed until " + untilMs);
         }
     }
 }

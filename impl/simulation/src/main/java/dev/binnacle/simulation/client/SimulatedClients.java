@@ -1,24 +1,25 @@
 package dev.binnacle.simulation.client;
 
-import dev.binnacle.simulation.scenario.ActionType;
-import java.util.ArrayList;
-import dev.binnacle.simulation.machine.Caller;
-import java.util.function.Consumer;
 import dev.binnacle.checker.etcd.EtcdRequest;
+import dev.binnacle.simulation.machine.Caller;
 import dev.binnacle.simulation.machine.EventQueue;
-import java.util.List;
-import java.util.function.LongConsumer;
 import dev.binnacle.simulation.machine.Machine;
-import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.simulation.machine.ReplicatedState;
+import dev.binnacle.simulation.machine.SimulationContext;
+import dev.binnacle.simulation.scenario.ActionType;
 import dev.binnacle.simulation.scenario.ScenarioAction;
 import dev.binnacle.simulation.scenario.ScenarioGenerator;
-import dev.binnacle.simulation.machine.SimulationContext;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.simulation.scenario.SimulationScenario;
+import dev.binnacle.store.MvccKeyValue;
 import io.grpc.Status;
-import java.util.function.Supplier;
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+
 /** All clients of a run. */
 public final class SimulatedClients {
     private static final int RECONNECT_MS = 20;
@@ -38,7 +39,11 @@ public final class SimulatedClients {
     private final List<WatchClient> watches = new ArrayList<>();
 
     /** @param healthyMajority the voters that must serve; empty while nothing is promised */
-    public SimulatedClients(SimulationScenario scenario, SimulationContext context, SimulationRandom random, Supplier<List<Machine>> healthyMajority) {
+    public SimulatedClients(
+            SimulationScenario scenario,
+            SimulationContext context,
+            SimulationRandom random,
+            Supplier<List<Machine>> healthyMajority) {
         this.events = context.events();
         this.state = context.state();
         this.random = random;
@@ -48,7 +53,13 @@ public final class SimulatedClients {
         this.locks = new LockClient(leases, events, state);
         this.auth = new AuthClient(keys, state.invariants());
         this.operator = new Operator(state);
-        this.probe = new AvailabilityProbe(events, state.invariants(), keys, leases, healthyMajority, scenario.config().electionMs());
+        this.probe = new AvailabilityProbe(
+                events,
+                state.invariants(),
+                keys,
+                leases,
+                healthyMajority,
+                scenario.config().electionMs());
         if (scenario.config().promisesAvailability()) {
             events.schedule(0, probe::run);
         }
@@ -61,7 +72,8 @@ public final class SimulatedClients {
         switch (action.type()) {
             case PUT -> keys.put(machine, Caller.ROOT, key, leases.lease(action.argument(2)), status -> {});
             case DELETE -> keys.delete(machine, key, KeyValueClient.end(action.argument(2) > 0));
-            case CONDITIONAL_TXN -> keys.swap(machine, key, KeyValueClient.key(action.argument(2)), leases.lease(action.argument(3)));
+            case CONDITIONAL_TXN ->
+                keys.swap(machine, key, KeyValueClient.key(action.argument(2)), leases.lease(action.argument(3)));
             case ANY_TXN -> keys.anyTxn(machine, first);
             case RANGE -> range(machine, key, action.argument(2));
             case SERIALIZABLE_READ -> keys.serializableRead(machine, key, action.argument(2));
@@ -102,7 +114,8 @@ public final class SimulatedClients {
     }
 
     private WatchClient watch(Machine machine, Caller caller, String key, long back, Consumer<Status> onClose) {
-        WatchClient watch = new WatchClient(history, events, random.split(), key, back == 0 ? 0 : Math.max(1, state.revision() - back));
+        WatchClient watch = new WatchClient(
+                history, events, random.split(), key, back == 0 ? 0 : Math.max(1, state.revision() - back));
         watches.add(watch);
         watch.open(machine, caller, onClose);
         return watch;
@@ -120,14 +133,19 @@ public final class SimulatedClients {
     /** The watches of a member that goes away move to the others, as those of Kubernetes' API server do. */
     public void beforeMemberLeaves() {
         for (int i = 1; i <= RECONNECT_COUNT && probe.isSettled(); i++) {
-            events.schedule((long) i * i * RECONNECT_MS / 4, () -> healthyMajority.get().stream().findFirst().ifPresent(this::reconnectWatch));
+            events.schedule(
+                    (long) i * i * RECONNECT_MS / 4,
+                    () -> healthyMajority.get().stream().findFirst().ifPresent(this::reconnectWatch));
         }
     }
 
     private void reconnectWatch(Machine machine) {
         WatchClient watch = watch(machine, new Caller("root", "", true), KeyValueClient.key(0), 0, status -> {
             if (Calls.says(status, "no leader") && healthyMajority.get().contains(machine)) {
-                state.invariants().reportViolation("WatchKept", "m" + machine.number() + " refuses a watch while a majority elects a leader");
+                state.invariants()
+                        .reportViolation(
+                                "WatchKept",
+                                "m" + machine.number() + " refuses a watch while a majority elects a leader");
             }
         });
         events.schedule(RECONNECT_MS, watch::end);
@@ -141,15 +159,24 @@ public final class SimulatedClients {
 
     /** A voter must write and then read; a learner must only answer. Runs {@code onServed} if it does. */
     public void probe(Machine machine, boolean isLearner, Runnable onServed) {
-        Consumer<Status> read = written -> keys.range(machine, Caller.ROOT, new EtcdRequest.Range(KeyValueClient.key(0), KeyValueClient.END, 0, 0, isLearner), status -> {
-            if (status.isOk() && written.isOk()) {
-                onServed.run();
-            }
-        });
+        Consumer<Status> read = written -> keys.range(
+                machine,
+                Caller.ROOT,
+                new EtcdRequest.Range(KeyValueClient.key(0), KeyValueClient.END, 0, 0, isLearner),
+                status -> {
+                    if (status.isOk() && written.isOk()) {
+                        onServed.run();
+                    }
+                });
         if (isLearner) {
             read.accept(Status.OK);
         } else {
-            keys.put(machine, Caller.ROOT, KeyValueClient.key(ScenarioGenerator.KEY_COUNT - 1), 0, read); // every watch covers this key
+            keys.put(
+                    machine,
+                    Caller.ROOT,
+                    KeyValueClient.key(ScenarioGenerator.KEY_COUNT - 1),
+                    0,
+                    read); // every watch covers this key
         }
     }
 

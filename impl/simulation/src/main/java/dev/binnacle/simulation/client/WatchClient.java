@@ -1,14 +1,5 @@
 package dev.binnacle.simulation.client;
 
-import java.util.ArrayList;
-import dev.binnacle.simulation.machine.Caller;
-import dev.binnacle.simulation.machine.ClientCall;
-import java.util.function.Consumer;
-import dev.binnacle.simulation.machine.EventQueue;
-import java.util.List;
-import dev.binnacle.simulation.machine.Machine;
-import dev.binnacle.simulation.scenario.SimulationRandom;
-import io.grpc.Status;
 import dev.binnacle.checker.etcd.Watch;
 import dev.binnacle.etcd.api.WatchCancelRequest;
 import dev.binnacle.etcd.api.WatchCreateRequest;
@@ -16,6 +7,15 @@ import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.api.WatchProgressRequest;
 import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.etcd.api.WatchResponse;
+import dev.binnacle.simulation.machine.Caller;
+import dev.binnacle.simulation.machine.ClientCall;
+import dev.binnacle.simulation.machine.EventQueue;
+import dev.binnacle.simulation.machine.Machine;
+import dev.binnacle.simulation.scenario.SimulationRandom;
+import io.grpc.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
 
 /** A client that watches a range, sometimes stops reading or asks for progress, and records the responses. */
 final class WatchClient {
@@ -41,10 +41,11 @@ final class WatchClient {
     }
 
     void open(Machine machine, Caller caller, Consumer<Status> onClose) {
-        ClientCall<WatchRequest> call = Calls.stream(machine, WatchGrpc.getWatchMethod(), caller, this::onResponse, status -> {
-            end();
-            onClose.accept(status);
-        });
+        ClientCall<WatchRequest> call =
+                Calls.stream(machine, WatchGrpc.getWatchMethod(), caller, this::onResponse, status -> {
+                    end();
+                    onClose.accept(status);
+                });
         call.send(WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.newBuilder()
                         .setKey(Calls.bytes(key))
@@ -63,9 +64,13 @@ final class WatchClient {
         }
         call.setReading(random.nextBoolean(0.8));
         if (random.nextBoolean(0.1)) {
-            call.send(WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()).build());
+            call.send(WatchRequest.newBuilder()
+                    .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                    .build());
         } else if (random.nextBoolean(0.02)) {
-            call.send(WatchRequest.newBuilder().setCancelRequest(WatchCancelRequest.getDefaultInstance()).build());
+            call.send(WatchRequest.newBuilder()
+                    .setCancelRequest(WatchCancelRequest.getDefaultInstance())
+                    .build());
         }
         events.schedule(POLL_MS, () -> poll(call));
     }
@@ -85,7 +90,8 @@ final class WatchClient {
             isCreated = true;
             startRevision = startRevision == 0 ? revision + 1 : startRevision;
         } else if (isCreated) {
-            List<Watch.Event> changes = response.getEventsList().stream().map(EtcdMessages::eventOf).toList();
+            List<Watch.Event> changes =
+                    response.getEventsList().stream().map(EtcdMessages::eventOf).toList();
             responses.add(new Watch.Response(revision, changes, changes.isEmpty(), 0));
         }
     }

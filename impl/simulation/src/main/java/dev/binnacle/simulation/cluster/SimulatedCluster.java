@@ -1,25 +1,26 @@
 package dev.binnacle.simulation.cluster;
 
+import dev.binnacle.raft.RoleName;
+import dev.binnacle.simulation.client.SimulatedClients;
+import dev.binnacle.simulation.machine.Machine;
+import dev.binnacle.simulation.machine.SimulationContext;
+import dev.binnacle.simulation.machine.Timeline;
 import dev.binnacle.simulation.scenario.ActionType;
-import java.util.ArrayList;
+import dev.binnacle.simulation.scenario.ScenarioAction;
+import dev.binnacle.simulation.scenario.SimulationConfig;
+import dev.binnacle.simulation.scenario.SimulationRandom;
+import dev.binnacle.simulation.scenario.SimulationScenario;
 import dev.binnacle.store.ClusterMember;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.stream.IntStream;
 import java.util.LinkedHashMap;
 import java.util.List;
-import dev.binnacle.simulation.machine.Machine;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import dev.binnacle.raft.RoleName;
-import dev.binnacle.simulation.scenario.ScenarioAction;
-import dev.binnacle.simulation.client.SimulatedClients;
-import dev.binnacle.simulation.scenario.SimulationConfig;
-import dev.binnacle.simulation.machine.SimulationContext;
-import dev.binnacle.simulation.scenario.SimulationRandom;
-import dev.binnacle.simulation.scenario.SimulationScenario;
 import java.util.function.Supplier;
-import dev.binnacle.simulation.machine.Timeline;
+import java.util.stream.IntStream;
+
 /** All machines of a run, including those of removed members, and the actions on them. */
 public final class SimulatedCluster {
     private static final int MEMBER_COUNT_MAX = 7;
@@ -29,6 +30,8 @@ public final class SimulatedCluster {
     private final SimulationRandom random;
     private final SimulatedClients clients;
     private final List<Machine> machines = new ArrayList<>();
+    private boolean isChangingMembers;
+    private boolean hasLostData;
 
     public SimulatedCluster(SimulationScenario scenario, SimulationContext context, SimulationRandom random) {
         this.config = scenario.config();
@@ -39,13 +42,15 @@ public final class SimulatedCluster {
 
     /** Starts the initial voters. */
     public void start() {
-        List<Integer> founders = IntStream.rangeClosed(1, config.members().voterCount()).boxed().toList();
+        List<Integer> founders =
+                IntStream.rangeClosed(1, config.members().voterCount()).boxed().toList();
         founders.forEach(number -> addMachine(() -> Optional.of(founders)));
     }
 
     private Machine addMachine(Supplier<Optional<List<Integer>>> initialCluster) {
         int number = machines.size() + 1;
-        Machine machine = new Machine(number, config, context, new SimulationRandom(random.nextLong() + number), initialCluster);
+        Machine machine =
+                new Machine(number, config, context, new SimulationRandom(random.nextLong() + number), initialCluster);
         machines.add(machine);
         context.events().schedule(0, machine::start);
         return machine;
@@ -60,7 +65,8 @@ public final class SimulatedCluster {
         Map<Machine, ClusterMember> members = new LinkedHashMap<>();
         for (Machine machine : machines) {
             context.state().members().stream()
-                    .filter(member -> member.peerUrls().contains(machine.peerUrl().toString()))
+                    .filter(member ->
+                            member.peerUrls().contains(machine.peerUrl().toString()))
                     .forEach(member -> members.put(machine, member));
         }
         return members;
@@ -69,16 +75,25 @@ public final class SimulatedCluster {
     /** The leader of the highest term. */
     private Optional<Machine> leader() {
         return machines.stream()
-                .filter(machine -> machine.raftStatus().filter(status -> status.role() == RoleName.LEADER).isPresent())
-                .max(Comparator.comparingLong(machine -> machine.raftStatus().orElseThrow().hardState().term()));
+                .filter(machine -> machine.raftStatus()
+                        .filter(status -> status.role() == RoleName.LEADER)
+                        .isPresent())
+                .max(Comparator.comparingLong(machine ->
+                        machine.raftStatus().orElseThrow().hardState().term()));
     }
 
     /** The healthy voters if they are a majority, and each other machine is either connected to all of them or to none. */
     private List<Machine> healthyMajority() {
         Map<Machine, ClusterMember> members = members();
-        List<Machine> voters = members.keySet().stream().filter(machine -> !Objects.requireNonNull(members.get(machine)).isLearner()).toList();
-        List<Machine> healthy = voters.stream().filter(machine -> machine.isHealthy() && cutCount(machine) < 2 * (machines.size() - 1L)).toList();
-        long isolatedCount = machines.stream().filter(machine -> cutCount(machine) == 2 * (machines.size() - 1L)).count();
+        List<Machine> voters = members.keySet().stream()
+                .filter(machine -> !Objects.requireNonNull(members.get(machine)).isLearner())
+                .toList();
+        List<Machine> healthy = voters.stream()
+                .filter(machine -> machine.isHealthy() && cutCount(machine) < 2 * (machines.size() - 1L))
+                .toList();
+        long isolatedCount = machines.stream()
+                .filter(machine -> cutCount(machine) == 2 * (machines.size() - 1L))
+                .count();
         boolean isConnected = healthy.stream().allMatch(machine -> cutCount(machine) == 2 * isolatedCount);
         return isConnected && 2 * healthy.size() > voters.size() ? healthy : List.of();
     }
@@ -98,8 +113,14 @@ public final class SimulatedCluster {
 
     public void perform(ScenarioAction action) {
         ActionType type = action.type();
-        Optional<Machine> target = type.argumentNames().contains("member") ? find(action.argument(0)) : Optional.empty();
-        context.timeline().add(context.events().nowMs(), target.map(Machine::number).orElse(Timeline.CLUSTER), type.isFault() ? Timeline.Kind.FAULT : Timeline.Kind.ACTION, action::text);
+        Optional<Machine> target =
+                type.argumentNames().contains("member") ? find(action.argument(0)) : Optional.empty();
+        context.timeline()
+                .add(
+                        context.events().nowMs(),
+                        target.map(Machine::number).orElse(Timeline.CLUSTER),
+                        type.isFault() ? Timeline.Kind.FAULT : Timeline.Kind.ACTION,
+                        action::text);
         if (type == ActionType.CRASH || type == ActionType.STOP) {
             clients.beforeMemberLeaves();
         }
@@ -110,22 +131,27 @@ public final class SimulatedCluster {
             case POWER_CUT -> machines.forEach(machine -> machine.crashFor(action.argument(0)));
             case CUT_LINK -> context.network().setCut((int) action.argument(0), (int) action.argument(1), true);
             case RECONNECT -> context.network().reconnectAll();
-            default -> target.ifPresent(machine -> {
-                if (type.isFault()) {
-                    injectFault(action, machine);
-                } else if (machine.acceptsCalls()) {
-                    sendRequest(action, machine);
-                }
-            });
+            default ->
+                target.ifPresent(machine -> {
+                    if (type.isFault()) {
+                        injectFault(action, machine);
+                    } else if (machine.acceptsCalls()) {
+                        sendRequest(action, machine);
+                    }
+                });
         }
     }
 
     private Optional<Machine> find(long number) {
-        return number == ScenarioAction.LEADER ? leader() : machines.stream().filter(machine -> machine.number() == number).findFirst();
+        return number == ScenarioAction.LEADER
+                ? leader()
+                : machines.stream()
+                        .filter(machine -> machine.number() == number)
+                        .findFirst();
     }
 
     private void injectFault(ScenarioAction action, Machine machine) {
-        long first = action.argument(1);
+        long first = action.argument(action.arguments().size() > 1 ? 1 : 0);
         switch (action.type()) {
             case CRASH -> machine.crashFor(first);
             case CRASH_DURING_STEP -> machine.crashDuringStep(first, action.argument(2));
@@ -138,7 +164,9 @@ public final class SimulatedCluster {
             case HANG_DISK -> machine.hangDisk(first);
             case FILL_DISK -> machine.fillDisk(first);
             case FAIL_FORCE -> machine.failForce(first);
-            case FLIP_BIT -> flip(machine, first);
+            case FLIP_BIT -> ifTolerable(machine, () -> machine.flipBit(first));
+            case DAMAGE_DATABASE -> ifTolerable(machine, machine::damageDatabase);
+            case WIPE -> ifTolerable(machine, () -> machine.wipe(first, action.argument(2)));
             default -> throw new IllegalArgumentException(action.type() + " is not a fault of a machine");
         }
     }
@@ -158,22 +186,41 @@ public final class SimulatedCluster {
         }
     }
 
-    /** A corrupted member may never start again, so the others must have a majority without it. */
-    private void flip(Machine machine, long bit) {
-        boolean isTolerable = config.members().voterCount() >= 3
-                && machines.size() == config.members().voterCount()
-                && machines.stream().noneMatch(other -> other != machine && other.hasFlipped());
-        if (isTolerable) {
-            machine.flipBit(bit);
+    /**
+     * Only a minority loses data, and only if the others have met it before. A run either loses data or changes the
+     * membership, because a change can take the majority away.
+     */
+    private void ifTolerable(Machine machine, Runnable loss) {
+        Map<Machine, ClusterMember> members = members();
+        ClusterMember victim = members.get(machine);
+        List<Machine> voters = members.keySet().stream()
+                .filter(each -> !Objects.requireNonNull(members.get(each)).isLearner())
+                .toList();
+        long intactCount = voters.stream()
+                .filter(other -> other != machine && !other.hasLostData())
+                .count();
+        boolean isKnown = victim != null
+                && members.keySet().stream()
+                        .allMatch(other -> other == machine || other.hasLostData() || other.hasMet(victim.memberId()));
+        if (isKnown && !isChangingMembers && 2 * intactCount > members.size()) {
+            hasLostData = true;
+            loss.run();
         }
     }
 
     private void sendRequest(ScenarioAction action, Machine machine) {
+        if (action.type().changesMembers() && hasLostData) {
+            return;
+        }
+        isChangingMembers |= action.type().changesMembers();
         if (action.type() != ActionType.ADD_LEARNER && action.type() != ActionType.ADD_VOTER) {
             clients.perform(action, machine);
-        } else if (members().size() < MEMBER_COUNT_MAX && machines.size() < config.members().voterCount() + SimulationConfig.JOINER_COUNT_MAX) {
+        } else if (members().size() < MEMBER_COUNT_MAX
+                && machines.size() < config.members().voterCount() + SimulationConfig.JOINER_COUNT_MAX) {
             int number = machines.size() + 1;
-            Machine joiner = addMachine(() -> Optional.of(members().keySet().stream().map(Machine::number).toList()).filter(numbers -> numbers.contains(number)));
+            Machine joiner = addMachine(() -> Optional.of(
+                            members().keySet().stream().map(Machine::number).toList())
+                    .filter(numbers -> numbers.contains(number)));
             clients.addMember(machine, joiner.peerUrl(), action.type() == ActionType.ADD_LEARNER);
         }
     }

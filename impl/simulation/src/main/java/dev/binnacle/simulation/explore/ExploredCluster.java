@@ -39,8 +39,7 @@ final class ExploredCluster {
     ExploredCluster(ExplorationBounds bounds) {
         this.bounds = bounds;
         this.invariants = new InvariantChecker(
-                id -> id <= members.size() ? members.get((int) id - 1) : null,
-                CheckedInvariants.PROPERTIES);
+                id -> id <= members.size() ? members.get((int) id - 1) : null, CheckedInvariants.PROPERTIES);
         List<Long> voters =
                 LongStream.rangeClosed(1, bounds.memberCount()).boxed().toList();
         Membership membership = new Membership(voters, List.of());

@@ -32,7 +32,7 @@ public final class InvariantChecker {
     private record VoterTerm(long voterId, long term) {}
 
     private final LongFunction<? extends @Nullable MemberView> members;
-    
+
     private final Map<Long, Long> leaderByTerm = new HashMap<>();
     private final Map<EntryId, KnownEntry> knownEntries = new HashMap<>();
     private final Map<VoterTerm, Long> votes = new HashMap<>();
@@ -41,10 +41,10 @@ public final class InvariantChecker {
     private final TreeMap<Long, Long> committedThroughByTerm = new TreeMap<>(); // by leaders; the values increase
     private final Map<Long, Long> digestByIndex = new HashMap<>();
     private final Map<String, String> stateByPosition = new HashMap<>();
-    
+
     private final Map<Long, Membership> membershipByIndex = new HashMap<>();
     private final Map<Long, Long> chosenCountAtRead = new HashMap<>();
-    
+
     private final CheckedInvariants checked;
     private final RaftInvariant raftInvariant = new RaftInvariant();
     private long servedReadCount;
@@ -56,12 +56,10 @@ public final class InvariantChecker {
     /**
      * @param leaseListener called for each lease when the cluster ends it
      */
-    public InvariantChecker(
-            LongFunction<? extends @Nullable MemberView> members,
-            
-            CheckedInvariants checked) {
+    public InvariantChecker(LongFunction<? extends @Nullable MemberView> members, CheckedInvariants checked) {
+
         this.members = members;
-        
+
         this.checked = checked;
     }
 
@@ -110,7 +108,7 @@ public final class InvariantChecker {
             return; // already served, or requested before a crash of the member
         }
         servedReadCount++;
-        
+
         if (serve.index() < chosenThen) {
             reportViolation(
                     "ReadsLinearizable",
@@ -119,23 +117,19 @@ public final class InvariantChecker {
         }
     }
 
-
-
-
-
     public void onReadFailed(long readId) {
         chosenCountAtRead.remove(readId);
     }
 
     // ---- logs ----
 
-/** The entries with which every founding member starts count as committed in term 1, which has no leader. */
-public void onFounded(List<Entry> entries) {
-    chosen.addAll(entries);
-    chosenCountByTerm.put(1L, chosenCount());
-    onCommitted(1, chosenCount());
-    raftInvariant.onFounded(entries.size());
-}
+    /** The entries with which every founding member starts count as committed in term 1, which has no leader. */
+    public void onFounded(List<Entry> entries) {
+        chosen.addAll(entries);
+        chosenCountByTerm.put(1L, chosenCount());
+        onCommitted(1, chosenCount());
+        raftInvariant.onFounded(entries.size());
+    }
 
     public void onStart(MemberView member) {
         checkConjuncts(member);
@@ -146,8 +140,6 @@ public void onFounded(List<Entry> entries) {
         addToHash(member.id(), 1);
         checkProof(member, member.status());
     }
-
-
 
     public void onCrash(MemberView member) {
         raftInvariant.onDown(member);
@@ -400,9 +392,12 @@ public void onFounded(List<Entry> entries) {
     /** StateMachineSafety: members at the same index have the same state, also according to etcd's HashKV. */
     public void onState(MemberView member, StateSummary stateMachine) {
         String at = "index " + stateMachine.index();
-        
+
         checkSameState(member, at, stateMachine.state());
-        checkSameState(member, at + " without revisions up to " + stateMachine.compactRevision(), "hash " + stateMachine.hash());
+        checkSameState(
+                member,
+                at + " without revisions up to " + stateMachine.compactRevision(),
+                "hash " + stateMachine.hash());
     }
 
     private void checkSameState(MemberView member, String at, String state) {
@@ -415,8 +410,6 @@ public void onFounded(List<Entry> entries) {
         addToHash(member.id(), state.hashCode());
     }
 
-
-
     /** All members have the same membership at every index. */
     public void onMembershipChanged(MemberView member, Output.MembershipChanged changed) {
         Membership known = membershipByIndex.putIfAbsent(changed.index(), changed.membership());
@@ -426,7 +419,7 @@ public void onFounded(List<Entry> entries) {
     }
 
     /** Does nothing if the properties are not checked in this run. */
-public void reportViolation(String property, String detail) {
+    public void reportViolation(String property, String detail) {
         if (checked.includesProperties()) {
             throw new InvariantViolation(property, detail);
         }

@@ -90,9 +90,9 @@ final class RaftInvariant {
     private final Map<Integer, Log> leaderLogs = new TreeMap<>();
     private final TreeMap<Integer, Integer> chosen = new TreeMap<>(Map.of(0, FIRST_ENTRY));
 
-private final Map<Long, Integer> serverNumbers = new HashMap<>();
-private int foundingIndex;
-private int foundingTerm;
+    private final Map<Long, Integer> serverNumbers = new HashMap<>();
+    private int foundingIndex;
+    private int foundingTerm;
 
     RaftInvariant() {
         monitor.add("chosen", 0, FIRST_ENTRY);
@@ -107,7 +107,7 @@ private int foundingTerm;
 
     private MemberFacts member(MemberView view) {
         return members.computeIfAbsent(view.id(), id -> {
-MemberFacts member = new MemberFacts(serverOf(id));
+            MemberFacts member = new MemberFacts(serverOf(id));
             monitor.add("term", member.id, 0);
             monitor.add("diskTerm", member.id, 0);
             monitor.add("ack", 0, member.id, 0);
@@ -120,27 +120,27 @@ MemberFacts member = new MemberFacts(serverOf(id));
         });
     }
 
-/** The model starts with one entry of term 0 that has the first configuration. It stands for the founding entries. */
-void onFounded(int entryCount) {
-    foundingIndex = entryCount;
-    foundingTerm = 1;
-}
+    /** The model starts with one entry of term 0 that has the first configuration. It stands for the founding entries. */
+    void onFounded(int entryCount) {
+        foundingIndex = entryCount;
+        foundingTerm = 1;
+    }
 
-private int indexOf(long index) {
-    return (int) Math.max(0, index - foundingIndex);
-}
+    private int indexOf(long index) {
+        return (int) Math.max(0, index - foundingIndex);
+    }
 
-private int termOf(long term) {
-    return (int) Math.max(0, term - foundingTerm);
-}
+    private int termOf(long term) {
+        return (int) Math.max(0, term - foundingTerm);
+    }
 
-private int serverOf(long id) {
-    return serverNumbers.computeIfAbsent(id, unknown -> serverNumbers.size() + 1);
-}
+    private int serverOf(long id) {
+        return serverNumbers.computeIfAbsent(id, unknown -> serverNumbers.size() + 1);
+    }
 
-private HardState inModel(HardState state) {
-    return new HardState(termOf(state.term()), state.votedFor(), indexOf(state.commitIndex()));
-}
+    private HardState inModel(HardState state) {
+        return new HardState(termOf(state.term()), state.votedFor(), indexOf(state.commitIndex()));
+    }
 
     // ---- events
 
@@ -206,11 +206,19 @@ private HardState inModel(HardState state) {
         update(
                 member,
                 member.diskLog,
-                indexOf(contents.base().index()), indexOf(contents.lastIndex()), index -> contents.entries().get(index + foundingIndex - (int) contents.base().index() - 1));
+                indexOf(contents.base().index()),
+                indexOf(contents.lastIndex()),
+                index -> contents.entries()
+                        .get(index + foundingIndex - (int) contents.base().index() - 1));
     }
 
     private void updateLog(MemberFacts member, ReferenceLog log) {
-        update(member, member.log, indexOf(log.baseIndex()), indexOf(log.lastIndex()), index -> log.entryAt(index + foundingIndex));
+        update(
+                member,
+                member.log,
+                indexOf(log.baseIndex()),
+                indexOf(log.lastIndex()),
+                index -> log.entryAt(index + foundingIndex));
     }
 
     private interface EntryReader {

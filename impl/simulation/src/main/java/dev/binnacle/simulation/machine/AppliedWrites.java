@@ -1,7 +1,8 @@
 package dev.binnacle.simulation.machine;
 
-import java.util.List;
 import dev.binnacle.store.MvccKeyValue;
+import java.util.List;
+
 /**
  * What one log entry has written into a database.
  *

@@ -1,6 +1,7 @@
 package dev.binnacle.simulation.machine;
 
 import io.grpc.Status;
+
 /** A gRPC call as its client sees it. */
 public interface ClientCall<Q> {
     void send(Q request);

@@ -1,7 +1,8 @@
 package dev.binnacle.simulation.machine;
 
-import org.jspecify.annotations.Nullable;
 import java.util.PriorityQueue;
+import org.jspecify.annotations.Nullable;
+
 /** Virtual time and the events to come. Events of the same time run in the order in which they were scheduled. */
 public final class EventQueue {
     static final long NS_PER_MS = 1_000_000;

@@ -1,24 +1,26 @@
 package dev.binnacle.simulation.machine;
 
-import java.util.ArrayList;
-import dev.binnacle.simulation.invariant.InvariantViolation;
-import java.util.List;
-import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.node.Member;
+import dev.binnacle.node.Termination;
 import dev.binnacle.node.config.MemberConfig;
-import io.grpc.MethodDescriptor;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
+import dev.binnacle.node.config.StartException;
+import dev.binnacle.raft.Message;
 import dev.binnacle.raft.RaftStatus;
+import dev.binnacle.simulation.invariant.InvariantViolation;
 import dev.binnacle.simulation.scenario.SimulationConfig;
 import dev.binnacle.simulation.scenario.SimulationRandom;
-import dev.binnacle.node.config.StartException;
-import java.util.function.Supplier;
-import dev.binnacle.node.Termination;
-import java.net.URI;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.wal.format.WalException;
+import io.grpc.MethodDescriptor;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /** A host with a disk and a clock that runs one member, and starts it again when it ends, as systemd does. */
 public final class Machine {
     /** Maximum deviation of a machine's clock from virtual time, in both directions. */
@@ -43,7 +45,7 @@ public final class Machine {
     private long hangingUntilMs;
     private long downUntilMs;
     private boolean hasDiskFault;
-    private boolean hasFlipped;
+    private boolean hasEverLostData;
     private boolean isRetired;
 
     // of the running process
@@ -56,7 +58,12 @@ public final class Machine {
     private boolean isLosingPower;
 
     /** @param initialCluster the machines for {@code --initial-cluster}; empty while this one has not been added */
-    public Machine(int number, SimulationConfig config, SimulationContext context, SimulationRandom random, Supplier<Optional<List<Integer>>> initialCluster) {
+    public Machine(
+            int number,
+            SimulationConfig config,
+            SimulationContext context,
+            SimulationRandom random,
+            Supplier<Optional<List<Integer>>> initialCluster) {
         this.number = number;
         this.context = context;
         this.random = random;
@@ -86,7 +93,8 @@ public final class Machine {
         SimulatedProcess started = new SimulatedProcess(this, config, random.split());
         process = started;
         member = Member.start(config, started, new Member.Listener() {});
-        var unused = member.termination().thenAccept(reason -> context.events().schedule(0, () -> onExit(started, reason)));
+        var unused =
+                member.termination().thenAccept(reason -> context.events().schedule(0, () -> onExit(started, reason)));
     }
 
     private void onExit(SimulatedProcess ended, Termination reason) {
@@ -100,18 +108,24 @@ public final class Machine {
             return;
         }
         if (cause != null && !isExplained(cause)) {
-            context.events().fail(reason.isBug() ? cause : new InvariantViolation("NoNeedlessExit", "m" + number + ": " + reason.reason()));
+            context.events()
+                    .fail(
+                            reason.isBug()
+                                    ? cause
+                                    : new InvariantViolation("NoNeedlessExit", "m" + number + ": " + reason.reason()));
         }
-        isRetired = cause instanceof LogDamagedException || reason.reason().contains("was removed");
+        isRetired = reason.reason().contains("was removed");
         endProcess(false, cause == null ? downMs : RESTART_MS);
     }
 
     private boolean isExplained(Throwable cause) {
-        if (cause instanceof WalException failure) {
-            return failure.reason() == WalException.Reason.DAMAGED ? hasFlipped : hasDiskFault;
+        if (cause instanceof WalException || cause.getCause() instanceof IOException) {
+            return hasDiskFault;
         }
         // The cluster of a new member may be unreachable, or have other members by now.
-        return !isFounder && cause instanceof StartException && !String.valueOf(cause.getMessage()).contains("inconsistency");
+        return !isFounder
+                && cause instanceof StartException
+                && !String.valueOf(cause.getMessage()).contains("inconsistency");
     }
 
     private void endProcess(boolean isPowerLost, long durationMs) {
@@ -139,7 +153,9 @@ public final class Machine {
     private void cutPowerSoon() {
         if (!isLosingPower) {
             isLosingPower = true;
-            dataDir.logFiles().cutPowerAfter(random.between(0, random.nextBoolean(0.5) ? OPERATIONS_PER_FORCE : OPERATIONS_PER_BATCH_MAX));
+            dataDir.logFiles()
+                    .cutPowerAfter(random.between(
+                            0, random.nextBoolean(0.5) ? OPERATIONS_PER_FORCE : OPERATIONS_PER_BATCH_MAX));
         }
     }
 
@@ -210,7 +226,53 @@ public final class Machine {
 
     /** Flips a bit of confirmed data in the log. The member detects it, or it has no effect. */
     public void flipBit(long bit) {
-        hasFlipped |= dataDir.logFiles().flipBit(bit);
+        hasEverLostData = true;
+        dataDir.flipBit(bit);
+    }
+
+    /** A file of the database is damaged, while the member may run. */
+    public void damageDatabase() {
+        hasEverLostData = true;
+        dataDir.damageDatabase();
+    }
+
+    /**
+     * The machine crashes and returns without files.
+     *
+     * @param what 0 for all, 1 for the log, 2 for the database, 3 for the record of the data dir; 4 damages that record
+     */
+    public void wipe(long what, long durationMs) {
+        crashFor(durationMs);
+        hasEverLostData = true;
+        if (what <= 1) {
+            dataDir.wipeLog();
+        }
+        if (what == 0 || what == 2) {
+            dataDir.wipeDatabase();
+        }
+        if (what == 0 || what >= 3) {
+            dataDir.loseRecord(what != 4);
+        }
+    }
+
+    /** NoFalseAlarm: a member gives up its files only if it has lost data. */
+    void requireLoss() {
+        if (!hasEverLostData) {
+            context.events()
+                    .fail(new InvariantViolation(
+                            "NoFalseAlarm", "m" + number + " sets its files aside although they are intact"));
+        }
+    }
+
+    /** NoForgottenServer: a server that may have forgotten exchanges no message with one that has not. */
+    void requireNoForgottenServer(Machine receiver, Message message) {
+        if (dataDir.server().isForgetful() && receiver.dataDir.server().isUp()) {
+            context.events()
+                    .fail(new InvariantViolation(
+                            "NoForgottenServer",
+                            "m" + number + " has lost its data, and m" + receiver.number + " gets its message: "
+                                    + MessageText.of(message)));
+        }
     }
 
     public void jumpClock(long aheadMs) {
@@ -294,11 +356,27 @@ public final class Machine {
 
     /** Whether the member serves, and no fault of this machine hinders it or is about to. */
     public boolean isHealthy() {
-        return acceptsCalls() && !isPaused() && !isDiskHanging() && !hasDiskFault && !hasFlipped && outputsUntilCrash + forcesUntilCrash == 0 && !flags.hasSmallQueues();
+        return acceptsCalls()
+                && !isPaused()
+                && !isDiskHanging()
+                && !hasDiskFault
+                && !hasLostData()
+                && outputsUntilCrash + forcesUntilCrash == 0
+                && !flags.hasSmallQueues();
     }
 
-    public boolean hasFlipped() {
-        return hasFlipped;
+    /** Whether data was lost that the member has not replaced. It need not have noticed. */
+    public boolean hasLostData() {
+        return dataDir.hasLostData();
+    }
+
+    /** Whether it has had contact with that member, and remembers. */
+    public boolean hasMet(long memberId) {
+        return dataDir.hasMet(memberId);
+    }
+
+    boolean isLosingPower() {
+        return isLosingPower;
     }
 
     public boolean isRetired() {
@@ -325,27 +403,27 @@ public final class Machine {
         context.timeline().add(context.events().nowMs(), number, Timeline.Kind.FAULT, () -> text);
     }
 
-SimulationContext context() {
-return context;
-}
+    SimulationContext context() {
+        return context;
+    }
 
-SimulatedDataDir dataDir() {
-return dataDir;
-}
+    SimulatedDataDir dataDir() {
+        return dataDir;
+    }
 
-MemberFlags flags() {
-return flags;
-}
+    MemberFlags flags() {
+        return flags;
+    }
 
-SimulationConfig.DiskSettings diskSettings() {
-return diskSettings;
-}
+    SimulationConfig.DiskSettings diskSettings() {
+        return diskSettings;
+    }
 
-int clockPercent() {
-return clockPercent;
-}
+    int clockPercent() {
+        return clockPercent;
+    }
 
-long clockJumpMs() {
-return clockJumpMs;
-}
+    long clockJumpMs() {
+        return clockJumpMs;
+    }
 }

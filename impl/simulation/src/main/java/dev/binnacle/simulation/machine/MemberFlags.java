@@ -1,20 +1,21 @@
 package dev.binnacle.simulation.machine;
 
-import java.util.stream.Collectors;
 import dev.binnacle.node.config.ConfigException;
 import dev.binnacle.node.config.ConfigLoader;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.consensus.MemoryLimits;
 import dev.binnacle.raft.RaftConfig;
 import dev.binnacle.simulation.scenario.SimulationConfig;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import java.net.URI;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
 /** The flags and memory limits of one member. Those that need not be equal in a cluster may differ, by the seed. */
 final class MemberFlags {
-    
+
     private static final int HEARTBEATS_PER_ELECTION_MIN = 5;
     private static final long HEAP_BYTES = 64L << 20;
 
@@ -33,7 +34,11 @@ final class MemberFlags {
         set("listen-client-urls", clientUrl);
         set("advertise-client-urls", clientUrl);
         set("election-timeout", electionMs);
-        set("heartbeat-interval", Math.min(2 * settings.timing().heartbeatTicks() * SimulationConfig.TICK_MS, electionMs / HEARTBEATS_PER_ELECTION_MIN));
+        set(
+                "heartbeat-interval",
+                Math.min(
+                        2 * settings.timing().heartbeatTicks() * SimulationConfig.TICK_MS,
+                        electionMs / HEARTBEATS_PER_ELECTION_MIN));
         set("pre-vote", settings.usesPreVote());
         set("strict-reconfig-check", false);
         set("max-learners", 3);
@@ -86,7 +91,11 @@ final class MemberFlags {
 
     /** @param initialCluster the numbers of the members in {@code --initial-cluster} */
     MemberConfig config(List<Integer> initialCluster, boolean joinsExisting) {
-        set("initial-cluster", initialCluster.stream().map(each -> nameOf(each) + "=" + peerUrlOf(each)).collect(Collectors.joining(",")));
+        set(
+                "initial-cluster",
+                initialCluster.stream()
+                        .map(each -> nameOf(each) + "=" + peerUrlOf(each))
+                        .collect(Collectors.joining(",")));
         set("initial-cluster-state", joinsExisting ? "existing" : "new");
         try {
             return ConfigLoader.load(flags, Map.of()).config();
@@ -100,13 +109,16 @@ final class MemberFlags {
     }
 
     MemoryLimits memoryLimits() {
-        return MemoryLimits.ofHeap(HEAP_BYTES).withQueues(queuedCountMax, pendingSizeBytesMax);
+        return MemoryLimits.ofHeap(HEAP_BYTES)
+                .withQueues(new MemoryLimits.QueueLimits(queuedCountMax, pendingSizeBytesMax));
     }
 
     /** No flag makes batches, windows and the spread of timeouts as small as the rare cases of Raft need them. */
     RaftConfig adjust(RaftConfig config) {
         RaftConfig.Timing timing = config.timing();
-        int spreadTicks = timing.electionTicks() * settings.timing().electionSpreadTicks() / settings.timing().electionTicks();
+        int spreadTicks = timing.electionTicks()
+                * settings.timing().electionSpreadTicks()
+                / settings.timing().electionTicks();
         return new RaftConfig(
                 config.memberId(),
                 config.seed(),

@@ -1,6 +1,7 @@
 package dev.binnacle.simulation.machine;
 
 import dev.binnacle.raft.Message;
+
 /** A Raft message in a few words, for the timeline. */
 final class MessageText {
     private MessageText() {}
@@ -11,7 +12,9 @@ final class MessageText {
 
     private static String detailOf(Message message) {
         if (message instanceof Message.AppendRequest request) {
-            String entries = request.entries().isEmpty() ? "heartbeat at " : request.entries().size() + " entries after ";
+            String entries = request.entries().isEmpty()
+                    ? "heartbeat at "
+                    : request.entries().size() + " entries after ";
             return entries + request.previousIndex() + ", commit " + request.commitIndex();
         } else if (message instanceof Message.AppendReply reply) {
             return (reply.isAccepted() ? "acknowledges " : "rejects ") + reply.index();

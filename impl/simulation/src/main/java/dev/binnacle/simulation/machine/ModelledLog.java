@@ -1,25 +1,26 @@
 package dev.binnacle.simulation.machine;
 
-import java.util.ArrayList;
-import java.util.function.BooleanSupplier;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.HardState;
-import java.io.IOException;
-import dev.binnacle.wal.log.IdentityFile;
-import dev.binnacle.simulation.invariant.InvariantViolation;
-import java.util.List;
-import dev.binnacle.simulation.invariant.LogContents;
 import dev.binnacle.raft.Membership;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import dev.binnacle.wal.log.PlainFileLog;
-import dev.binnacle.wal.log.RecoveredLog;
 import dev.binnacle.raft.SnapshotMeta;
-import java.util.function.UnaryOperator;
-import dev.binnacle.wal.log.WalConfig;
+import dev.binnacle.simulation.invariant.InvariantViolation;
+import dev.binnacle.simulation.invariant.LogContents;
 import dev.binnacle.wal.format.WalException;
 import dev.binnacle.wal.format.WalIdentity;
+import dev.binnacle.wal.log.IdentityFile;
+import dev.binnacle.wal.log.PlainFileLog;
+import dev.binnacle.wal.log.RecoveredLog;
+import dev.binnacle.wal.log.WalConfig;
 import dev.binnacle.wal.log.WriteAheadLog;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The production log on simulated files, with a model of the contents that it has confirmed. After a crash the log must
  * have one of the states that it went through, and none older than the last confirmed one.
@@ -60,7 +61,8 @@ final class ModelledLog {
         RecoveredLog recovered = log.recovered();
         LogContents found = new LogContents(recovered.hardState(), recovered.snapshot(), recovered.entries());
         if (!isPossible(found)) {
-            throw new InvariantViolation("LogKept", "after a crash the log holds " + found + ", confirmed was " + confirmed);
+            throw new InvariantViolation(
+                    "LogKept", "after a crash the log holds " + found + ", confirmed was " + confirmed);
         }
         unconfirmed.clear();
         confirmed = found; // every later start must find at least this
@@ -102,8 +104,10 @@ final class ModelledLog {
         public void append(@Nullable HardState hardState, List<Entry> entries) {
             requireUsable();
             if (hardState != null && !entries.isEmpty()) {
-                long commitIndex = Math.min(hardState.commitIndex(), entries.get(0).index() - 1);
-                unconfirmed.add(contents -> contents.with(new HardState(hardState.term(), hardState.votedFor(), commitIndex)));
+                long commitIndex =
+                        Math.min(hardState.commitIndex(), entries.get(0).index() - 1);
+                unconfirmed.add(
+                        contents -> contents.with(new HardState(hardState.term(), hardState.votedFor(), commitIndex)));
             }
             entries.forEach(entry -> unconfirmed.add(contents -> contents.with(List.of(entry))));
             if (hardState != null) {

@@ -1,28 +1,30 @@
 package dev.binnacle.simulation.machine;
 
 import dev.binnacle.raft.Consensus;
-import java.util.function.Consumer;
 import dev.binnacle.raft.Input;
-import dev.binnacle.simulation.invariant.InvariantChecker;
-import dev.binnacle.simulation.invariant.InvariantViolation;
-import java.util.List;
-import dev.binnacle.simulation.invariant.LogContents;
-import dev.binnacle.simulation.invariant.MemberView;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import dev.binnacle.raft.Output;
 import dev.binnacle.raft.RaftConfig;
-import dev.binnacle.raft.core.RaftCore;
 import dev.binnacle.raft.RaftStatus;
-import dev.binnacle.wal.log.RecoveredLog;
-import dev.binnacle.simulation.invariant.ReferenceLog;
+import dev.binnacle.raft.core.RaftCore;
 import dev.binnacle.raft.trace.TracedConsensus;
+import dev.binnacle.simulation.invariant.InvariantChecker;
+import dev.binnacle.simulation.invariant.InvariantViolation;
+import dev.binnacle.simulation.invariant.LogContents;
+import dev.binnacle.simulation.invariant.MemberView;
+import dev.binnacle.simulation.invariant.ReferenceLog;
+import dev.binnacle.wal.log.RecoveredLog;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
 /** The Raft server of one data dir. It wraps the production core, and shows each of its steps to the invariants. */
 final class ObservedServer implements MemberView {
     private final SimulationContext context;
     private final InvariantChecker invariants;
     private final ModelledLog log;
     private long id;
+    private boolean isForgetful;
     private @Nullable Consensus core;
     private ReferenceLog referenceLog;
     /** While a snapshot is restored, the log before it: for the model, disk and core take the snapshot in one step. */
@@ -42,9 +44,13 @@ final class ObservedServer implements MemberView {
         Consumer<String> lines = context.traceLines();
         Consensus started = lines == null
                 ? RaftCore.start(config, recovered.hardState(), recovered.snapshot(), recovered.entries(), appliedIndex)
-                : TracedConsensus.start(config, recovered.hardState(), recovered.snapshot(), recovered.entries(), appliedIndex, lines);
+                : TracedConsensus.start(
+                        config, recovered.hardState(), recovered.snapshot(), recovered.entries(), appliedIndex, lines);
+        isForgetful = !context.state().register(this, process.machine().number(), recovered);
+        if (isForgetful) {
+            return started;
+        }
         core = started;
-        context.state().register(this, process.machine().number(), recovered);
         context.events().check(() -> invariants.onStart(this));
         return new Consensus() {
             @Override
@@ -69,11 +75,17 @@ final class ObservedServer implements MemberView {
         }
     }
 
+    /** Whether it runs under the id of a server whose data is lost. No other server may hear it. */
+    boolean isForgetful() {
+        return isForgetful;
+    }
+
     boolean isUp() {
         return core != null;
     }
 
-    private void observeStep(SimulatedProcess process, Consensus running, Input input, Consumer<? super Output> outputs) {
+    private void observeStep(
+            SimulatedProcess process, Consensus running, Input input, Consumer<? super Output> outputs) {
         invariants.setTime(context.events().nowMs());
         if (input instanceof Input.ReadRequested read) {
             invariants.onReadRequested(readKey(read.readId()));
@@ -120,8 +132,10 @@ final class ObservedServer implements MemberView {
         } else if (output instanceof Output.RestoreSnapshot) {
             beforeRestore = log.confirmed();
         } else if (output instanceof Output.LogLost lost) {
-            throw new InvariantViolation("NoFalseAlarm", "member " + id + " was informed that entries " + (lost.lastIndex() + 1)
-                    + " to " + lost.ackedIndex() + " are lost, but its disk has all confirmed data");
+            throw new InvariantViolation(
+                    "NoFalseAlarm",
+                    "member " + id + " was informed that entries " + (lost.lastIndex() + 1) + " to " + lost.ackedIndex()
+                            + " are lost, but its disk has all confirmed data");
         }
     }
 
@@ -143,7 +157,9 @@ final class ObservedServer implements MemberView {
     @Override
     public LogContents durableLog() {
         LogContents confirmed = log.confirmed();
-        return beforeRestore != null && confirmed.base().index() > referenceLog.baseIndex() && confirmed.entries().isEmpty()
+        return beforeRestore != null
+                        && confirmed.base().index() > referenceLog.baseIndex()
+                        && confirmed.entries().isEmpty()
                 ? beforeRestore.with(confirmed.hardState())
                 : confirmed;
     }

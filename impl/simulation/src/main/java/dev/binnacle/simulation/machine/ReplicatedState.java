@@ -1,28 +1,30 @@
 package dev.binnacle.simulation.machine;
 
-import java.util.ArrayList;
-import dev.binnacle.simulation.invariant.CheckedInvariants;
-import dev.binnacle.store.ClusterMember;
-import dev.binnacle.store.command.Command;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.binnacle.node.storage.StoreObserver;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
-import java.util.HashMap;
+import dev.binnacle.simulation.invariant.CheckedInvariants;
 import dev.binnacle.simulation.invariant.InvariantChecker;
-import java.util.List;
-import java.util.function.LongConsumer;
-import java.util.Map;
+import dev.binnacle.simulation.invariant.StateSummary;
+import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.MvccKeyValue;
-import dev.binnacle.wal.log.RecoveredLog;
 import dev.binnacle.store.Result;
+import dev.binnacle.store.StoreResponse;
+import dev.binnacle.store.command.Command;
+import dev.binnacle.store.mvcc.View;
+import dev.binnacle.wal.log.RecoveredLog;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import dev.binnacle.simulation.invariant.StateSummary;
-import dev.binnacle.node.storage.StoreObserver;
-import dev.binnacle.store.StoreResponse;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import dev.binnacle.store.mvcc.View;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.function.LongConsumer;
+
 /**
  * What the cluster has committed and applied, as no client can know it: each entry counts when the first member applies
  * it. The invariants and the checks of the clients compare with this.
@@ -71,29 +73,34 @@ public final class ReplicatedState {
         return members;
     }
 
-/** The number of the machine of a Raft server. Any other number stays as it is. */
-public long numberOf(long serverId) {
-    return machineNumbers.getOrDefault(serverId, serverId);
-}
+    /** The number of the machine of a Raft server. Any other number stays as it is. */
+    public long numberOf(long serverId) {
+        return machineNumbers.getOrDefault(serverId, serverId);
+    }
 
-public long appliedIndex() {
-    return appliedIndex;
-}
+    public long appliedIndex() {
+        return appliedIndex;
+    }
 
     public void onLeaseEnd(LongConsumer listener) {
         leaseListener = listener;
     }
 
-    void register(ObservedServer server, int machineNumber, RecoveredLog log) {
+    /** Returns false if the id of the server belongs to another data dir. */
+    boolean register(ObservedServer server, int machineNumber, RecoveredLog log) {
         if (servers.isEmpty()) {
             invariants.onFounded(log.entries());
         }
-        servers.put(server.id(), server);
         machineNumbers.put(server.id(), (long) machineNumber);
+        return servers.computeIfAbsent(server.id(), id -> server) == server;
     }
 
     void onApplied(ObservedServer server, AppliedWrites writes) {
-        invariants.onApplied(server, new Entry(writes.index(), writes.term(), EntryKind.NOOP, new byte[0]), writes.digest());
+        if (server.isForgetful()) {
+            return;
+        }
+        invariants.onApplied(
+                server, new Entry(writes.index(), writes.term(), EntryKind.NOOP, new byte[0]), writes.digest());
         if (writes.index() > appliedIndex) {
             appliedIndex = writes.index();
             for (MvccKeyValue record : writes.records()) {
@@ -130,6 +137,9 @@ public long appliedIndex() {
 
             @Override
             public void published(View view, long appliedTerm) {
+                if (server.isForgetful()) {
+                    return;
+                }
                 process.machine().setView(view);
                 if (view.appliedIndex() > membersIndex) {
                     membersIndex = view.appliedIndex();
@@ -149,8 +159,12 @@ public long appliedIndex() {
 
     private static StateSummary stateOf(View view) {
         String state = "revision " + view.revision() + ", compacted " + view.compactRevision() + ", leases "
-                + view.leases().stream().map(lease -> lease.leaseId() + ":" + lease.keys().size()).sorted().toList()
-                + ", auth revision " + view.authState().revision() + ", members " + view.members().size();
+                + view.leases().stream()
+                        .map(lease -> lease.leaseId() + ":" + lease.keys().size())
+                        .sorted()
+                        .toList()
+                + ", auth revision " + view.authState().revision() + ", members "
+                + view.members().size();
         View.HashKv hash = view.hashKv(0);
         return new StateSummary(view.appliedIndex(), state, hash.compactRevision(), hash.hash());
     }

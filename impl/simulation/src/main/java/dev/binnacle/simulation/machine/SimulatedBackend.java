@@ -1,24 +1,25 @@
 package dev.binnacle.simulation.machine;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import dev.binnacle.backend.BackendException;
-import java.nio.ByteBuffer;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import dev.binnacle.backend.CopyStream;
 import dev.binnacle.backend.DurableBackend;
-import java.io.IOException;
-import java.util.List;
-import java.util.function.LongConsumer;
-import dev.binnacle.store.storage.MemoryBackend;
-import dev.binnacle.store.MvccKeyValue;
-import org.jspecify.annotations.Nullable;
 import dev.binnacle.backend.ReceivedSnapshot;
-import dev.binnacle.store.storage.StorageBackend.Size;
 import dev.binnacle.backend.SnapshotReceiver;
+import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.storage.MemoryBackend;
+import dev.binnacle.store.storage.StorageBackend.Size;
 import dev.binnacle.store.storage.StorageBackend.Table;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
 /** Stands in for the native storage engine: a database in memory that becomes durable late, and can fail. */
 final class SimulatedBackend implements DurableBackend {
     private final SimulatedDatabase database;
@@ -53,11 +54,18 @@ final class SimulatedBackend implements DurableBackend {
         this(database, surroundings, new CompletableFuture<>());
     }
 
-    private SimulatedBackend(SimulatedDatabase database, Surroundings surroundings, CompletableFuture<BackendException> failure) {
+    private SimulatedBackend(
+            SimulatedDatabase database, Surroundings surroundings, CompletableFuture<BackendException> failure) {
         this.database = database;
         this.contents = database.contents();
         this.surroundings = surroundings;
         this.failure = failure;
+        // As the check in the background finds it.
+        database.onDamage(() -> surroundings.later(surroundings.nextFlushMs(), () -> {
+            if (!isClosed) {
+                failure.complete(SimulatedDatabase.damageReport());
+            }
+        }));
     }
 
     // ---- writes
@@ -101,7 +109,8 @@ final class SimulatedBackend implements DurableBackend {
         boolean isNewEntry = index > contents.appliedIndex();
         contents.markApplied(index, term);
         if (isNewEntry) {
-            surroundings.onApplied(new AppliedWrites(index, term, digest, List.copyOf(records), List.copyOf(endedLeases)));
+            surroundings.onApplied(
+                    new AppliedWrites(index, term, digest, List.copyOf(records), List.copyOf(endedLeases)));
         }
         digest = 0;
         records.clear();

@@ -1,17 +1,18 @@
 package dev.binnacle.simulation.machine;
 
-import java.util.ArrayDeque;
-import java.util.concurrent.atomic.AtomicLong;
+import dev.binnacle.etcd.http.SharedPortNegotiator;
+import dev.binnacle.etcd.rpc.ReceivedMessage;
 import io.grpc.Attributes;
-import java.util.function.Consumer;
-import java.util.Deque;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import dev.binnacle.etcd.rpc.ReceivedMessage;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
-import dev.binnacle.etcd.http.SharedPortNegotiator;
 import io.grpc.Status;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
 /** Both ends of a gRPC call, with the order of events and the flow control that the services rely on. */
 final class SimulatedCall<Q, R> extends ServerCall<ReceivedMessage<Q>, R> implements ClientCall<Q> {
     private static final Status DISCONNECTED = Status.UNAVAILABLE.withDescription("the connection was closed");
@@ -31,7 +32,13 @@ final class SimulatedCall<Q, R> extends ServerCall<ReceivedMessage<Q>, R> implem
     private boolean isEnded;
     private boolean isCancelled;
 
-    SimulatedCall(ServerMethodDefinition<ReceivedMessage<Q>, R> method, Caller caller, ClientCall.Listener<R> client, SimulatedExecutor loop, EventQueue events, Consumer<SimulatedCall<?, ?>> onEnd) {
+    SimulatedCall(
+            ServerMethodDefinition<ReceivedMessage<Q>, R> method,
+            Caller caller,
+            ClientCall.Listener<R> client,
+            SimulatedExecutor loop,
+            EventQueue events,
+            Consumer<SimulatedCall<?, ?>> onEnd) {
         this.method = method;
         this.client = client;
         this.loop = loop;
@@ -41,7 +48,10 @@ final class SimulatedCall<Q, R> extends ServerCall<ReceivedMessage<Q>, R> implem
                 .set(SharedPortNegotiator.EVENT_LOOP, loop)
                 .set(SharedPortNegotiator.CALL_RESET, error -> this::disconnect)
                 .set(SharedPortNegotiator.UNREAD_BYTES, new AtomicLong());
-        this.attributes = (caller.commonName().isEmpty() ? builder : builder.set(SharedPortNegotiator.COMMON_NAME, caller.commonName())).build();
+        this.attributes = (caller.commonName().isEmpty()
+                        ? builder
+                        : builder.set(SharedPortNegotiator.COMMON_NAME, caller.commonName()))
+                .build();
         if (!caller.token().isEmpty()) {
             headers.put(Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER), caller.token());
         }

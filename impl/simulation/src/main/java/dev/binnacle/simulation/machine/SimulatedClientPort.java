@@ -1,30 +1,31 @@
 package dev.binnacle.simulation.machine;
 
+import dev.binnacle.etcd.EtcdServices;
+import dev.binnacle.etcd.rpc.MemberApi;
+import dev.binnacle.etcd.rpc.ReceivedMessage;
+import dev.binnacle.etcd.rpc.RpcMetrics;
+import dev.binnacle.etcd.service.ServiceEnvironment;
 import dev.binnacle.etcd.token.AuthenticationConfig;
 import dev.binnacle.node.AuthenticationFactory;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
 import dev.binnacle.node.EtcdServerFactory;
-import dev.binnacle.etcd.EtcdServices;
+import dev.binnacle.node.Network;
+import dev.binnacle.node.config.MemberConfig;
+import dev.binnacle.node.config.StartException;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerServiceDefinition;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import dev.binnacle.etcd.rpc.MemberApi;
-import dev.binnacle.node.config.MemberConfig;
-import io.grpc.MethodDescriptor;
-import dev.binnacle.node.Network;
 import java.util.Objects;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import dev.binnacle.etcd.rpc.ReceivedMessage;
-import dev.binnacle.etcd.rpc.RpcMetrics;
-import io.grpc.ServerMethodDefinition;
-import io.grpc.ServerServiceDefinition;
-import dev.binnacle.etcd.service.ServiceEnvironment;
 import java.util.Set;
-import dev.binnacle.node.config.StartException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+
 /** Stands in for the client port: calls go to the production services as etcd's messages, without HTTP/2. */
 final class SimulatedClientPort implements Network.ClientPort {
     private final SimulatedProcess process;
@@ -37,7 +38,8 @@ final class SimulatedClientPort implements Network.ClientPort {
     private boolean acceptsCalls;
     private boolean isStopping;
 
-    SimulatedClientPort(SimulatedProcess process, MemberConfig config, MemberApi member, PrometheusRegistry registry) throws StartException {
+    SimulatedClientPort(SimulatedProcess process, MemberConfig config, MemberApi member, PrometheusRegistry registry)
+            throws StartException {
         this.process = process;
         this.registry = registry;
         this.loop = process.newExecutor("clients");
@@ -48,9 +50,14 @@ final class SimulatedClientPort implements Network.ClientPort {
                 member,
                 registry,
                 new RpcMetrics(registry, false, Duration.ofDays(1)),
-                new ServiceEnvironment(process.newExecutor("timer"), (name, threads, waiting) -> process.newExecutor(name), process::nowNs, process.random()));
+                new ServiceEnvironment(
+                        process.newExecutor("timer"),
+                        (name, threads, waiting) -> process.newExecutor(name),
+                        process::nowNs,
+                        process.random()));
         for (ServerServiceDefinition service : services.definitions()) {
-            service.getMethods().forEach(method -> methods.put(method.getMethodDescriptor().getFullMethodName(), method));
+            service.getMethods()
+                    .forEach(method -> methods.put(method.getMethodDescriptor().getFullMethodName(), method));
         }
     }
 
@@ -65,8 +72,10 @@ final class SimulatedClientPort implements Network.ClientPort {
 
     @SuppressWarnings("unchecked") // the services define each method with the types of its descriptor
     <Q, R> ClientCall<Q> call(MethodDescriptor<Q, R> method, Caller caller, ClientCall.Listener<R> listener) {
-        var definition = (ServerMethodDefinition<ReceivedMessage<Q>, R>) Objects.requireNonNull(methods.get(method.getFullMethodName()));
-        SimulatedCall<Q, R> call = new SimulatedCall<>(definition, caller, listener, loop, process.events(), this::onEnd);
+        var definition = (ServerMethodDefinition<ReceivedMessage<Q>, R>)
+                Objects.requireNonNull(methods.get(method.getFullMethodName()));
+        SimulatedCall<Q, R> call =
+                new SimulatedCall<>(definition, caller, listener, loop, process.events(), this::onEnd);
         calls.add(call);
         call.start();
         return call;

@@ -1,18 +1,25 @@
 package dev.binnacle.simulation.machine;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.node.storage.MemberFiles;
-import java.util.Optional;
 import dev.binnacle.simulation.scenario.SimulationRandom;
-import java.util.concurrent.TimeUnit;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.WriteAheadLog;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
 /** The disk of a machine: its log and its database, which outlive the processes. */
 final class SimulatedDataDir {
     private final Machine machine;
-    private final ModelledLog log = new ModelledLog();
-    private final SimulatedDatabase database = new SimulatedDatabase();
-    private final ObservedServer server;
+    private ModelledLog log = new ModelledLog();
+    private SimulatedDatabase database = new SimulatedDatabase();
+    private ObservedServer server;
+    private byte @Nullable [] record;
+    private boolean hasLostData;
     private boolean isFull;
 
     SimulatedDataDir(Machine machine) {
@@ -44,6 +51,50 @@ final class SimulatedDataDir {
         }
         database.crash(random);
         server.onDown();
+    }
+
+    // ---- loss of data
+
+    /** The former server stays known to the invariants, with what it had confirmed. */
+    void wipeLog() {
+        server.onDown();
+        log = new ModelledLog();
+        log.files().setFull(isFull);
+        server = new ObservedServer(machine.context(), log);
+        hasLostData = true;
+    }
+
+    void wipeDatabase() {
+        database = new SimulatedDatabase();
+        hasLostData = true;
+    }
+
+    /** @param isDeleted false if only a bit flips */
+    void loseRecord(boolean isDeleted) {
+        if (record != null && !isDeleted) {
+            record[record.length / 2] ^= 1;
+        }
+        record = isDeleted ? null : record;
+        hasLostData = true;
+    }
+
+    void damageDatabase() {
+        database.damage();
+        hasLostData = true;
+    }
+
+    void flipBit(long bit) {
+        hasLostData |= log.files().flipBit(bit);
+    }
+
+    /** Whether data was lost that the member has not replaced. It need not have noticed. */
+    boolean hasLostData() {
+        return hasLostData;
+    }
+
+    /** Whether the member has stored the data dir id of that member. */
+    boolean hasMet(long memberId) {
+        return record != null && new String(record, UTF_8).contains("peer " + Long.toHexString(memberId));
     }
 
     Handle open(SimulatedProcess process) {
@@ -78,6 +129,7 @@ final class SimulatedDataDir {
         @Override
         public DurableBackend openDatabase() {
             ObservedServer owner = server;
+            database.open();
             return new SimulatedBackend(database, new SimulatedBackend.Surroundings() {
                 private final SimulatedExecutor thread = process.newExecutor("backend");
 
@@ -93,7 +145,9 @@ final class SimulatedDataDir {
 
                 @Override
                 public boolean failsRequest() {
-                    return isFull || process.random().nextBoolean(machine.diskSettings().requestFailure() / 4);
+                    return isFull
+                            || process.random()
+                                    .nextBoolean(machine.diskSettings().requestFailure() / 4);
                 }
 
                 @Override
@@ -106,6 +160,38 @@ final class SimulatedDataDir {
                     process.events().check(() -> machine.context().state().onApplied(owner, writes));
                 }
             });
+        }
+
+        @Override
+        public Optional<byte[]> readRecord() {
+            return Optional.ofNullable(record);
+        }
+
+        @Override
+        public void writeRecord(byte[] bytes) throws IOException {
+            machine.beforeForce();
+            if (isFull || !process.isAlive() || machine.isLosingPower()) {
+                throw new IOException("No space left on device");
+            }
+            record = bytes;
+        }
+
+        @Override
+        public boolean hasDatabase() {
+            return database.exists();
+        }
+
+        /** The power may fail between the log and the database. */
+        @Override
+        public void setAside(boolean keepsFiles) throws IOException {
+            machine.requireLoss();
+            wipeLog();
+            machine.beforeForce();
+            if (machine.isLosingPower()) {
+                throw new IOException("the power is off");
+            }
+            wipeDatabase();
+            hasLostData = false;
         }
 
         @Override

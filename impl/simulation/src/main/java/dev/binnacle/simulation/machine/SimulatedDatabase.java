@@ -1,10 +1,41 @@
 package dev.binnacle.simulation.machine;
 
-import dev.binnacle.store.storage.MemoryBackend;
+import dev.binnacle.backend.DatabaseDamagedException;
 import dev.binnacle.simulation.scenario.SimulationRandom;
+import dev.binnacle.store.storage.MemoryBackend;
+
 /** The files of a database, which outlive a process. */
 final class SimulatedDatabase {
     private MemoryBackend contents = new MemoryBackend();
+
+    private boolean exists;
+    private boolean isDamaged;
+    private Runnable damageListener = () -> {};
+
+    /** Creates the files if there are none. */
+    void open() {
+        if (isDamaged) {
+            throw damageReport();
+        }
+        exists = true;
+    }
+
+    static DatabaseDamagedException damageReport() {
+        return new DatabaseDamagedException("a file of the database has a wrong checksum", null);
+    }
+
+    boolean exists() {
+        return exists;
+    }
+
+    void damage() {
+        isDamaged = exists;
+        damageListener.run();
+    }
+
+    void onDamage(Runnable listener) {
+        damageListener = listener;
+    }
 
     MemoryBackend contents() {
         return contents;
@@ -12,6 +43,7 @@ final class SimulatedDatabase {
 
     void replace(MemoryBackend durable) {
         contents = durable;
+        isDamaged = false;
     }
 
     /** Keeps the flushed state, and the entries after it up to a random one. */

@@ -1,12 +1,13 @@
 package dev.binnacle.simulation.machine;
 
-import io.netty.util.concurrent.DefaultPromise;
 import io.netty.util.concurrent.AbstractEventExecutor;
+import io.netty.util.concurrent.DefaultPromise;
 import java.util.ArrayDeque;
-import java.util.concurrent.Delayed;
 import java.util.Deque;
+import java.util.concurrent.Delayed;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+
 /** A thread of a simulated process. Its tasks run in their order, each after a delay that the seed decides. */
 final class SimulatedExecutor extends AbstractEventExecutor {
     private final SimulatedProcess process;
@@ -74,7 +75,8 @@ final class SimulatedExecutor extends AbstractEventExecutor {
         return delayed;
     }
 
-    private final class DelayedTask extends DefaultPromise<Void> implements io.netty.util.concurrent.ScheduledFuture<Void>, Runnable {
+    private final class DelayedTask extends DefaultPromise<Void>
+            implements io.netty.util.concurrent.ScheduledFuture<Void>, Runnable {
         private final Runnable task;
         private final long dueNs;
 

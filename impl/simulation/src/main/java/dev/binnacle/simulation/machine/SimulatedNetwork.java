@@ -1,12 +1,13 @@
 package dev.binnacle.simulation.machine;
 
-import java.util.HashMap;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import dev.binnacle.simulation.scenario.SimulationConfig;
 import dev.binnacle.simulation.scenario.SimulationRandom;
-import java.util.TreeMap;
 import java.net.URI;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
 /** Links between machines that delay, lose, duplicate and reorder, and that can be cut in one direction or both. */
 public final class SimulatedNetwork {
     private static final int SLOW_DELAY_MS_MAX = 3_000;
@@ -35,7 +36,8 @@ public final class SimulatedNetwork {
 
     /** Every link has its own random numbers, so that removing an action changes as little as possible elsewhere. */
     private Link link(int from, int to) {
-        return links.computeIfAbsent(from << 8 | to, key -> new Link(new SimulationRandom(seed + key * 0x9E3779B97F4A7C15L)));
+        return links.computeIfAbsent(
+                from << 8 | to, key -> new Link(new SimulationRandom(seed + key * 0x9E3779B97F4A7C15L)));
     }
 
     void listen(URI url, SimulatedTransport transport) {
@@ -67,7 +69,9 @@ public final class SimulatedNetwork {
 
     private void deliver(Link link, Runnable arrival) {
         boolean isSlow = settings.slowness() > 0 && link.random.nextBoolean(settings.slowness());
-        long arrivalNs = events.nowNs() + link.random.between(1, isSlow ? SLOW_DELAY_MS_MAX : Math.max(1, settings.delayMsMax())) * EventQueue.NS_PER_MS;
+        long arrivalNs = events.nowNs()
+                + link.random.between(1, isSlow ? SLOW_DELAY_MS_MAX : Math.max(1, settings.delayMsMax()))
+                        * EventQueue.NS_PER_MS;
         if (settings.isOrdered()) {
             arrivalNs = Math.max(arrivalNs, link.lastArrivalNs);
             link.lastArrivalNs = arrivalNs;

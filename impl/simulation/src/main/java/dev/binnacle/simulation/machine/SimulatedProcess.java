@@ -1,31 +1,36 @@
 package dev.binnacle.simulation.machine;
 
+import dev.binnacle.etcd.rpc.MemberApi;
+import dev.binnacle.node.MemberEnvironment;
+import dev.binnacle.node.Network;
 import dev.binnacle.node.agent.Agent;
 import dev.binnacle.node.agent.AgentRunner;
 import dev.binnacle.node.agent.Clock;
-import java.util.function.Consumer;
-import dev.binnacle.node.consensus.agent.CoreFactory;
 import dev.binnacle.node.agent.EventLoopAgentRunner;
-import java.util.List;
-import dev.binnacle.etcd.rpc.MemberApi;
-import dev.binnacle.node.config.MemberConfig;
-import dev.binnacle.node.MemberEnvironment;
-import dev.binnacle.node.storage.MemberFiles;
-import dev.binnacle.node.consensus.MemoryLimits;
-import dev.binnacle.node.Network;
-import org.jspecify.annotations.Nullable;
-import dev.binnacle.transport.PeerHandler;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import dev.binnacle.node.peer.RejectingHandler;
 import dev.binnacle.node.agent.Scheduler;
-import java.util.Set;
+import dev.binnacle.node.agent.WakeupSignal;
+import dev.binnacle.node.config.MemberConfig;
+import dev.binnacle.node.config.StartException;
+import dev.binnacle.node.consensus.MemoryLimits;
+import dev.binnacle.node.consensus.agent.CoreFactory;
+import dev.binnacle.node.peer.RejectingHandler;
+import dev.binnacle.node.storage.MemberFiles;
+import dev.binnacle.node.storage.StoreObserver;
 import dev.binnacle.simulation.scenario.SimulationConfig;
 import dev.binnacle.simulation.scenario.SimulationRandom;
-import dev.binnacle.node.config.StartException;
-import dev.binnacle.node.storage.StoreObserver;
+import dev.binnacle.transport.PeerHandler;
 import dev.binnacle.transport.Transport;
-import dev.binnacle.node.agent.WakeupSignal;
 import dev.binnacle.wal.format.WalIdentity;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /** The environment of one {@link Member}, from its start to its end. After that, nothing of it runs or has an effect. */
 final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Network {
     private static final Set<String> DISK_THREADS = Set.of("wal", "snapshot", "backend");
@@ -39,7 +44,7 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
     private final SimulationRandom random;
     private final long clockOriginNs;
     private final SimulatedDataDir.Handle files;
-    private final SimulatedExecutor walThread = new SimulatedExecutor(this, true);
+    private SimulatedExecutor walThread = new SimulatedExecutor(this, true);
     private boolean isAlive = true;
     private @Nullable SimulatedTransport peerPort;
     private @Nullable SimulatedClientPort clientPort;
@@ -120,7 +125,9 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
 
     @Override
     public long nowNs() {
-        return clockOriginNs + events().nowNs() * machine.clockPercent() / 100 + machine.clockJumpMs() * EventQueue.NS_PER_MS;
+        return clockOriginNs
+                + events().nowNs() * machine.clockPercent() / 100
+                + machine.clockJumpMs() * EventQueue.NS_PER_MS;
     }
 
     @Override
@@ -140,7 +147,9 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
 
     @Override
     public SimulatedExecutor newExecutor(String name) {
-        return name.equals("wal") ? walThread : new SimulatedExecutor(this, DISK_THREADS.contains(name));
+        SimulatedExecutor executor = new SimulatedExecutor(this, DISK_THREADS.contains(name));
+        walThread = name.equals("wal") ? executor : walThread;
+        return executor;
     }
 
     @Override
@@ -167,6 +176,19 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
     }
 
     @Override
+    public ClientPort openWaitingPort(Supplier<String> reason, PrometheusRegistry registry) {
+        return new ClientPort() {
+            @Override
+            public void acceptCalls() {}
+
+            @Override
+            public CompletionStage<Void> stop(Duration gracePeriod) {
+                return CompletableFuture.completedFuture(null);
+            }
+        };
+    }
+
+    @Override
     public MemberFiles files() {
         return files;
     }
@@ -183,7 +205,8 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
 
     @Override
     public CoreFactory coreFactory() {
-        return (raftConfig, recovered, appliedIndex) -> files.server().start(this, machine.flags().adjust(raftConfig), recovered, appliedIndex);
+        return (raftConfig, recovered, appliedIndex) ->
+                files.server().start(this, machine.flags().adjust(raftConfig), recovered, appliedIndex);
     }
 
     @Override

@@ -1,19 +1,20 @@
 package dev.binnacle.simulation.machine;
 
-import java.util.zip.CRC32C;
-import dev.binnacle.backend.file.AppliedPosition;
-import java.util.Arrays;
-import java.util.function.BooleanSupplier;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
 import dev.binnacle.backend.CopyStream;
-import java.io.IOException;
-import dev.binnacle.store.storage.MemoryBackend;
-import org.jspecify.annotations.Nullable;
 import dev.binnacle.backend.ReceivedSnapshot;
+import dev.binnacle.backend.SnapshotReceiver;
+import dev.binnacle.backend.file.AppliedPosition;
 import dev.binnacle.backend.snapshot.SnapshotException;
 import dev.binnacle.backend.snapshot.SnapshotHeader;
-import dev.binnacle.backend.SnapshotReceiver;
+import dev.binnacle.store.storage.MemoryBackend;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.function.BooleanSupplier;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
 /** The copies of a simulated database: index, term, the caller's header, the contents, and a checksum of all that. */
 final class SimulatedSnapshots {
     private static final int HEADER_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES;

@@ -1,27 +1,30 @@
 package dev.binnacle.simulation.machine;
 
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
-import dev.binnacle.transport.netty.HandshakeCheck;
-import dev.binnacle.transport.HandshakeRefusal;
-import dev.binnacle.transport.codec.Hello;
-import java.util.List;
-import java.util.Map;
 import dev.binnacle.raft.Message;
-import org.jspecify.annotations.Nullable;
+import dev.binnacle.raft.ServerIds;
+import dev.binnacle.transport.HandshakeRefusal;
 import dev.binnacle.transport.PeerException;
 import dev.binnacle.transport.PeerHandler;
 import dev.binnacle.transport.PeerHttpResponse;
 import dev.binnacle.transport.PeerStats;
 import dev.binnacle.transport.Responder;
-import java.util.concurrent.ScheduledExecutorService;
 import dev.binnacle.transport.Transport;
 import dev.binnacle.transport.TransportConfig;
-import java.util.TreeMap;
-import java.net.URI;
+import dev.binnacle.transport.codec.Hello;
+import dev.binnacle.transport.codec.HelloReply;
+import dev.binnacle.transport.netty.HandshakeCheck;
 import dev.binnacle.wal.format.WalIdentity;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ScheduledExecutorService;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Stands in for sockets between members. As there, a member sends only on connections that it has opened, a connection
  * begins with a handshake, belongs to two processes, and ends after a time of silence.
@@ -91,26 +94,39 @@ final class SimulatedTransport implements Transport {
             SimulatedTransport target = network.listenerAt(url);
             retryAfter(target == null ? RETRY_MS : HANDSHAKE_TIMEOUT_MS, attempt);
             if (target != null) {
-                Hello hello = new Hello(Hello.VERSION, identity.clusterId(), identity.memberId(), memberId);
-                network.sendReliably(number, target.number, () -> target.onLoop(() -> {
-                    HandshakeRefusal refusal = target.refusalOf(hello);
-                    network.sendReliably(target.number, number, () -> onLoop(() -> onReply(attempt, target, refusal)));
-                }));
+                Hello hello = new Hello(
+                        Hello.VERSION,
+                        identity.clusterId(),
+                        identity.memberId(),
+                        memberId,
+                        handler.introductionFor(memberId));
+                network.sendReliably(
+                        number,
+                        target.number,
+                        () -> target.onLoop(() -> {
+                            HelloReply reply = HandshakeCheck.replyTo(
+                                    hello, target.identity.clusterId(), target.identity.memberId(), target.handler);
+                            network.sendReliably(
+                                    target.number, number, () -> onLoop(() -> onReply(attempt, target, hello, reply)));
+                        }));
             }
         }
 
         private void retryAfter(int delayMs, int attempt) {
-            events.schedule(delayMs, () -> onLoop(() -> {
-                if (isWanted() && remote == null && attempt == attemptCount) {
-                    connect();
-                }
-            }));
+            events.schedule(
+                    delayMs,
+                    () -> onLoop(() -> {
+                        if (isWanted() && remote == null && attempt == attemptCount) {
+                            connect();
+                        }
+                    }));
         }
 
-        private void onReply(int attempt, SimulatedTransport target, @Nullable HandshakeRefusal refusal) {
+        private void onReply(int attempt, SimulatedTransport target, Hello hello, HelloReply reply) {
             if (!isWanted() || remote != null) {
                 return;
             }
+            HandshakeRefusal refusal = HandshakeCheck.refusalAfter(hello, reply, handler);
             if (refusal != null) {
                 handler.onRefused(memberId, refusal);
             }
@@ -169,10 +185,6 @@ final class SimulatedTransport implements Transport {
         }
     }
 
-    private @Nullable HandshakeRefusal refusalOf(Hello hello) {
-        return HandshakeCheck.refusalOf(hello, identity.clusterId(), identity.memberId(), handler);
-    }
-
     private static PeerException unreachable() {
         return new PeerException(PeerException.Kind.UNREACHABLE, "there is no connection");
     }
@@ -190,18 +202,30 @@ final class SimulatedTransport implements Transport {
                 known.url = urls.get(0);
             }
         });
-        callers.stream().filter(caller -> !handler.acceptsMember(caller.callerId())).forEach(caller -> caller.closeFrom(this));
+        callers.stream()
+                .filter(caller -> !handler.acceptsMember(caller.callerId()))
+                .forEach(caller -> caller.closeFrom(this));
     }
 
     @Override
     public void send(Message message) {
-        Peer peer = peers.get(message.to());
+        Peer peer = peers.get(ServerIds.find(message.to(), peers.keySet()));
         SimulatedTransport target = peer == null || !isOpen ? null : peer.remote;
         if (target != null) {
-            process.machine().context().timeline().add(events.nowMs(), number, Timeline.Kind.MESSAGE, () -> "to m" + target.number + ": " + MessageText.of(message));
+            process.machine()
+                    .context()
+                    .timeline()
+                    .add(
+                            events.nowMs(),
+                            number,
+                            Timeline.Kind.MESSAGE,
+                            () -> "to m" + target.number + ": " + MessageText.of(message));
+            process.machine().requireNoForgottenServer(target.process.machine(), message);
             // The core would append a duplicated proposal twice. Real connections never duplicate anything.
-            boolean isProposal = message instanceof Message.ForwardedProposals || message instanceof Message.ForwardedChange;
-            network.send(number, target.number, !isProposal, () -> target.onLoop(() -> target.handler.onMessage(message)));
+            boolean isProposal =
+                    message instanceof Message.ForwardedProposals || message instanceof Message.ForwardedChange;
+            network.send(
+                    number, target.number, !isProposal, () -> target.onLoop(() -> target.handler.onMessage(message)));
         }
     }
 
@@ -221,17 +245,21 @@ final class SimulatedTransport implements Transport {
         return exchange(network.listenerAt(url), method, body, timeout);
     }
 
-    private CompletableFuture<byte[]> exchange(@Nullable SimulatedTransport target, int method, byte[] body, Duration timeout) {
+    private CompletableFuture<byte[]> exchange(
+            @Nullable SimulatedTransport target, int method, byte[] body, Duration timeout) {
         CompletableFuture<byte[]> response = new CompletableFuture<>();
         if (target == null || !isOpen) {
             loop.execute(() -> response.completeExceptionally(unreachable()));
             return response;
         }
-        events.schedule(timeout.toMillis(), () -> onLoop(() -> {
-            if (!response.isDone()) {
-                response.completeExceptionally(new PeerException(PeerException.Kind.TIMEOUT, "no response in time"));
-            }
-        }));
+        events.schedule(
+                timeout.toMillis(),
+                () -> onLoop(() -> {
+                    if (!response.isDone()) {
+                        response.completeExceptionally(
+                                new PeerException(PeerException.Kind.TIMEOUT, "no response in time"));
+                    }
+                }));
         Responder responder = new Responder() {
             @Override
             public void succeed(byte[] reply) {
@@ -249,14 +277,25 @@ final class SimulatedTransport implements Transport {
                 }
             }
         };
-        network.sendReliably(number, target.number, () -> target.onLoop(() -> target.handler.onRequest(identity.memberId(), method, body, responder)));
+        network.sendReliably(
+                number,
+                target.number,
+                () -> target.onLoop(() -> target.handler.onRequest(identity.memberId(), method, body, responder)));
         return response;
     }
 
     @Override
     public Map<Long, PeerStats> peerStats() {
         Map<Long, PeerStats> stats = new TreeMap<>(Long::compareUnsigned);
-        peers.forEach((memberId, peer) -> stats.put(memberId, new PeerStats(peer.remote == null ? PeerStats.NOT_CONNECTED : events.nowMs() - peer.connectedMs, 0, 0, 0, 0, 0)));
+        peers.forEach((memberId, peer) -> stats.put(
+                memberId,
+                new PeerStats(
+                        peer.remote == null ? PeerStats.NOT_CONNECTED : events.nowMs() - peer.connectedMs,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0)));
         return stats;
     }
 

@@ -2,6 +2,7 @@ package dev.binnacle.simulation.machine;
 
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+
 /**
  * What all machines of a run share.
  *

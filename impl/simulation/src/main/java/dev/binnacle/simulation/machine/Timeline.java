@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
+
 /** What happened in a run, for people. It records nothing unless it is asked to, because that takes time. */
 public final class Timeline {
     /** In place of the number of a member: the event concerns the whole cluster. */

@@ -35,8 +35,11 @@ public enum ActionType {
     FILL_DISK("fill", "member", "ms"),
     /** The force with number {@code forces} from now fails and treats the lost data as written. */
     FAIL_FORCE("fail-force", "member", "forces"),
-    /** Flips a bit of confirmed data on the member's disk. At most one member is affected. */
+    /** Flips a bit of confirmed data in the log. This and the next two actions affect only a minority at a time. */
     FLIP_BIT("flip", "member", "bit"),
+    DAMAGE_DATABASE("damage", "member"),
+    /** {@code what}: 0 for the data dir, 1 for its log, 2 for its database, 3 for its record; 4 damages the record. */
+    WIPE("wipe", "member", "what", "down-ms"),
     // operators
     ADD_LEARNER("add-learner", "member"),
     ADD_VOTER("add-voter", "member"),
@@ -46,10 +49,10 @@ public enum ActionType {
     TRANSFER("transfer", "member", "which"),
     /** Saves a backup. {@code keep} has no effect. */
     SNAPSHOT("snapshot", "member", "keep"),
-/** A request that changes no key, such as a hash, a defragmentation or the list of members. */
-MAINTAIN("maintain", "member", "which"),
-/** Turns authentication on, or changes users and permissions. */
-ADMINISTER_USERS("users", "member", "which"),
+    /** A request that changes no key, such as a hash, a defragmentation or the list of members. */
+    MAINTAIN("maintain", "member", "which"),
+    /** Turns authentication on, or changes users and permissions. */
+    ADMINISTER_USERS("users", "member", "which"),
     // client requests; keys are numbered; a lease is identified by its age: 1 is the newest, 0 is none
     PUT("put", "member", "key", "lease"),
     DELETE("delete", "member", "key", "wide"),
@@ -64,10 +67,10 @@ ADMINISTER_USERS("users", "member", "which"),
     REVOKE_LEASE("revoke", "member", "lease"),
     KEEP_ALIVE("keep-alive", "member", "lease"),
     TIME_TO_LIVE("ttl", "member", "lease"),
- LOCK("lock", "member", "hold-ms"),
- CAMPAIGN("campaign", "member", "hold-ms"),
-/** A read or write of a user with few permissions. */
-ACCESS_AS_USER("access", "member", "which"),
+    LOCK("lock", "member", "hold-ms"),
+    CAMPAIGN("campaign", "member", "hold-ms"),
+    /** A read or write of a user with few permissions. */
+    ACCESS_AS_USER("access", "member", "which"),
     COMPACT("compact", "member", "back"),
     WATCH("watch", "member", "key", "back");
 
@@ -85,14 +88,22 @@ ACCESS_AS_USER("access", "member", "which"),
         return argumentNames;
     }
 
-public boolean isFault() {
-    return compareTo(ADD_LEARNER) < 0;
-}
+    public boolean losesData() {
+        return this == FLIP_BIT || this == DAMAGE_DATABASE || this == WIPE;
+    }
 
-/** Whether requests to other members may fail for a while. They may not when a member stops in order. */
-public boolean disturbsClients() {
-    return compareTo(TRANSFER) <= 0 && this != STOP;
-}
+    public boolean changesMembers() {
+        return !isFault() && compareTo(TRANSFER) < 0;
+    }
+
+    public boolean isFault() {
+        return compareTo(ADD_LEARNER) < 0;
+    }
+
+    /** Whether requests to other members may fail for a while. They may not when a member stops in order. */
+    public boolean disturbsClients() {
+        return compareTo(TRANSFER) <= 0 && this != STOP;
+    }
 
     /** The name of this action in scenario files. */
     String word() {

@@ -34,12 +34,12 @@ public record ScenarioAction(long atMs, ActionType type, List<Long> arguments) {
 
     /** The action as a line of a scenario file. */
     String line() {
-return "at " + atMs + " " + text();
-}
+        return "at " + atMs + " " + text();
+    }
 
-/** The action without its time. */
-public String text() {
-StringBuilder line = new StringBuilder(type.word());
+    /** The action without its time. */
+    public String text() {
+        StringBuilder line = new StringBuilder(type.word());
         for (int i = 0; i < arguments.size(); i++) {
             String name = type.argumentNames().get(i);
             boolean isLeader = name.equals(MEMBER) && argument(i) == LEADER;

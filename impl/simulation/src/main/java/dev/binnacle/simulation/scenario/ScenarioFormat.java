@@ -25,7 +25,7 @@ public final class ScenarioFormat {
         text.append("run seed=").append(scenario.seed());
         text.append(" faults-ms=").append(scenario.faultsMs());
         text.append(" varied-flags=").append(yesOrNo(scenario.config().variesFlags()));
-text.append("\nmembers voters=").append(members.voterCount());
+        text.append("\nmembers voters=").append(members.voterCount());
         text.append(" heartbeat-ticks=").append(members.timing().heartbeatTicks());
         text.append(" election-ticks=").append(members.timing().electionTicks());
         text.append(" spread-ticks=").append(members.timing().electionSpreadTicks());
@@ -33,7 +33,7 @@ text.append("\nmembers voters=").append(members.voterCount());
         text.append(" inflight=").append(members.limits().inflightCountMax());
         text.append(" inflight-bytes=").append(members.limits().inflightSizeBytesMax());
         text.append(" chunk-bytes=").append(members.limits().snapshotChunkSizeBytesMax());
-        text.append(" uncommitted-bytes=").append(members.limits().uncommittedSizeBytesMax());
+        text.append(" uncommitted-bytes=").append(members.limits().unappliedSizeBytesMax());
         text.append(" log-bytes=").append(members.limits().logSizeBytesMax());
         text.append(" pre-vote=").append(yesOrNo(members.usesPreVote()));
         text.append(" check-quorum=").append(yesOrNo(members.usesCheckQuorum()));
@@ -84,7 +84,7 @@ text.append("\nmembers voters=").append(members.voterCount());
                 members(section(sections, "members")),
                 network(section(sections, "network")),
                 disk(section(sections, "disk")),
-run.containsKey("varied-flags") && ScenarioFields.yesOrNo(run, "varied-flags"));
+                run.containsKey("varied-flags") && ScenarioFields.yesOrNo(run, "varied-flags"));
         long seed = ScenarioFields.number("seed", ScenarioFields.required(run, "seed"));
         SimulationScenario scenario =
                 new SimulationScenario(seed, config, ScenarioFields.integer(run, "faults-ms"), actions);

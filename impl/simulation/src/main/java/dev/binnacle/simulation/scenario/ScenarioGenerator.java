@@ -32,7 +32,7 @@ public final class ScenarioGenerator {
         generator.drawOperators(intervals.operators());
         generator.drawFaults(intervals.faults());
         generator.drawSingleFaults(intervals.singleFaultMs());
-generator.drawClients(intervals.clients());
+        generator.drawClients(intervals.clients());
         generator.drawConnectionReports();
         generator.drawFailedForces(intervals.faults());
         generator.actions.sort(Comparator.comparingLong(ScenarioAction::atMs));
@@ -76,7 +76,7 @@ generator.drawClients(intervals.clients());
         every(intervals.pauseMs(), at -> add(at, ActionType.PAUSE, leaderOrAnyMember(), random.between(100, 3_000)));
         every(intervals.fillMs(), at -> add(at, ActionType.FILL_DISK, leaderOrAnyMember(), random.between(100, 2_000)));
         every(intervals.hangMs(), at -> add(at, ActionType.HANG_DISK, leaderOrAnyMember(), random.between(500, 6_000)));
-every(intervals.dataLossMs(), this::loseData);
+        every(intervals.dataLossMs(), this::loseData);
         every(
                 intervals.clockMs(),
                 at -> add(at, ActionType.JUMP_CLOCK, leaderOrAnyMember(), random.between(100, 5_000)));
@@ -96,22 +96,43 @@ every(intervals.dataLossMs(), this::loseData);
         every(random.nextBoolean(0.3) ? random.between(100, 1_000) : 0, at -> maybeReportUnreachable(at, anyMember()));
     }
 
-private void loseData(int atMs) {
-    add(atMs, ActionType.FLIP_BIT, leaderOrAnyMember(), random.between(0, 1 << 20));
-}
-
-/** Each fault ends before the next one begins. The first one meets a cluster that has settled. */
-private void drawSingleFaults(int intervalMs) {
-    List<ActionType> types = List.of(ActionType.CRASH, ActionType.STOP, ActionType.PAUSE, ActionType.ISOLATE, ActionType.HANG_DISK, ActionType.FLIP_BIT);
-    for (int atMs = random.between(intervalMs * 3 / 4, intervalMs); intervalMs > 0 && atMs < endMs; atMs += intervalMs) {
-        ActionType type = random.pick(types);
-        if (type == ActionType.FLIP_BIT) {
-            loseData(atMs);
+    private void loseData(int atMs) {
+        int choice = random.between(0, 9);
+        if (choice < 3) {
+            add(atMs, ActionType.FLIP_BIT, leaderOrAnyMember(), random.between(0, 1 << 20));
+        } else if (choice < 4) {
+            add(atMs, ActionType.DAMAGE_DATABASE, leaderOrAnyMember());
         } else {
-            add(atMs, type, leaderOrAnyMember(), random.between(intervalMs / 2, intervalMs * 9 / 10));
+            add(
+                    atMs,
+                    ActionType.WIPE,
+                    leaderOrAnyMember(),
+                    random.pick(List.of(0, 0, 0, 1, 1, 2, 3, 4)),
+                    random.between(0, 1_000));
         }
     }
-}
+
+    /** Each fault ends before the next one begins. The first one meets a cluster that has settled. */
+    private void drawSingleFaults(int intervalMs) {
+        List<ActionType> types = List.of(
+                ActionType.CRASH,
+                ActionType.STOP,
+                ActionType.PAUSE,
+                ActionType.ISOLATE,
+                ActionType.HANG_DISK,
+                ActionType.WIPE,
+                ActionType.WIPE);
+        for (int atMs = random.between(intervalMs * 3 / 4, intervalMs);
+                intervalMs > 0 && atMs < endMs;
+                atMs += intervalMs) {
+            ActionType type = random.pick(types);
+            if (type == ActionType.WIPE) {
+                loseData(atMs);
+            } else {
+                add(atMs, type, leaderOrAnyMember(), random.between(intervalMs / 2, intervalMs * 9 / 10));
+            }
+        }
+    }
 
     /** Disks that can be full can also fail to force a file. */
     private void drawFailedForces(SwarmSampler.FaultIntervals intervals) {
@@ -135,7 +156,7 @@ private void drawSingleFaults(int intervalMs) {
         } else if (random.nextBoolean(0.5)) {
             add(atMs, ActionType.CRASH_DURING_STEP, leaderOrAnyMember(), random.between(1, 6), downMs);
         } else {
-add(atMs, random.nextBoolean(0.25) ? ActionType.STOP : ActionType.CRASH, leaderOrAnyMember(), downMs);
+            add(atMs, random.nextBoolean(0.25) ? ActionType.STOP : ActionType.CRASH, leaderOrAnyMember(), downMs);
         }
     }
 
@@ -177,10 +198,15 @@ add(atMs, random.nextBoolean(0.25) ? ActionType.STOP : ActionType.CRASH, leaderO
     private void drawOperators(SwarmSampler.OperatorIntervals intervals) {
         every(intervals.changeMs(), at -> change(at, random.between(intervals.shrinks() ? 4 : 0, 9)));
         every(intervals.transferMs(), at -> add(at, ActionType.TRANSFER, ScenarioAction.LEADER, random.between(0, 6)));
-        every(intervals.maintenanceMs(), at -> add(at, random.nextBoolean(0.1) ? ActionType.SNAPSHOT : ActionType.MAINTAIN, leaderOrAnyMember(), random.between(0, 15)));
+        every(
+                intervals.maintenanceMs(),
+                at -> add(
+                        at,
+                        random.nextBoolean(0.1) ? ActionType.SNAPSHOT : ActionType.MAINTAIN,
+                        leaderOrAnyMember(),
+                        random.between(0, 15)));
     }
 
-    
     private void change(int atMs, int choice) {
         if (choice < 4) {
             add(atMs, ActionType.PROMOTE, leaderOrAnyMember(), random.between(0, 2));
@@ -200,9 +226,19 @@ add(atMs, random.nextBoolean(0.25) ? ActionType.STOP : ActionType.CRASH, leaderO
 
     private void drawClients(SwarmSampler.ClientWorkload clients) {
         every(clients.requestMs(), this::request);
-every(clients.usesLocks() ? 300 : 0, at -> add(at, random.nextBoolean(0.5) ? ActionType.LOCK : ActionType.CAMPAIGN, anyMember(), random.between(0, 500)));
-every(clients.usesAuth() ? 400 : 0, at -> add(at, ActionType.ADMINISTER_USERS, anyMember(), random.between(0, 7)));
-every(clients.usesAuth() ? 50 : 0, at -> add(at, ActionType.ACCESS_AS_USER, anyMember(), random.between(0, 11)));
+        every(
+                clients.usesLocks() ? 300 : 0,
+                at -> add(
+                        at,
+                        random.nextBoolean(0.5) ? ActionType.LOCK : ActionType.CAMPAIGN,
+                        anyMember(),
+                        random.between(0, 500)));
+        every(
+                clients.usesAuth() ? 400 : 0,
+                at -> add(at, ActionType.ADMINISTER_USERS, anyMember(), random.between(0, 7)));
+        every(
+                clients.usesAuth() ? 50 : 0,
+                at -> add(at, ActionType.ACCESS_AS_USER, anyMember(), random.between(0, 11)));
         every(clients.usesLeases() ? 8 * clients.requestMs() : 0, this::leaseRequest);
         every(
                 clients.usesWatches() ? 600 : 0,
@@ -217,9 +253,9 @@ every(clients.usesAuth() ? 50 : 0, at -> add(at, ActionType.ACCESS_AS_USER, anyM
         if (choice < 45) {
             add(atMs, ActionType.PUT, leaderOrAnyMember(), key(), lease());
         } else if (choice < 70) {
-add(atMs, ActionType.RANGE, leaderOrAnyMember(), key(), random.nextBoolean(0.4) ? random.between(1, 3) : 0);
-} else if (choice < 80) {
-add(atMs, ActionType.ANY_TXN, anyMember(), random.between(0, 9_999));
+            add(atMs, ActionType.RANGE, leaderOrAnyMember(), key(), random.nextBoolean(0.4) ? random.between(1, 3) : 0);
+        } else if (choice < 80) {
+            add(atMs, ActionType.ANY_TXN, anyMember(), random.between(0, 9_999));
         } else if (choice < 85) {
             add(
                     atMs,
@@ -241,7 +277,11 @@ add(atMs, ActionType.ANY_TXN, anyMember(), random.between(0, 9_999));
         } else if (choice < 5) {
             add(atMs, ActionType.REVOKE_LEASE, leaderOrAnyMember(), random.between(1, 3));
         } else {
-            add(atMs, choice < 6 ? ActionType.TIME_TO_LIVE : ActionType.KEEP_ALIVE, leaderOrAnyMember(), random.between(1, 3));
+            add(
+                    atMs,
+                    choice < 6 ? ActionType.TIME_TO_LIVE : ActionType.KEEP_ALIVE,
+                    leaderOrAnyMember(),
+                    random.between(1, 3));
         }
     }
 

@@ -10,36 +10,43 @@ import dev.binnacle.raft.RaftConfig;
  * @param disk faults of the disks
  * @param variesFlags whether the seed gives each member flags and sizes of queues of its own
  */
-public record SimulationConfig(MemberSettings members, NetworkSettings network, DiskSettings disk, boolean variesFlags) {
+public record SimulationConfig(
+        MemberSettings members, NetworkSettings network, DiskSettings disk, boolean variesFlags) {
     /** Limit of members that can be added in one run. */
     public static final int JOINER_COUNT_MAX = 10;
 
-/** The unit of the timeouts in {@link MemberSettings}. */
-public static final int TICK_MS = 100;
+    /** The unit of the timeouts in {@link MemberSettings}. */
+    public static final int TICK_MS = 100;
 
-public int electionMs() {
-    return members.timing().electionTicks() * TICK_MS;
-}
+    public int electionMs() {
+        return members.timing().electionTicks() * TICK_MS;
+    }
 
-/** Whether network and disks are quick enough, and the members are set up as by default, so that a healthy majority must serve. */
-public boolean promisesAvailability() {
-    boolean isNetworkHealthy = network.loss() + network.slowness() == 0 && network.isOrdered() && network.delayMsMax() <= NetworkSettings.HEALTHY.delayMsMax();
-    boolean isDiskHealthy = disk.stall() + disk.requestFailure() == 0 && disk.latencyMsMax() <= DiskSettings.HEALTHY.latencyMsMax();
-    boolean isAsByDefault = members.usesPreVote() && members.usesCheckQuorum() && members.timing().electionTicks() >= 5 && members.limits().appendSizeBytesMax() > 1_000;
-    return isNetworkHealthy && isDiskHealthy && isAsByDefault && members.voterCount() >= 3;
-}
+    /** Whether network and disks are quick enough, and the members are set up as by default, so that a healthy majority must serve. */
+    public boolean promisesAvailability() {
+        boolean isNetworkHealthy = network.loss() + network.slowness() == 0
+                && network.isOrdered()
+                && network.delayMsMax() <= NetworkSettings.HEALTHY.delayMsMax();
+        boolean isDiskHealthy =
+                disk.stall() + disk.requestFailure() == 0 && disk.latencyMsMax() <= DiskSettings.HEALTHY.latencyMsMax();
+        boolean isAsByDefault = members.usesPreVote()
+                && members.usesCheckQuorum()
+                && members.timing().electionTicks() >= 5
+                && members.limits().appendSizeBytesMax() > 1_000;
+        return isNetworkHealthy && isDiskHealthy && isAsByDefault && members.voterCount() >= 3;
+    }
 
-public SimulationConfig with(MemberSettings other) {
-    return new SimulationConfig(other, network, disk, variesFlags);
-}
+    public SimulationConfig with(MemberSettings other) {
+        return new SimulationConfig(other, network, disk, variesFlags);
+    }
 
-public SimulationConfig with(NetworkSettings other) {
-    return new SimulationConfig(members, other, disk, variesFlags);
-}
+    public SimulationConfig with(NetworkSettings other) {
+        return new SimulationConfig(members, other, disk, variesFlags);
+    }
 
-public SimulationConfig with(DiskSettings other) {
-    return new SimulationConfig(members, network, other, variesFlags);
-}
+    public SimulationConfig with(DiskSettings other) {
+        return new SimulationConfig(members, network, other, variesFlags);
+    }
 
     /**
      * The initial number of voters and the settings of the core.
@@ -53,10 +60,10 @@ public SimulationConfig with(DiskSettings other) {
             RaftConfig.Limits limits,
             boolean usesPreVote,
             boolean usesCheckQuorum) {
-public MemberSettings withVoterCount(int otherCount) {
-    return new MemberSettings(otherCount, timing, limits, usesPreVote, usesCheckQuorum);
-}
-}
+        public MemberSettings withVoterCount(int otherCount) {
+            return new MemberSettings(otherCount, timing, limits, usesPreVote, usesCheckQuorum);
+        }
+    }
 
     /**
      * Probabilities for each message, and delays in milliseconds. With {@code isOrdered}, messages of a link are not

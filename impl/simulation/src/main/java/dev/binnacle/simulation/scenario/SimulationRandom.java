@@ -1,7 +1,7 @@
 package dev.binnacle.simulation.scenario;
 
-import java.util.random.RandomGenerator;
 import java.util.List;
+import java.util.random.RandomGenerator;
 
 /**
  * The random numbers of one run. The generator is the linear congruential one specified for {@code java.util.Random},
@@ -24,7 +24,7 @@ public final class SimulationRandom implements RandomGenerator {
     }
 
     @Override
-public long nextLong() {
+    public long nextLong() {
         return ((long) nextBits(32) << 32) + nextBits(32);
     }
 
@@ -43,14 +43,14 @@ public long nextLong() {
     }
 
     @Override
-public void nextBytes(byte[] bytes) {
-for (int i = 0; i < bytes.length; i++) {
-bytes[i] = (byte) nextBits(Byte.SIZE);
-}
-}
+    public void nextBytes(byte[] bytes) {
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[i] = (byte) nextBits(Byte.SIZE);
+        }
+    }
 
-@Override
-public int nextInt(int bound) {
+    @Override
+    public int nextInt(int bound) {
         int drawn = nextBits(31);
         if (Integer.bitCount(bound) == 1) {
             return (int) ((bound * (long) drawn) >> 31);

@@ -26,8 +26,8 @@ public record SimulationScenario(long seed, SimulationConfig config, int faultsM
     /** Generates the scenario of a seed. */
     public static SimulationScenario generate(long seed) {
         // Neighbouring seeds begin with similar numbers.
-SwarmSampler.Sample sample = SwarmSampler.sample(new SimulationRandom(seed).split());
-return generate(seed, sample.config(), sample.intervals());
+        SwarmSampler.Sample sample = SwarmSampler.sample(new SimulationRandom(seed).split());
+        return generate(seed, sample.config(), sample.intervals());
     }
 
     /** Generates actions from the seed for the given settings. */

@@ -13,40 +13,54 @@ public final class SwarmSampler {
     private SwarmSampler() {}
 
     /**
- * Mean milliseconds between actions of each kind; 0 for never.
- *
- * @param singleFaultMs faults of any kind, one after the other, each on one member
- */
-    public record ActionIntervals(FaultIntervals faults, int singleFaultMs, OperatorIntervals operators, ClientWorkload clients) {}
+     * Mean milliseconds between actions of each kind; 0 for never.
+     *
+     * @param singleFaultMs faults of any kind, one after the other, each on one member
+     */
+    public record ActionIntervals(
+            FaultIntervals faults, int singleFaultMs, OperatorIntervals operators, ClientWorkload clients) {}
 
-    public record FaultIntervals(int crashMs, int partitionMs, int pauseMs, int clockMs, int fillMs, int hangMs, int dataLossMs) {
-static final FaultIntervals NONE = new FaultIntervals(0, 0, 0, 0, 0, 0, 0);
-}
+    public record FaultIntervals(
+            int crashMs, int partitionMs, int pauseMs, int clockMs, int fillMs, int hangMs, int dataLossMs) {
+        static final FaultIntervals NONE = new FaultIntervals(0, 0, 0, 0, 0, 0, 0);
+    }
 
     /** {@code shrinks}: most membership changes remove a member. */
     public record OperatorIntervals(int changeMs, boolean shrinks, int transferMs, int maintenanceMs) {}
 
-    public record ClientWorkload(int requestMs, boolean usesLeases, boolean usesWatches, boolean usesCompaction, boolean usesLocks, boolean usesAuth) {}
+    public record ClientWorkload(
+            int requestMs,
+            boolean usesLeases,
+            boolean usesWatches,
+            boolean usesCompaction,
+            boolean usesLocks,
+            boolean usesAuth) {}
 
-record Sample(SimulationConfig config, ActionIntervals intervals) {}
+    record Sample(SimulationConfig config, ActionIntervals intervals) {}
 
-static Sample sample(SimulationRandom random) {
-    int choice = random.between(0, 3);
-    if (choice == 0) {
-        return minorityFaults(random);
+    static Sample sample(SimulationRandom random) {
+        int choice = random.between(0, 3);
+        if (choice == 0) {
+            return minorityFaults(random);
+        }
+        var config = new SimulationConfig(members(random), network(random), disk(random), random.nextBoolean(0.7));
+        return new Sample(config, choice == 1 ? frequentElections(random) : mixedFaults(random));
     }
-    var config = new SimulationConfig(members(random), network(random), disk(random), random.nextBoolean(0.7));
-    return new Sample(config, choice == 1 ? frequentElections(random) : mixedFaults(random));
-}
 
-/** A healthy cluster in which one member at a time has a fault, which the clients of the others must hardly notice. */
-private static Sample minorityFaults(SimulationRandom random) {
-    var members = new SimulationConfig.MemberSettings(random.pick(List.of(3, 3, 5)), new RaftConfig.Timing(1, 5, 3), RaftConfig.Limits.DEFAULT, true, true);
-    var config = new SimulationConfig(members, SimulationConfig.NetworkSettings.HEALTHY, SimulationConfig.DiskSettings.HEALTHY, random.nextBoolean(0.5));
-    return new Sample(config, new ActionIntervals(FaultIntervals.NONE, 4_000, new OperatorIntervals(0, false, 0, 500), clients(random)));
-}
-
-
+    /** A healthy cluster in which one member at a time has a fault, which the clients of the others must hardly notice. */
+    private static Sample minorityFaults(SimulationRandom random) {
+        var members = new SimulationConfig.MemberSettings(
+                random.pick(List.of(3, 3, 5)), new RaftConfig.Timing(1, 5, 3), RaftConfig.Limits.DEFAULT, true, true);
+        var config = new SimulationConfig(
+                members,
+                SimulationConfig.NetworkSettings.HEALTHY,
+                SimulationConfig.DiskSettings.HEALTHY,
+                random.nextBoolean(0.5));
+        return new Sample(
+                config,
+                new ActionIntervals(
+                        FaultIntervals.NONE, 4_000, new OperatorIntervals(0, false, 0, 500), clients(random)));
+    }
 
     /**
      * Frequent elections and logs with entries of many terms, which the rare cases of Raft need, and few other faults.
@@ -59,7 +73,10 @@ private static Sample minorityFaults(SimulationRandom random) {
                 random.between(0, 1) * 500,
                 0);
         return new ActionIntervals(
-                faults, 0, operators, new ClientWorkload(random.pick(List.of(40, 100)), false, false, false, false, false));
+                faults,
+                0,
+                operators,
+                new ClientWorkload(random.pick(List.of(40, 100)), false, false, false, false, false));
     }
 
     private static ActionIntervals mixedFaults(SimulationRandom random) {
@@ -71,18 +88,24 @@ private static Sample minorityFaults(SimulationRandom random) {
                 random.nextBoolean(0.2) ? random.between(500, 5_000) : 0,
                 random.nextBoolean(0.2) ? random.between(500, 5_000) : 0,
                 random.nextBoolean(0.2) ? random.between(500, 5_000) : 0,
-losesData ? random.between(200, 2_000) : 0);
+                losesData ? random.between(200, 2_000) : 0);
         var operators = new OperatorIntervals(
                 !losesData && random.nextBoolean(0.5) ? random.between(100, 1_500) : 0,
                 random.nextBoolean(0.2),
                 random.nextBoolean(0.4) ? random.between(200, 2_000) : 0,
                 random.nextBoolean(0.6) ? random.between(100, 1_000) : 0);
         return new ActionIntervals(faults, 0, operators, clients(random));
-}
+    }
 
-private static ClientWorkload clients(SimulationRandom random) {
-    return new ClientWorkload(random.pick(List.of(15, 30, 60)), random.nextBoolean(0.5), random.nextBoolean(0.5), random.nextBoolean(0.5), random.nextBoolean(0.3), random.nextBoolean(0.15));
-}
+    private static ClientWorkload clients(SimulationRandom random) {
+        return new ClientWorkload(
+                random.pick(List.of(15, 30, 60)),
+                random.nextBoolean(0.5),
+                random.nextBoolean(0.5),
+                random.nextBoolean(0.5),
+                random.nextBoolean(0.3),
+                random.nextBoolean(0.15));
+    }
 
     private static SimulationConfig.MemberSettings members(SimulationRandom random) {
         boolean hasShortTimeouts = random.nextBoolean(0.4);
@@ -91,7 +114,11 @@ private static ClientWorkload clients(SimulationRandom random) {
                 : new RaftConfig.Timing(1, 10, 10);
         var limits = new RaftConfig.Limits(
                 random.pick(List.of(1, 200, 800)),
-                random.between(1, 4), random.pick(List.of(500L, UNLIMITED_BYTES)), random.pick(List.of(1_500, 10_000)), 8_000, random.pick(List.of(0L, 1_000L, UNLIMITED_BYTES)));
+                random.between(1, 4),
+                random.pick(List.of(500L, UNLIMITED_BYTES)),
+                random.pick(List.of(1_500, 10_000)),
+                8_000,
+                random.pick(List.of(0L, 1_000L, UNLIMITED_BYTES)));
         return new SimulationConfig.MemberSettings(
                 random.between(1, 5), timing, limits, random.nextBoolean(0.7), random.nextBoolean(0.8));
     }
@@ -107,8 +134,8 @@ private static ClientWorkload clients(SimulationRandom random) {
 
     private static SimulationConfig.DiskSettings disk(SimulationRandom random) {
         return new SimulationConfig.DiskSettings(
-                random.pick(List.of(0, 5, 40, 200)), random.nextBoolean(0.3) ? 0.01 : 0, random.nextBoolean(0.3) ? 0.1 * random.between(1, 5) : 0);
+                random.pick(List.of(0, 5, 40, 200)),
+                random.nextBoolean(0.3) ? 0.01 : 0,
+                random.nextBoolean(0.3) ? 0.1 * random.between(1, 5) : 0);
     }
-
-
 }

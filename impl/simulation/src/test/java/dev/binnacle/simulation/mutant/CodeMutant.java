@@ -200,7 +200,78 @@ enum CodeMutant {
     LOG_AND_STATE_COMPARED_BY_INDEX_ONLY(
             "wal/log/LogReconciliation", " && recovered.termAt(appliedIndex) == state.appliedTerm()) {", ") {"),
     VIEW_SHARES_THE_TREE(
-            "store/mvcc/KeySpace", "new KeyReader(state.tree.copy(), backend,", "new KeyReader(state.tree, backend,");
+            "store/mvcc/KeySpace", "new KeyReader(state.tree.copy(), backend,", "new KeyReader(state.tree, backend,"),
+    EMPTIED_MEMBER_VOTES(
+            "node/healing/PeerAdmission",
+            "if (actual.generation() != expected.generation()) {",
+            "if (actual.generation() == 0) { return false; } else if (actual.generation() != expected.generation()) {"),
+    MISSING_LOG_IGNORED("node/storage/StorageOpener", "            requireNeverStarted(record);\n", ""),
+    HEALED_MEMBER_KEEPS_ITS_SERVER_ID(
+            "node/storage/MemberStorage",
+            "ServerIds.of(identity.memberId(), dataDir.generation())",
+            "identity.memberId()"),
+    HEALED_MEMBER_NOT_PROMOTED("node/healing/HealingLeader", "matchIndex >= awaitedIndex &&", "matchIndex < 0 &&"),
+    SNAPSHOT_WITHOUT_GENERATIONS(
+            "node/membership/MembershipCodec",
+            "ServerIds.of(member.memberId(), member.generation())",
+            "member.memberId()"),
+    HANGING_LEADER_KEEPS_LEADING(
+            "node/consensus/agent/DiskStallDetector", "return ++behindTicks % electionTicks == 0;", "return false;"),
+    LEASES_EXPIRE_WHILE_NOT_SERVED(
+            "node/background/LeaderLeases", "OVERDUE_NS = 200_000_000L;", "OVERDUE_NS = 200_000_000_000L;"),
+    LEASE_RENEWED_WITHOUT_QUORUM(
+            "node/member/LeaseRequests",
+            "runAsLeader(() -> callback.succeed(leases.renew(leaseId)), callback);",
+            "store.execute(agent -> callback.succeed(leases.renew(leaseId)));"),
+    LEASE_OF_NEW_GRANT_NEVER_RENEWED(
+            "node/background/LeaderLeases",
+            "long ttlSeconds = clock.renew(nowMs(), leaseId);",
+            "long ttlSeconds = clock.hasExpired(nowMs(), leaseId) ? 0 : 2;"),
+    PERSISTED_WITHOUT_SYNC(
+            "node/storage/WalAgent",
+            "needsSync |= changesTermOrVote || !persist.entries().isEmpty();",
+            "needsSync |= changesTermOrVote;"),
+    VOTE_WITHOUT_SYNC(
+            "node/storage/WalAgent",
+            "needsSync |= changesTermOrVote || !persist.entries().isEmpty();",
+            "needsSync |= !persist.entries().isEmpty();"),
+    READ_SERVED_BEFORE_ITS_INDEX(
+            "node/storage/StoreAgent", "if (index <= appliedIndex) {", "if (index <= appliedIndex + 1) {"),
+    RESPONSE_OF_ANOTHER_MEMBER(
+            "node/consensus/PendingProposals",
+            "return ProposalHeader.proposerId(payload) == memberId;",
+            "return ProposalHeader.proposerId(payload) != 0;"),
+    LOG_COMPACTED_BEFORE_FLUSH(
+            "node/snapshot/LogCompactor",
+            "store.backend().flushAsync();",
+            "java.util.concurrent.CompletableFuture.completedFuture(0L);"),
+    WATCHES_MISS_A_SNAPSHOT("node/storage/StoreAgent", "        hub.snapshotInstalled(view);\n", ""),
+    LEARNER_LIMIT_OF_EACH_MEMBER(
+            "node/Node", "new StoreConfig(Integer.MAX_VALUE,", "new StoreConfig(config.cluster().learnersMax(),"),
+    REFUSED_PROPOSAL_STAYS_QUEUED(
+            "node/consensus/ConsensusClient",
+            "sequence != PendingProposals.FULL && !inbox.offerProposal(payload(sequence, command))",
+            "!inbox.offerProposal(payload(sequence, command))"),
+    FORWARDED_PROPOSALS_DROPPED("node/consensus/agent/ProposalQueue", "        next.addAll(forwarded);\n", ""),
+    COMPARE_ONLY_TXN_IS_STALE("etcd/kv/KvService", "return !hasOnlyCompares && ", "return "),
+    RANGE_IS_STALE(
+            "etcd/kv/KvService",
+            "if (request.getSerializable()) {",
+            "if (request.getSerializable() || request.getLimit() > 0) {"),
+    MEMBER_LIST_IS_STALE(
+            "etcd/maintenance/ClusterService",
+            "if (request.getLinearizable()) {",
+            "if (request.getLinearizable() && member.leaderId() < Long.MIN_VALUE + 1) {"),
+    READ_PERMISSION_NOT_CHECKED(
+            "etcd/kv/KvService",
+            "return view.checkPermission(call.principal(view.authState()), operation)",
+            "return view.checkPermission(call.principal(view.authState()), operation).filter(error -> false)"),
+    WATCH_REFUSED_DURING_ELECTION(
+            "etcd/rpc/LeaderMonitor",
+            "return hadLeaderLately || member.leaderId() != 0;",
+            "return member.leaderId() != 0;"),
+    GRANT_PROMISES_A_LONGER_TTL(
+            "etcd/kv/LeaseService", ".setTTL(granted.ttlSeconds())", ".setTTL(granted.ttlSeconds() + 2)");
 
     private final String file;
     private final String original;
@@ -212,7 +283,7 @@ enum CodeMutant {
         this.replacement = replacement;
     }
 
-    /** The module: raft, store or wal. */
+    /** The module in {@code impl}. */
     String module() {
         return file.substring(0, file.indexOf('/'));
     }

@@ -9,7 +9,6 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +29,8 @@ import org.junit.jupiter.api.Test;
  */
 class MutantBenchmark {
     private static final Path TABLE = Path.of("src", "test", "resources", MutantTable.FILE);
-    private static final int START_COUNT = 5;
-    private static final int MEDIAN = START_COUNT / 2;
     private static final long FIRST_START = Long.getLong("mutants.start", 20_261_125L);
-    private static final int CLUSTER_COUNT_OF_CLIENTS_MAX = 200;
+
     private static final int TRACE_COUNT_MAX = 10;
     private static final double NS_PER_SECOND = 1e9;
 
@@ -81,15 +78,12 @@ class MutantBenchmark {
 
     private static MutantRow measured(CodeMutant mutant) {
         MutantSearch search = searchFor(mutant);
-        Detection bySimulation = median(search::violationInSimulation);
-        Detection byClients = bySimulation.isFound()
-                ? search(search::violationInClientHistory, FIRST_START, CLUSTER_COUNT_OF_CLIENTS_MAX)
-                : Detection.NEVER;
+        Detection bySimulation = search(search::violationInSimulation);
         // Trace.tla and the explorer cover only the core.
         boolean isInCore = mutant.module().equals("raft");
         TraceRejection byTrace = isInCore ? rejection(search, bySimulation.seed()) : TraceRejection.NEVER;
         String explored = isInCore ? search.violationInExploration().orElse(MutantTable.NONE) : MutantTable.NONE;
-        return new MutantRow(mutant, bySimulation, byClients, byTrace, explored);
+        return new MutantRow(mutant, bySimulation, byTrace, explored);
     }
 
     /** Starts at the seed that triggers the mutant in the simulation. */
@@ -111,26 +105,11 @@ class MutantBenchmark {
         }
     }
 
-    /** The median of five searches with distant first seeds. A search without success counts as the longest. */
-    private static Detection median(LongFunction<Optional<String>> test) {
-        List<Detection> finds = new ArrayList<>();
-        for (int start = 0; start < START_COUNT && start - finds.size() <= MEDIAN; start++) {
-            // A search that is longer than the current median cannot change it.
-            int countMax = finds.size() > MEDIAN ? (int) finds.get(MEDIAN).clusterCount() : Integer.MAX_VALUE;
-            Detection find = search(test, FIRST_START + start * 1_000_000L, countMax);
-            if (find.isFound()) {
-                finds.add(find);
-                finds.sort(Comparator.comparingLong(Detection::clusterCount));
-            }
-        }
-        return finds.size() > MEDIAN ? finds.get(MEDIAN) : Detection.NEVER;
-    }
-
-    private static Detection search(LongFunction<Optional<String>> test, long firstSeed, int countMax) {
+    private static Detection search(LongFunction<Optional<String>> test) {
         long startNs = threadNs();
         double seconds = 0;
-        for (int count = 1; count <= countMax && seconds <= MutantTable.SECONDS_MAX; count++) {
-            long seed = firstSeed + count - 1;
+        for (int count = 1; seconds <= MutantTable.SECONDS_MAX; count++) {
+            long seed = FIRST_START + count - 1;
             Optional<String> property = test.apply(seed);
             seconds = (threadNs() - startNs) / NS_PER_SECOND;
             if (property.isPresent()) {

@@ -1,5 +1,6 @@
 package dev.binnacle.simulation.mutant;
 
+import dev.binnacle.raft.ConfigurationChange.Kind;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,8 +31,15 @@ final class MutantClassLoader extends ClassLoader {
      * Packages that must be loaded by this loader. Classes of the same name from another loader would be incompatible
      * with the changed class.
      */
-    private static final List<String> OWN_PACKAGES =
-            List.of(SIMULATION, "dev.binnacle.raft.", "dev.binnacle.store.", "dev.binnacle.wal.");
+    private static final List<String> OWN_PACKAGES = List.of(
+            SIMULATION,
+            "dev.binnacle.raft.",
+            "dev.binnacle.store.",
+            "dev.binnacle.wal.",
+            "dev.binnacle.backend.",
+            "dev.binnacle.transport.",
+            "dev.binnacle.etcd.",
+            "dev.binnacle.node.");
 
     private final Map<String, byte[]> mutated;
 
@@ -47,7 +55,7 @@ final class MutantClassLoader extends ClassLoader {
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (OWN_PACKAGES.stream().noneMatch(name::startsWith)) {
+        if (OWN_PACKAGES.stream().noneMatch(name::startsWith) || name.startsWith("dev.binnacle.etcd.api.")) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {

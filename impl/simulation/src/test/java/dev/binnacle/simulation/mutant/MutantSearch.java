@@ -21,11 +21,6 @@ final class MutantSearch {
         return runSimulation("run", seed);
     }
 
-    /** The property that this seed violates according to the client history alone, if any. */
-    Optional<String> violationInClientHistory(long seed) {
-        return runSimulation("runWithoutInvariantChecks", seed).filter("Linearizable"::equals);
-    }
-
     /** The formula of Raft's proof that this seed violates, if any. Names of properties have no hyphens. */
     Optional<String> violationOfProof(long seed) {
         return runSimulation("runWithProofOnly", seed).filter(formula -> formula.contains("-"));

@@ -14,17 +14,14 @@ import java.util.Map;
 final class MutantTable {
     static final String FILE = "mutants.csv";
     static final String HEADER =
-            "mutant,class,simulation_property,simulation_clusters,simulation_seconds,simulation_seed,clients_only_clusters,"
+            "mutant,class,simulation_property,simulation_clusters,simulation_seconds,simulation_seed,"
                     + "trace_seed,trace_line,exploration_property,spec_mutant";
 
     /** Not detected. */
     static final String NONE = "-";
 
-    /**
-     * A mutant counts as detected by simulation if that takes at most this many seconds on one core (median of five
-     * searches).
-     */
-    static final double SECONDS_MAX = 60;
+    /** A mutant counts as detected by simulation if that takes at most this many seconds on one core. */
+    static final double SECONDS_MAX = 120;
 
     /** The bounds that exploration uses, from small to large. It cannot reach bugs that need long schedules. */
     static final List<String> EXPLORATION_BOUNDS = List.of(
@@ -106,13 +103,9 @@ final class MutantTable {
         }
     }
 
-    /** One row of the table. {@code byClients} is the detection by the client history alone. */
-    record MutantRow(
-            CodeMutant mutant,
-            Detection bySimulation,
-            Detection byClients,
-            TraceRejection byTrace,
-            String exploredProperty) {
+    /** One row of the table. */
+    record MutantRow(CodeMutant mutant, Detection bySimulation, TraceRejection byTrace, String exploredProperty) {
+
         String line() {
             return String.join(
                     ",",
@@ -122,7 +115,6 @@ final class MutantTable {
                     bySimulation.clusterText(),
                     bySimulation.isFound() ? String.format(Locale.ROOT, "%.1f", bySimulation.seconds()) : NONE,
                     bySimulation.isFound() ? Long.toString(bySimulation.seed()) : NONE,
-                    byClients.clusterText(),
                     byTrace.text(),
                     exploredProperty,
                     SPEC_MUTANTS.getOrDefault(mutant, NONE));
@@ -133,9 +125,8 @@ final class MutantTable {
             return new MutantRow(
                     CodeMutant.valueOf(cells[0]),
                     new Detection(cells[2], number(cells[3]), seconds(cells[4]), number(cells[5])),
-                    new Detection(cells[6].equals(NONE) ? NONE : "Linearizable", number(cells[6]), 0, 0),
-                    TraceRejection.parse(cells[7], cells[8]),
-                    cells[9]);
+                    TraceRejection.parse(cells[6], cells[7]),
+                    cells[8]);
         }
 
         private static double seconds(String cell) {

@@ -135,6 +135,11 @@ public record PermissionCheck(AuthState authState, Principal principal, LongFunc
     }
 
     @Override
+    public Optional<StoreError> onReplaceDataDir(Command.ReplaceDataDir replace) {
+        return ALLOWED;
+    }
+
+    @Override
     public Optional<StoreError> onUpdateMember(Command.UpdateMember update) {
         return ALLOWED;
     }

@@ -22,6 +22,7 @@ public sealed interface Command
                 Command.RemoveMember,
                 Command.PromoteMember,
                 Command.UpdateMember,
+                Command.ReplaceDataDir,
                 Command.Authenticated,
                 AuthCommand {
 
@@ -59,6 +60,8 @@ public sealed interface Command
         R onPromoteMember(PromoteMember promote);
 
         R onUpdateMember(UpdateMember update);
+
+        R onReplaceDataDir(ReplaceDataDir replace);
 
         R onAuthenticated(Authenticated authenticated);
 
@@ -164,6 +167,18 @@ public sealed interface Command
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.onPromoteMember(this);
+        }
+    }
+
+    /**
+     * A member has lost its data, and becomes a learner of the next generation.
+     *
+     * @param generation the one that ends
+     */
+    record ReplaceDataDir(long memberId, int generation) implements Command {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.onReplaceDataDir(this);
         }
     }
 

@@ -37,7 +37,8 @@ public final class CommandCodec {
         UPDATE_MEMBER,
         SET_DOWNGRADE_TARGET,
         AUTHENTICATED,
-        AUTH;
+        AUTH,
+        REPLACE_DATA_DIR;
 
         private static final Kind[] ALL = values();
     }
@@ -189,6 +190,13 @@ public final class CommandCodec {
         }
 
         @Override
+        public CommandWriter onReplaceDataDir(Command.ReplaceDataDir replace) {
+            return out.rawByte(Kind.REPLACE_DATA_DIR.ordinal())
+                    .number(replace.memberId())
+                    .number(replace.generation());
+        }
+
+        @Override
         public CommandWriter onUpdateMember(Command.UpdateMember update) {
             return out.rawByte(Kind.UPDATE_MEMBER.ordinal())
                     .number(update.memberId())
@@ -248,6 +256,7 @@ public final class CommandCodec {
                             in.number(), in.text(), in.list(in::text), in.list(in::text), in.flags(1)[0]));
                 case REMOVE_MEMBER -> new Command.RemoveMember(in.number());
                 case PROMOTE_MEMBER -> new Command.PromoteMember(in.number());
+                case REPLACE_DATA_DIR -> new Command.ReplaceDataDir(in.number(), (int) in.number());
                 case UPDATE_MEMBER -> new Command.UpdateMember(in.number(), in.list(in::text));
                 case AUTHENTICATED -> throw new IllegalArgumentException("a command has at most one principal");
                 case AUTH -> AuthCommandCodec.decode(in);

@@ -74,6 +74,10 @@ public final class LeaseClock {
         byNextCheck.clear();
     }
 
+    public boolean isEmpty() {
+        return deadlines.isEmpty();
+    }
+
     /** Called when a grant is applied. */
     public void granted(long nowMs, long leaseId, long ttlSeconds) {
         long deadlineMs = nowMs + ttlSeconds * MS_PER_SECOND;

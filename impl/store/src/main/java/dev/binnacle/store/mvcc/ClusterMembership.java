@@ -127,9 +127,11 @@ final class ClusterMembership {
         if (member != null && !member.isLearner()) {
             return new Result.Refused(StoreError.MEMBER_NOT_LEARNER);
         }
-        return change(
-                memberId,
-                old -> new ClusterMember(old.memberId(), old.name(), old.peerUrls(), old.clientUrls(), false));
+        return change(memberId, ClusterMember::promoted);
+    }
+
+    Result replaceDataDir(long memberId) {
+        return change(memberId, ClusterMember::withNewDataDir);
     }
 
     Result update(Command.UpdateMember update) {
@@ -137,18 +139,14 @@ final class ClusterMembership {
         if (member == null) {
             return new Result.Refused(StoreError.MEMBER_NOT_FOUND);
         }
-        ClusterMember changed = new ClusterMember(
-                member.memberId(), member.name(), update.peerUrls(), member.clientUrls(), member.isLearner());
+        ClusterMember changed = member.withPeerUrls(update.peerUrls());
         return isPeerUrlTaken(changed)
                 ? new Result.Refused(StoreError.PEER_URL_EXISTS)
                 : change(update.memberId(), old -> changed);
     }
 
     Result publish(Command.PublishMember publish) {
-        return change(
-                publish.memberId(),
-                old -> new ClusterMember(
-                        old.memberId(), publish.name(), old.peerUrls(), publish.clientUrls(), old.isLearner()));
+        return change(publish.memberId(), old -> old.published(publish.name(), publish.clientUrls()));
     }
 
     private Result change(long memberId, UnaryOperator<ClusterMember> change) {

@@ -294,6 +294,11 @@ public final class KeySpace {
         }
 
         @Override
+        public Result onReplaceDataDir(Command.ReplaceDataDir replace) {
+            return membership.replaceDataDir(replace.memberId());
+        }
+
+        @Override
         public Result onUpdateMember(Command.UpdateMember update) {
             return membership.update(update);
         }
@@ -307,5 +312,10 @@ public final class KeySpace {
         public Result onAuth(AuthCommand command) {
             return auth.apply(index, command);
         }
+    }
+
+    /** The members in a database, without reading its keys. */
+    public static List<ClusterMember> membersIn(StorageBackend backend) {
+        return new ClusterMembership(backend, 0).members();
     }
 }

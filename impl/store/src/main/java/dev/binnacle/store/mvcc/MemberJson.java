@@ -14,6 +14,8 @@ final class MemberJson {
     private List<String> peerUrls = List.of();
     private List<String> clientUrls = List.of();
     private boolean isLearner;
+    private int generation;
+    private boolean isHealing;
 
     private MemberJson(String text) {
         this.text = text;
@@ -32,6 +34,12 @@ final class MemberJson {
         if (!member.clientUrls().isEmpty()) {
             strings(out.append(",\"clientURLs\":"), member.clientUrls());
         }
+        if (member.generation() > 0) { // not fields of etcd, which ignores them
+            out.append(",\"generation\":")
+                    .append(member.generation())
+                    .append(",\"isHealing\":")
+                    .append(member.isHealing());
+        }
         return out.append('}').toString();
     }
 
@@ -39,7 +47,13 @@ final class MemberJson {
     static ClusterMember read(String text) {
         MemberJson json = new MemberJson(text);
         json.readObject();
-        return new ClusterMember(json.id, json.name, json.peerUrls, json.clientUrls, json.isLearner);
+        return new ClusterMember(
+                json.id,
+                json.name,
+                json.peerUrls,
+                json.clientUrls,
+                json.isLearner,
+                new ClusterMember.Healing(json.generation, json.isHealing));
     }
 
     private static void strings(StringBuilder out, List<String> values) {
@@ -88,6 +102,8 @@ final class MemberJson {
             case "peerURLs" -> peerUrls = readStrings();
             case "clientURLs" -> clientUrls = readStrings();
             case "isLearner" -> isLearner = Boolean.parseBoolean(readWord());
+            case "generation" -> generation = Integer.parseInt(readWord());
+            case "isHealing" -> isHealing = Boolean.parseBoolean(readWord());
             default -> throw malformed("unknown field " + field);
         }
     }

@@ -26,9 +26,9 @@ enum Layer {
     TRANSPORT,
     ETCD,
     INSPECT,
+    NODE,
     SIMULATION,
     FAULTS,
-    NODE,
     TESTING;
 
     private List<Layer> dependencies() {
@@ -43,7 +43,8 @@ enum Layer {
             case INSPECT -> List.of(CLI, STORE, BACKEND, TLS, ETCD);
             case WAL_CHRONICLE -> List.of(RAFT, WAL_FORMAT, WAL_LOG);
             case TRANSPORT -> List.of(RAFT, TLS);
-            case SIMULATION -> List.of(CLI, RAFT, STORE, WAL_FORMAT, WAL_LOG, HISTORY, CHECKER, SPEC);
+            case SIMULATION ->
+                List.of(CLI, RAFT, STORE, WAL_FORMAT, WAL_LOG, BACKEND, TRANSPORT, ETCD, NODE, HISTORY, CHECKER, SPEC);
             case FAULTS -> List.of(CLI, LOCAL, SIMULATION, HISTORY, CHECKER, REPORTS);
             case TESTING -> List.of(CLI, HISTORY, CHECKER, TLS, TRANSPORT, ETCD, LOCAL, NODE);
             case NODE -> List.of(CLI, RAFT, STORE, WAL_FORMAT, WAL_LOG, WAL_CHRONICLE, BACKEND, TLS, TRANSPORT, ETCD);

@@ -9,8 +9,9 @@ import io.netty.buffer.ByteBuf;
  * @param clusterId cluster of the client; 0 if it has none yet
  * @param fromMemberId id of the client; 0 if it has none yet, in which case it may send requests but no messages
  * @param toMemberId id of the intended server; 0 for any member
+ * @param introduction what the client tells about data dirs, opaque here; empty from earlier releases
  */
-public record Hello(int version, long clusterId, long fromMemberId, long toMemberId) {
+public record Hello(int version, long clusterId, long fromMemberId, long toMemberId, byte[] introduction) {
     /** Precedes the first frame. Its first byte occurs neither in text nor at the start of a TLS connection. */
     public static final int MAGIC = 0xB1_42_4E_43;
 
@@ -21,11 +22,16 @@ public record Hello(int version, long clusterId, long fromMemberId, long toMembe
         VarintCodec.writeId(out, clusterId);
         VarintCodec.writeId(out, fromMemberId);
         VarintCodec.writeId(out, toMemberId);
+        out.writeBytes(introduction);
     }
 
-    /** Ignores additional fields, which later versions may append. */
     public static Hello read(ByteBuf in) throws FrameException {
         int version = (int) Math.min(VarintCodec.readVarint(in, 0, "a protocol version"), Integer.MAX_VALUE);
-        return new Hello(version, VarintCodec.readId(in), VarintCodec.readId(in), VarintCodec.readId(in));
+        return new Hello(
+                version,
+                VarintCodec.readId(in),
+                VarintCodec.readId(in),
+                VarintCodec.readId(in),
+                VarintCodec.readRemaining(in));
     }
 }

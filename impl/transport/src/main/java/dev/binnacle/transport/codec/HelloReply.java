@@ -10,19 +10,21 @@ import org.jspecify.annotations.Nullable;
  * @param refusal null if the server accepts the connection
  * @param clusterId cluster of the server; 0 if it has none yet
  * @param memberId id of the server; 0 if it has none yet
+ * @param introduction as in {@link Hello}
  */
-public record HelloReply(@Nullable HandshakeRefusal refusal, long clusterId, long memberId) {
+public record HelloReply(@Nullable HandshakeRefusal refusal, long clusterId, long memberId, byte[] introduction) {
     private static final HandshakeRefusal[] REFUSALS = HandshakeRefusal.values();
 
     public void write(ByteBuf out) {
         out.writeByte(refusal == null ? 0 : 1 + refusal.ordinal());
         VarintCodec.writeId(out, clusterId);
         VarintCodec.writeId(out, memberId);
+        out.writeBytes(introduction);
     }
 
     public static HelloReply read(ByteBuf in) throws FrameException {
         int code = VarintCodec.readByte(in);
         HandshakeRefusal refusal = code == 0 ? null : VarintCodec.enumConstant(REFUSALS, code - 1);
-        return new HelloReply(refusal, VarintCodec.readId(in), VarintCodec.readId(in));
+        return new HelloReply(refusal, VarintCodec.readId(in), VarintCodec.readId(in), VarintCodec.readRemaining(in));
     }
 }

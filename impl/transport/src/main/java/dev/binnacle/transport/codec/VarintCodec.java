@@ -98,10 +98,6 @@ public final class VarintCodec {
         return bytes;
     }
 
-    static void writeText(ByteBuf out, String text) {
-        writeBytes(out, text.getBytes(StandardCharsets.UTF_8));
-    }
-
     public static String readText(ByteBuf in) throws FrameException {
         return new String(readBytes(in), StandardCharsets.UTF_8);
     }

@@ -1,7 +1,7 @@
 package dev.binnacle.transport.netty;
 
-import dev.binnacle.transport.PeerHandler;
 import dev.binnacle.transport.HandshakeRefusal;
+import dev.binnacle.transport.PeerHandler;
 import dev.binnacle.transport.codec.Hello;
 import dev.binnacle.transport.codec.HelloReply;
 import org.jspecify.annotations.Nullable;
@@ -10,8 +10,29 @@ import org.jspecify.annotations.Nullable;
 public final class HandshakeCheck {
     private HandshakeCheck() {}
 
+    /** The server's answer. */
+    public static HelloReply replyTo(Hello hello, long clusterId, long memberId, PeerHandler handler) {
+        HandshakeRefusal refusal = refusalOf(hello, clusterId, memberId, handler);
+        if (refusal != null || hello.fromMemberId() == 0) {
+            return new HelloReply(refusal, clusterId, memberId, new byte[0]);
+        }
+        byte[] introduction = handler.introductionFor(hello.fromMemberId());
+        boolean isAdmitted = handler.admits(hello.fromMemberId(), hello.introduction());
+        return new HelloReply(isAdmitted ? null : HandshakeRefusal.DATA_DIR, clusterId, memberId, introduction);
+    }
+
+    /** The client's decision: null if the connection may be used. A refused client still learns what the server knows of it. */
+    public static @Nullable HandshakeRefusal refusalAfter(Hello hello, HelloReply reply, PeerHandler handler) {
+        boolean isIntroduced =
+                hello.fromMemberId() != 0 && (reply.refusal() == null || reply.refusal() == HandshakeRefusal.DATA_DIR);
+        return isIntroduced && !handler.admits(reply.memberId(), reply.introduction())
+                ? HandshakeRefusal.DATA_DIR
+                : reply.refusal();
+    }
+
     /** Returns the reason to refuse {@code hello}, or null to accept it. */
-    public static @Nullable HandshakeRefusal refusalOf(Hello hello, long clusterId, long memberId, PeerHandler handler) {
+    private static @Nullable HandshakeRefusal refusalOf(
+            Hello hello, long clusterId, long memberId, PeerHandler handler) {
         if (hello.version() != Hello.VERSION) {
             return HandshakeRefusal.PROTOCOL_VERSION;
         }
@@ -42,6 +63,10 @@ public final class HandshakeCheck {
             case MEMBER_ID ->
                 "the client expects member " + TransportContext.hex(hello.toMemberId()) + ", the server is "
                         + TransportContext.hex(reply.memberId());
+            case DATA_DIR ->
+                "member " + TransportContext.hex(hello.fromMemberId()) + " or member "
+                        + TransportContext.hex(reply.memberId())
+                        + " has lost its data, or only one of them was restored";
             case REMOVED -> "the client is member " + TransportContext.hex(hello.fromMemberId());
         };
         return refusal.description() + " (" + detail + ")";

@@ -1,6 +1,7 @@
 package dev.binnacle.transport.netty;
 
 import dev.binnacle.raft.Message;
+import dev.binnacle.raft.ServerIds;
 import dev.binnacle.transport.HandshakeRefusal;
 import dev.binnacle.transport.Responder;
 import dev.binnacle.transport.codec.FrameDecoder;
@@ -75,15 +76,19 @@ final class InboundConnection extends FrameDecoder {
             throw new FrameException("a " + type + " frame before the handshake");
         }
         Hello hello = Hello.read(body);
-        HandshakeRefusal refusal = HandshakeCheck.refusalOf(hello, transportContext.config.clusterId(), transportContext.config.memberId(), transportContext.handler);
-        HelloReply reply =
-                new HelloReply(refusal, transportContext.config.clusterId(), transportContext.config.memberId());
+        HelloReply reply = HandshakeCheck.replyTo(
+                hello,
+                transportContext.config.clusterId(),
+                transportContext.config.memberId(),
+                transportContext.handler);
+        HandshakeRefusal refusal = reply.refusal();
         if (refusal != null) {
             transportContext.refusedHandshakes.incrementAndGet();
             String line = "refused peer " + TransportContext.hex(hello.fromMemberId()) + " at "
                     + PeerServer.remoteAddress(frameContext.channel()) + ": "
                     + HandshakeCheck.describe(refusal, hello, reply);
-            transportContext.rateLimitedLogger.warn("refused " + hello, line);
+            transportContext.rateLimitedLogger.warn(
+                    "refused " + hello.clusterId() + " " + hello.fromMemberId() + " " + refusal, line);
             send(frameContext, FrameType.HELLO_REPLY, reply::write).addListener(ChannelFutureListener.CLOSE);
             return;
         }
@@ -100,11 +105,11 @@ final class InboundConnection extends FrameDecoder {
 
     private void handleMessage(ByteBuf body) throws FrameException {
         Message message = MessageCodec.decode(body);
-        if (fromMemberId == 0 || message.from() != fromMemberId) {
+        if (fromMemberId == 0 || !ServerIds.areOfOneMember(message.from(), fromMemberId)) {
             throw new FrameException("a message of member " + TransportContext.hex(message.from())
                     + " on the connection of member " + TransportContext.hex(fromMemberId));
         }
-        if (message.to() != transportContext.config.memberId()) {
+        if (!ServerIds.areOfOneMember(message.to(), transportContext.config.memberId())) {
             throw new FrameException("a message for member " + TransportContext.hex(message.to()));
         }
         transportContext.handler.onMessage(message);

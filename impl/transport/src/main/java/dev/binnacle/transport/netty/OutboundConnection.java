@@ -154,10 +154,17 @@ final class OutboundConnection extends FrameDecoder {
                     request.refuse(VarintCodec.readText(body));
                 }
             }
-            case PONG -> listener.onRoundTrip(System.nanoTime() - VarintCodec.readId(body));
+            case PONG -> listener.onRoundTrip(System.nanoTime() - readPingTimeNs(body));
             case HELLO, HELLO_REPLY, MESSAGE, REQUEST, PING ->
                 throw new FrameException("a " + type + " frame from the member that accepted the connection");
         }
+    }
+
+    private static long readPingTimeNs(ByteBuf pong) throws FrameException {
+        if (pong.readableBytes() < Long.BYTES) {
+            throw new FrameException("a pong of " + pong.readableBytes() + " bytes");
+        }
+        return pong.readLong();
     }
 
     private void handleHelloReply(FrameType type, ByteBuf body) throws FrameException {
@@ -165,7 +172,7 @@ final class OutboundConnection extends FrameDecoder {
             throw new FrameException("a " + type + " frame before the handshake");
         }
         HelloReply reply = HelloReply.read(body);
-        HandshakeRefusal refusal = reply.refusal();
+        HandshakeRefusal refusal = HandshakeCheck.refusalAfter(hello, reply, transportContext.handler);
         if (refusal != null) {
             transportContext.refusedHandshakes.incrementAndGet();
             close(HandshakeCheck.describe(refusal, hello, reply), refusal);

@@ -24,7 +24,12 @@ record PeerConnector(TransportContext transportContext, SocketType sockets, DnsR
     /** Starts to connect, on {@code loop}. Never calls the listener before it returns. */
     OutboundConnection openConnection(URI url, long toMemberId, EventLoop loop, OutboundConnection.Listener listener) {
         TransportConfig config = transportContext.config;
-        Hello hello = new Hello(Hello.VERSION, config.clusterId(), config.memberId(), toMemberId);
+        Hello hello = new Hello(
+                Hello.VERSION,
+                config.clusterId(),
+                config.memberId(),
+                toMemberId,
+                transportContext.handler.introductionFor(toMemberId));
         OutboundConnection connection = new OutboundConnection(transportContext, url, hello, listener);
         loop.schedule(() -> closeUnlessReady(connection), config.timing().connectTimeoutMs(), TimeUnit.MILLISECONDS);
         loop.execute(() -> resolve(connection, loop));

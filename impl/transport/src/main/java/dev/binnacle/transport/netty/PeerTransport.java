@@ -2,6 +2,7 @@ package dev.binnacle.transport.netty;
 
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.Message.SnapshotChunk;
+import dev.binnacle.raft.ServerIds;
 import dev.binnacle.transport.PeerHandler;
 import dev.binnacle.transport.PeerStats;
 import dev.binnacle.transport.PeerUrl;
@@ -43,6 +44,7 @@ public final class PeerTransport implements Transport {
     private final PeerConnector connector;
     private final PeerServer server;
     private volatile Long2ObjectHashMap<PeerChannels> peers = new Long2ObjectHashMap<>(); // replaced, never modified
+    private volatile List<Long> memberIds = List.of(); // the keys of peers
     private boolean isClosed; // guarded by this
 
     private record PeerChannels(PeerChannel messages, PeerChannel snapshots) {}
@@ -79,7 +81,11 @@ public final class PeerTransport implements Transport {
 
     @Override
     public void send(Message message) {
-        PeerChannels peer = peers.get(message.to());
+        Long2ObjectHashMap<PeerChannels> known = peers;
+        PeerChannels peer = known.get(message.to());
+        if (peer == null) {
+            peer = known.get(ServerIds.find(message.to(), memberIds));
+        }
         if (peer == null) {
             transportContext.counters(message.to()).sendFailures.incrementAndGet();
             return;
@@ -110,6 +116,7 @@ public final class PeerTransport implements Transport {
             });
         });
         peers = after;
+        memberIds = List.copyOf(addresses.keySet());
         before.forEach((memberId, peer) -> {
             if (!after.containsKey(memberId)) {
                 close(peer);

@@ -162,7 +162,7 @@ class PeerServerTest {
     void a_connection_without_a_member_id_may_not_send_messages() throws Exception {
         Message forged = new Message.TimeoutNow(new Message.Header(1, 0, bob.id));
         try (Socket socket = connect()) {
-            socket.getOutputStream().write(hello(new Hello(Hello.VERSION, TestPeer.CLUSTER, 0, 0)));
+            socket.getOutputStream().write(hello(new Hello(Hello.VERSION, TestPeer.CLUSTER, 0, 0, new byte[0])));
             socket.getOutputStream().write(frame(FrameType.MESSAGE, out -> MessageCodec.encode(forged, out)));
 
             assertClosed(socket);
@@ -173,7 +173,7 @@ class PeerServerTest {
     @Test
     void another_protocol_version_is_refused_with_one_line() throws Exception {
         try (Socket socket = connect()) {
-            socket.getOutputStream().write(hello(new Hello(2, TestPeer.CLUSTER, ALICE, bob.id)));
+            socket.getOutputStream().write(hello(new Hello(2, TestPeer.CLUSTER, ALICE, bob.id, new byte[0])));
 
             assertClosed(socket);
             assertThat(TestPeer.next(log.lines))
@@ -298,7 +298,7 @@ class PeerServerTest {
     }
 
     private byte[] hello() {
-        return hello(new Hello(Hello.VERSION, TestPeer.CLUSTER, ALICE, bob.id));
+        return hello(new Hello(Hello.VERSION, TestPeer.CLUSTER, ALICE, bob.id, new byte[0]));
     }
 
     private byte[] hello(Hello hello) {

@@ -5,6 +5,7 @@ import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.Message.AppendRequest;
+import dev.binnacle.raft.ServerIds;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -93,7 +94,7 @@ public final class CommitIndexCoalescer implements Consumer<Message> {
             for (Entry entry : request.entries()) {
                 areWritesClose = nowNs - committedNs < DELAY_NS;
                 boolean isCommand = entry.kind() == EntryKind.COMMAND && entry.payload().length > 0;
-                if (!isCommand || ProposalHeader.proposerId(entry.payload()) == request.to()) {
+                if (!isCommand || ServerIds.areOfOneMember(ProposalHeader.proposerId(entry.payload()), request.to())) {
                     awaitedIndex = Math.max(awaitedIndex, entry.index());
                 }
             }

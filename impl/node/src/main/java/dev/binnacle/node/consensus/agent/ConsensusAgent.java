@@ -19,6 +19,7 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
     private final RequestQueues requests;
     private final ConsensusInbox inbox;
     private final ConsensusState state;
+    private final DiskStallDetector stalls;
     private final Clock clock;
     private final long tickNs;
     private long nextTickNs;
@@ -28,8 +29,10 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
             RequestQueues requests,
             ConsensusInbox inbox,
             ConsensusState state,
+            DiskStallDetector stalls,
             Clock clock,
             long tickNs) {
+        this.stalls = stalls;
         this.clock = clock;
         this.core = core;
         this.requests = requests;
@@ -52,6 +55,7 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
             return 0;
         }
         core.tick();
+        stalls.onTick(core).ifPresent(successor -> onInput(new Input.TransferRequested(successor)));
         // Ticks missed in a pause are not repeated: many at once would look like a leader that sends nothing.
         nextTickNs = Math.max(nextTickNs + tickNs, nowNs + tickNs / 2);
         requests.reads().retryStale(nowNs);
@@ -96,10 +100,25 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
         if (hasEntries(input) && core.isStateMachineBehind()) {
             return; // as if the network had lost it: the leader sends the entries again
         }
-        core.step(input);
+        core.step(withServerIds(input));
         if (input instanceof Input.SnapshotRestored restored) {
             state.advanceCommitIndex(restored.meta().index());
         }
+    }
+
+    private Input withServerIds(Input input) {
+        if (input instanceof Input.TransferRequested transfer) {
+            return new Input.TransferRequested(state.serverIdOf(transfer.transfereeId()));
+        }
+        return input instanceof Input.PeerUnreachable lost
+                ? new Input.PeerUnreachable(state.serverIdOf(lost.memberId()))
+                : input;
+    }
+
+    @Override
+    public void onStatusRequest(Runnable whenPublished) {
+        core.publishStatus();
+        whenPublished.run();
     }
 
     private static boolean hasEntries(Input input) {

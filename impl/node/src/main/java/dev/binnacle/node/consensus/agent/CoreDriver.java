@@ -18,6 +18,7 @@ public final class CoreDriver {
     private final StoreAgent store;
     private final UnappliedEntries unapplied;
     private LeadershipStatus publishedLeadership;
+    private long requestedPersistId;
     private long persistedId;
     private long appliedIndex;
 
@@ -34,6 +35,8 @@ public final class CoreDriver {
         this.outputs = output -> {
             if (output instanceof Output.Apply apply) {
                 unapplied.add(apply.entries());
+            } else if (output instanceof Output.Persist persist) {
+                requestedPersistId = persist.persistId();
             }
             output.deliver(outputHandler);
         };
@@ -55,7 +58,7 @@ public final class CoreDriver {
         publishStatus();
     }
 
-    private void publishStatus() {
+    void publishStatus() {
         publishedLeadership = state.leadership();
         state.setRaftStatus(core.status());
     }
@@ -91,5 +94,14 @@ public final class CoreDriver {
     /** Highest index that was reported to the core as applied. */
     long appliedIndex() {
         return appliedIndex;
+    }
+
+    /** The newest write that the log has confirmed. */
+    long persistedId() {
+        return persistedId;
+    }
+
+    boolean awaitsLog() {
+        return persistedId < requestedPersistId;
     }
 }

@@ -83,7 +83,14 @@ final class MembershipChangeQueue {
             return null;
         }
         requests.remove();
-        return isLeader && isRejected(next.change) ? null : next.change;
+        if (isLeader && isRejected(next.change)) {
+            return null;
+        }
+        // Only the leader is sure to know the generation of the member.
+        return isLeader
+                ? new ConfigurationChange(
+                        next.change.kind(), state.serverIdOf(next.change.memberId()), next.change.context())
+                : next.change;
     }
 
     private boolean isRejected(ConfigurationChange change) {

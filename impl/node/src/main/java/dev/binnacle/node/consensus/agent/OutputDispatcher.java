@@ -2,6 +2,7 @@ package dev.binnacle.node.consensus.agent;
 
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.consensus.ReadRequest;
+import dev.binnacle.node.membership.DataLostException;
 import dev.binnacle.node.snapshot.SnapshotWorker;
 import dev.binnacle.node.storage.StoreAgent;
 import dev.binnacle.node.storage.WalAgent;
@@ -145,6 +146,7 @@ public final class OutputDispatcher implements Output.Handler {
 
     @Override
     public void onLogLost(Output.LogLost lost) {
-        throw new LogLostException(lost);
+        throw new DataLostException("this member acknowledged the log up to entry " + lost.ackedIndex()
+                + " but its log ends at entry " + lost.lastIndex() + ": the disk lost what it had confirmed");
     }
 }

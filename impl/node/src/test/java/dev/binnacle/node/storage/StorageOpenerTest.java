@@ -10,10 +10,11 @@ import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.WalConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class MemberStorageTest {
+class StorageOpenerTest {
     /** A member that joins a cluster is in the same state if it was killed before it received its first snapshot. */
     @Test
     void a_member_stopped_before_its_first_log_entry_bootstraps_again(@TempDir Path folder) throws Exception {
@@ -25,9 +26,9 @@ class MemberStorageTest {
         Path log = Files.createDirectories(folder.resolve("member/wal"));
         ChronicleLog.open(WalConfig.of(log, new WalIdentity(7, 8))).close();
 
-        MemberFiles files = new DiskFiles(config);
-        assertThat(MemberStorage.open(config, files)).isEmpty();
-        MemberStorage storage = MemberStorage.create(config, files, Bootstrap.stateOfNewCluster(config));
+        StorageOpener opener = new StorageOpener(config, new DiskFiles(config), new SplittableRandom(1));
+        assertThat(opener.open()).isEmpty();
+        MemberStorage storage = opener.create(Bootstrap.stateOfNewCluster(config));
         storage.close();
 
         assertThat(storage.identity()).isEqualTo(new WalIdentity(7, 8));

@@ -1,0 +1,150 @@
+package dev.binnacle.node.healing;
+
+import dev.binnacle.node.membership.DataLostException;
+import dev.binnacle.node.membership.ReconfigurationRules;
+import dev.binnacle.node.storage.DataDirRecord;
+import dev.binnacle.node.storage.DataDirRecord.KnownDataDir;
+import dev.binnacle.node.storage.MemberFiles;
+import dev.binnacle.store.ClusterMember;
+import dev.binnacle.transport.PeerUrl;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Binds each Raft server to one data dir. At their first contact two members store each other's data dir id, before they
+ * exchange a message. A member that comes with another data dir, or an older generation, is refused and learns that it
+ * has lost its data. spec: LostDisk!Accepts. Thread-safe.
+ */
+public final class PeerAdmission {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerAdmission.class);
+    private static final KnownDataDir UNKNOWN = new KnownDataDir(0, 0);
+
+    private final MemberFiles files;
+    private final URI ownUrl;
+    private final Supplier<List<ClusterMember>> members;
+    private final Consumer<DataLostException> onLoss;
+    // Written under the lock. Handshakes of known peers only read, so that they never wait for the disk.
+    private volatile DataDirRecord record;
+    private volatile boolean isLost;
+
+    /** @param members as this member has applied them */
+    public PeerAdmission(
+            DataDirRecord record,
+            MemberFiles files,
+            URI ownUrl,
+            Supplier<List<ClusterMember>> members,
+            Consumer<DataLostException> onLoss) {
+        this.record = record;
+        this.files = files;
+        this.ownUrl = ownUrl;
+        this.members = members;
+        this.onLoss = onLoss;
+    }
+
+    byte[] introductionFor(long peerId) {
+        return new Introduction(own(), isNew(), expectedOf(peerId), hasStarted(peerId), ownUrl.toASCIIString())
+                .encode();
+    }
+
+    boolean admits(long peerId, byte[] bytes) {
+        Introduction peer = Introduction.decode(bytes).orElse(null);
+        if (peer == null || isLost || hasForgotten(peer.own(), peer.isNew(), expectedOf(peerId), hasStarted(peerId))) {
+            return false;
+        }
+        boolean knowsDataDirs = peer.own().id() != 0;
+        if (knowsDataDirs && hasForgotten(own(), isNew(), peer.expected(), peer.hasReceiverStarted())) {
+            giveUp(peerId, peer);
+            return false;
+        }
+        return peer.own().equals(record.peers().get(peerId)) || store(known -> known.withPeer(peerId, peer.own()));
+    }
+
+    /** Whether the member with {@code actual} is not the one that another member knows. */
+    private static boolean hasForgotten(KnownDataDir actual, boolean isNew, KnownDataDir expected, boolean hasStarted) {
+        if (actual.generation() != expected.generation()) {
+            return actual.generation() < expected.generation(); // only the leader gives out generations, each once
+        }
+        if (expected.id() != 0) {
+            return actual.id() != 0 && actual.id() != expected.id();
+        }
+        return actual.generation() == 0 && isNew && hasStarted; // nobody publishes itself without contact
+    }
+
+    /** An operator who restores members one after the other does not want the others to bring the old data back. */
+    private void giveUp(long peerId, Introduction peer) {
+        if (record.origin() != DataDirRecord.Origin.RESTORED) {
+            isLost = true;
+            onLoss.accept(new DataLostException(
+                    "member " + Long.toHexString(peerId) + " knows this member with another data dir", urlsOf(peer)));
+        }
+    }
+
+    private static List<URI> urlsOf(Introduction peer) {
+        try {
+            URI url = URI.create(peer.peerUrl());
+            PeerUrl.requireValid(url);
+            return List.of(url);
+        } catch (IllegalArgumentException e) {
+            return List.of();
+        }
+    }
+
+    private KnownDataDir own() {
+        return new KnownDataDir(record.generation(), record.id());
+    }
+
+    private boolean isNew() {
+        return record.origin() == DataDirRecord.Origin.EMPTY && record.peers().isEmpty();
+    }
+
+    private KnownDataDir expectedOf(long peerId) {
+        KnownDataDir met = record.peers().getOrDefault(peerId, UNKNOWN);
+        ClusterMember member = ReconfigurationRules.find(members.get(), peerId);
+        return member != null && member.generation() > met.generation()
+                ? new KnownDataDir(member.generation(), 0)
+                : met;
+    }
+
+    private boolean hasStarted(long peerId) {
+        ClusterMember member = ReconfigurationRules.find(members.get(), peerId);
+        return member != null && member.hasStarted();
+    }
+
+    /** Whether this member has any sign that the other one has run. */
+    boolean knows(long peerId) {
+        return record.peers().containsKey(peerId) || hasStarted(peerId);
+    }
+
+    /** Whether the other member was last seen with a release that cannot apply the replacement of a data dir. */
+    boolean isOfEarlierRelease(long peerId) {
+        KnownDataDir met = record.peers().get(peerId);
+        return met == null ? hasStarted(peerId) && record.origin() == DataDirRecord.Origin.EARLIER : met.id() == 0;
+    }
+
+    /** Remembers where the other members are, for the day when the database is lost. */
+    public void setPeerUrls(List<URI> urls) {
+        if (!urls.equals(record.peerUrls())) {
+            store(known -> known.withPeerUrls(urls));
+        }
+    }
+
+    private synchronized boolean store(UnaryOperator<DataDirRecord> change) {
+        DataDirRecord next = change.apply(record);
+        try {
+            files.writeRecord(next.encode());
+            record = next;
+            return true;
+        } catch (IOException e) {
+            LOG.warn(
+                    "cannot record the other members in the data dir; a new one is refused until that works: {}",
+                    e.toString());
+            return false;
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package dev.binnacle.node.healing;
+
+import dev.binnacle.node.agent.Clock;
+import dev.binnacle.node.agent.Worker;
+import dev.binnacle.node.config.MemberConfig;
+import dev.binnacle.node.membership.Bootstrap;
+import dev.binnacle.node.membership.Bootstrap.InitialState;
+import dev.binnacle.node.membership.DataLostException;
+import dev.binnacle.node.peer.PeerClient;
+import dev.binnacle.node.peer.PeerRpcCodec;
+import dev.binnacle.node.peer.PeerRpcCodec.NewGeneration;
+import dev.binnacle.node.storage.DataDirRecord;
+import dev.binnacle.store.ClusterMember;
+import dev.binnacle.store.request.RequestFailure;
+import dev.binnacle.wal.format.WalIdentity;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A member that has lost its data asks the others for a new generation, until their leader grants one. It has changed no
+ * file so far. Owned by the worker of the member.
+ */
+public final class ReplacementRequest {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplacementRequest.class);
+    private static final Duration RETRY = Duration.ofMillis(250);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final long FIRST_REPORT_NS = 3_000_000_000L;
+    private static final long REPORT_INTERVAL_NS = 30_000_000_000L;
+    private static final String NO_MAJORITY = "it waits for a majority of the other members with their data";
+
+    private final MemberConfig config;
+    private final DataLostException loss;
+    private final PeerClient client;
+    private final Worker worker;
+    private final Clock clock;
+    private final SortedSet<URI> urls = new TreeSet<>();
+    private final Set<URI> asked = new HashSet<>();
+    private final CompletableFuture<Optional<Granted>> result = new CompletableFuture<>();
+    private volatile String obstacle = NO_MAJORITY;
+    private long nextReportNs;
+
+    /** With this the member creates a new data dir. */
+    public record Granted(InitialState state, int generation) {}
+
+    public ReplacementRequest(
+            MemberConfig config, DataLostException loss, PeerClient client, Worker worker, Clock clock) {
+        this.config = config;
+        this.loss = loss;
+        this.client = client;
+        this.worker = worker;
+        this.clock = clock;
+    }
+
+    /**
+     * Completes without a result if the member that had known this one no longer does: its cluster was deleted, and this
+     * member can begin anew.
+     *
+     * @param peerUrls of the other members, as far as they are known
+     */
+    public CompletionStage<Optional<Granted>> run(Collection<URI> peerUrls) {
+        urls.addAll(peerUrls);
+        nextReportNs = clock.nowNs() + FIRST_REPORT_NS;
+        LOG.warn("{}; this member has lost data, and asks the other members for it", loss.getMessage());
+        askAll();
+        return result;
+    }
+
+    /** Ends the requests. */
+    public void cancel() {
+        result.complete(Optional.empty());
+    }
+
+    /** For the health checks. Any thread. */
+    public String status() {
+        return "this member has lost its data; " + obstacle;
+    }
+
+    private void askAll() {
+        if (result.isDone()) {
+            return;
+        }
+        for (URI url : List.copyOf(urls)) {
+            if (asked.add(url)) {
+                var unused = client.askForMembers(List.of(url), TIMEOUT)
+                        .thenAccept(answers -> onMembers(url, answers.clusters().get(url)));
+            }
+        }
+        if (clock.nowNs() - nextReportNs >= 0) {
+            nextReportNs = clock.nowNs() + REPORT_INTERVAL_NS;
+            LOG.error(
+                    "{}. Start the other members, or bring back the data dir of this one. If a majority has lost its data for good,"
+                            + " start a member that has data with --force-new-cluster, or restore a backup on all members. To begin an empty"
+                            + " cluster, stop all members and delete their data dirs",
+                    status());
+        }
+        worker.schedule(RETRY, this::askAll);
+    }
+
+    private void onMembers(URI url, PeerRpcCodec.@Nullable ClusterMembers cluster) {
+        Optional<ClusterMember> self =
+                cluster == null ? Optional.empty() : Bootstrap.findSelf(config, cluster.members());
+        if (cluster == null || result.isDone()) {
+            asked.remove(url);
+        } else if (self.isEmpty()) {
+            onAnswer(url, 0, null, RequestFailure.MEMBER_NOT_FOUND);
+        } else {
+            long memberId = self.get().memberId();
+            urls.addAll(DataDirRecord.urlsOfOthers(cluster.members(), memberId));
+            client.replaceDataDir(
+                    url, memberId, TIMEOUT, (granted, failure) -> onAnswer(url, memberId, granted, failure));
+        }
+    }
+
+    private void onAnswer(URI url, long memberId, @Nullable NewGeneration granted, @Nullable RequestFailure failure) {
+        asked.remove(url);
+        if (granted != null) {
+            var state = new InitialState(
+                    new WalIdentity(granted.cluster().clusterId(), memberId),
+                    granted.cluster().members(),
+                    List.of());
+            result.complete(Optional.of(new Granted(state, granted.generation())));
+        } else if (failure == RequestFailure.MEMBER_NOT_FOUND
+                && loss.witnesses().contains(url)) {
+            result.complete(Optional.empty());
+        } else if (failure == RequestFailure.MEMBER_NOT_FOUND && memberId == 0) {
+            obstacle = "the member at " + url + " knows no member with the URLs of --initial-advertise-peer-urls";
+        } else if (failure == RequestFailure.MEMBER_ID_EXISTS) {
+            obstacle = "another process runs as this member";
+        } else if (failure == RequestFailure.UNHEALTHY_CLUSTER) {
+            obstacle = "it waits until all other members run a release that can send the data again";
+        } else if (failure == RequestFailure.TIMEOUT) {
+            obstacle = NO_MAJORITY;
+        }
+    }
+}
