@@ -25,7 +25,6 @@ import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 
 /** Checks a history against a built-in model, by the method that suits both. */
@@ -202,14 +201,15 @@ final class MethodChoice {
     }
 
     private static boolean isEtcdObservation(Shape shape) {
-        return shape.result() instanceof EtcdResponse response
-                ? response.error().isEmpty()
-                        || List.of(
-                                        EtcdResponse.COMPACTED,
-                                        EtcdResponse.FUTURE,
-                                        EtcdResponse.LEASE_NOT_FOUND,
-                                        EtcdResponse.LEASE_EXISTS)
-                                .contains(response.error())
-                : shape.argument() instanceof Watch watch && watch.lastRevision() > 0;
+        if (shape.result() instanceof EtcdResponse response) {
+            return Set.of(
+                            "",
+                            EtcdResponse.COMPACTED,
+                            EtcdResponse.FUTURE,
+                            EtcdResponse.LEASE_NOT_FOUND,
+                            EtcdResponse.LEASE_EXISTS)
+                    .contains(response.error());
+        }
+        return shape.argument() instanceof Watch watch && watch.lastRevision() > 0;
     }
 }

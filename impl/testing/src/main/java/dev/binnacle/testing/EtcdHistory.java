@@ -40,8 +40,8 @@ public final class EtcdHistory {
 
     /**
      * Checks that the clients saw what a single up-to-date copy of the data would have shown them: reads, writes and
-     * transactions are linearizable, no serializable read missed a completed write, and watches got all their events in
-     * order.
+     * transactions are linearizable, no serializable read missed a completed write, watches got all their events in
+     * order, leases ended with their keys, and no lock or election had two holders.
      *
      * @throws AssertionError with the checker's explanation and the address of a page with the timeline; also if the
      *     history cannot be checked, or has nothing to check

@@ -4,18 +4,29 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
+import dev.binnacle.etcd.api.CampaignRequest;
 import dev.binnacle.etcd.api.Compare;
 import dev.binnacle.etcd.api.DeleteRangeRequest;
+import dev.binnacle.etcd.api.ElectionGrpc;
+import dev.binnacle.etcd.api.LeaderKey;
+import dev.binnacle.etcd.api.LeaderRequest;
+import dev.binnacle.etcd.api.LeaseGrantRequest;
 import dev.binnacle.etcd.api.LeaseRevokeRequest;
 import dev.binnacle.etcd.api.LockGrpc;
 import dev.binnacle.etcd.api.LockRequest;
+import dev.binnacle.etcd.api.ProclaimRequest;
 import dev.binnacle.etcd.api.PutRequest;
 import dev.binnacle.etcd.api.RequestOp;
+import dev.binnacle.etcd.api.ResignRequest;
 import dev.binnacle.etcd.api.TxnRequest;
+import dev.binnacle.etcd.api.UnlockRequest;
 import dev.binnacle.testing.cluster.EtcdClient;
 import dev.binnacle.testing.server.Poll;
+import io.grpc.Context;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -114,6 +125,106 @@ class HistoryTest {
             etcd.history().verify();
         } finally {
             threads.shutdownNow();
+        }
+    }
+
+    @Test
+    void rivals_for_a_lock_and_an_election_pass_without_any_other_request() {
+        ExecutorService threads = Executors.newFixedThreadPool(3);
+        try (EtcdCluster etcd = EtcdCluster.ofMembers(3)) {
+            etcd.leader();
+
+            etcd.members().stream()
+                    .map(member -> CompletableFuture.runAsync(() -> takeTurns(clients.of(member)), threads))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+
+            assertThat(etcd.history().requests())
+                    .noneMatch(request -> request.method().startsWith("KV/"));
+            etcd.history().verify();
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    /** Each step is repeated until it succeeds, because a busy machine can cause elections. */
+    private static void takeTurns(EtcdClient client) {
+        ByteString name = copyFromUtf8("job");
+        LockGrpc.LockBlockingStub locks = LockGrpc.newBlockingStub(client.channel());
+        ElectionGrpc.ElectionBlockingStub elections = ElectionGrpc.newBlockingStub(client.channel());
+        for (int turn = 0; turn < 5; turn++) {
+            long lease = Poll.await(
+                            "a grant",
+                            () -> client.lease()
+                                    .leaseGrant(LeaseGrantRequest.newBuilder()
+                                            .setTTL(600)
+                                            .build()))
+                    .getID();
+            ByteString key = Poll.await(
+                            "the lock",
+                            () -> locks.lock(LockRequest.newBuilder()
+                                    .setName(copyFromUtf8("lock"))
+                                    .setLease(lease)
+                                    .build()))
+                    .getKey();
+            Poll.await(
+                    "the unlock",
+                    () -> locks.unlock(UnlockRequest.newBuilder().setKey(key).build()));
+            LeaderKey leader = Poll.await(
+                            "the campaign",
+                            () -> elections.campaign(CampaignRequest.newBuilder()
+                                    .setName(name)
+                                    .setLease(lease)
+                                    .build()))
+                    .getLeader();
+            Poll.await(
+                    "a proclamation",
+                    () -> elections.proclaim(ProclaimRequest.newBuilder()
+                            .setLeader(leader)
+                            .setValue(key)
+                            .build()));
+            Poll.await(
+                    "the leader",
+                    () -> elections.leader(
+                            LeaderRequest.newBuilder().setName(name).build()));
+            try (Context.CancellableContext observation = Context.current().withCancellation()) {
+                observation.run(() -> Poll.await(
+                        "an observation",
+                        () -> elections
+                                .observe(
+                                        LeaderRequest.newBuilder().setName(name).build())
+                                .next()));
+            }
+            Poll.await(
+                    "the resignation",
+                    () -> elections.resign(
+                            ResignRequest.newBuilder().setLeader(leader).build()));
+        }
+    }
+
+    @Test
+    void refusals_and_a_lease_that_is_granted_again_cause_no_false_violation() {
+        try (EtcdCluster etcd = EtcdCluster.ofMembers(1)) {
+            EtcdClient client = clients.of(etcd.leader());
+            LeaseGrantRequest grant =
+                    LeaseGrantRequest.newBuilder().setID(7).setTTL(60).build();
+            LeaseRevokeRequest revoke = LeaseRevokeRequest.newBuilder().setID(7).build();
+            PutRequest put = PutRequest.newBuilder()
+                    .setKey(copyFromUtf8("k"))
+                    .setLease(7)
+                    .build();
+
+            client.lease().leaseGrant(grant);
+            assertThatThrownBy(() -> client.lease().leaseGrant(grant)).hasMessageContaining("already exists");
+            client.kv().put(put);
+            client.lease().leaseRevoke(revoke);
+            assertThatThrownBy(() -> client.kv().put(put)).hasMessageContaining("not found");
+            client.lease().leaseGrant(grant);
+            client.kv().put(put);
+            etcd.advanceClock(Duration.ofMinutes(2));
+            assertThatThrownBy(() -> client.lease().leaseRevoke(revoke)).hasMessageContaining("not found");
+
+            etcd.history().verify();
         }
     }
 

@@ -182,8 +182,8 @@ final class RequestOrder {
 
     private static boolean isCompacted(@Nullable EtcdRequest request, long compacted) {
         return request instanceof EtcdRequest.Range range
-                ? range.at() > 0 && range.at() < compacted
-                : request instanceof EtcdRequest.Compact compact && compact.at() <= compacted;
+                ? (range.at() > 0 && range.at() < compacted)
+                : (request instanceof EtcdRequest.Compact compact && compact.at() <= compacted);
     }
 
     /** Returns the leases without which the request would be refused now. */
@@ -285,9 +285,10 @@ final class RequestOrder {
             return write(move.writer);
         }
         int operation = ordered.operation(move.entry);
-        boolean isPossible = next <= claims.last() && writerOf(next) == operation
+        boolean isWriter = next <= claims.last() && writerOf(next) == operation;
+        boolean isPossible = isWriter
                 ? write(operation)
-                : !ordered.isHeader(move.entry) && changeWithoutRevision(operation, move.lease);
+                : (!ordered.isHeader(move.entry) && changeWithoutRevision(operation, move.lease));
         if (isPossible) {
             append(move.entry);
         }

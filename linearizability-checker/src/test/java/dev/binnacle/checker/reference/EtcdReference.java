@@ -1,9 +1,9 @@
 package dev.binnacle.checker.reference;
 
-import dev.binnacle.checker.reference.EtcdStore.Key;
 import dev.binnacle.checker.reference.EtcdStore.Request;
 import dev.binnacle.checker.reference.EtcdStore.Response;
 import dev.binnacle.checker.reference.EtcdStore.Step;
+import dev.binnacle.checker.reference.EtcdStore.StoredKey;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,7 +23,7 @@ final class EtcdReference {
             @Nullable Response response) {}
 
     /** A watch from a revision that received these events, and then a progress notification. */
-    record WatchCall(Step range, long start, List<Key> events, long progress) {}
+    record WatchCall(Step range, long start, List<StoredKey> events, long progress) {}
 
     private final List<Call> calls = new ArrayList<>();
     private final List<WatchCall> watches;

@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** etcd as one sequential store that keeps every revision. Immutable. */
-record EtcdStore(List<TreeMap<String, Key>> revisions, Set<Long> leases, long compacted) {
+record EtcdStore(List<TreeMap<String, StoredKey>> revisions, Set<Long> leases, long compacted) {
     static final EtcdStore EMPTY = new EtcdStore(List.of(new TreeMap<>()), Set.of(), -1);
 
-    record Key(String key, String value, long create, long mod, long version, long lease) {}
+    record StoredKey(String key, String value, long create, long mod, long version, long lease) {}
 
     /** A put, delete or range. The end is empty for one key. */
     record Step(String f, String key, String end, String value, long lease) {
@@ -27,7 +27,7 @@ record EtcdStore(List<TreeMap<String, Key>> revisions, Set<Long> leases, long co
     /** A txn, range, grant, revoke or compact; the number is the lease or the revision. */
     record Request(String f, long number, List<Compare> compares, List<Step> success, List<Step> failure) {}
 
-    record Result(List<Key> keys, long deleted) {}
+    record Result(List<StoredKey> keys, long deleted) {}
 
     record Response(long revision, String error, boolean succeeded, List<Result> results) {}
 
@@ -37,7 +37,7 @@ record EtcdStore(List<TreeMap<String, Key>> revisions, Set<Long> leases, long co
         return revisions.size();
     }
 
-    TreeMap<String, Key> keysAt(long revision) {
+    TreeMap<String, StoredKey> keysAt(long revision) {
         return revisions.get((int) revision - 1);
     }
 
@@ -65,29 +65,29 @@ record EtcdStore(List<TreeMap<String, Key>> revisions, Set<Long> leases, long co
 
     /** The response of a member whose latest revision is the given one. */
     Response read(Request request, long latest) {
-        TreeMap<String, Key> keys = keysAt(request.number > 0 ? request.number : latest);
+        TreeMap<String, StoredKey> keys = keysAt(request.number > 0 ? request.number : latest);
         return new Response(latest, "", true, List.of(new Result(covered(request.success.get(0), keys), 0)));
     }
 
     EtcdStore expire(long lease) {
-        TreeMap<String, Key> keys = new TreeMap<>(keysAt(revision()));
+        TreeMap<String, StoredKey> keys = new TreeMap<>(keysAt(revision()));
         keys.values().removeIf(key -> key.lease == lease);
         return withLease(lease, false).withKeys(keys);
     }
 
     private Transition transact(Request request) {
-        TreeMap<String, Key> keys = new TreeMap<>(keysAt(revision()));
+        TreeMap<String, StoredKey> keys = new TreeMap<>(keysAt(revision()));
         boolean succeeded = request.compares.stream().allMatch(each -> each.value.equals(property(each)));
         List<Result> results = new ArrayList<>();
         long next = revision() + 1;
         for (Step step : succeeded ? request.success : request.failure) {
-            List<Key> found = covered(step, keys);
+            List<StoredKey> found = covered(step, keys);
             if (step.f.equals("put")) {
                 if (step.lease != 0 && !leases.contains(step.lease)) {
                     return refuse("lease not found");
                 }
-                Key old = found.isEmpty() ? new Key("", "", next, 0, 0, 0) : found.get(0);
-                keys.put(step.key, new Key(step.key, step.value, old.create, next, old.version + 1, step.lease));
+                StoredKey old = found.isEmpty() ? new StoredKey("", "", next, 0, 0, 0) : found.get(0);
+                keys.put(step.key, new StoredKey(step.key, step.value, old.create, next, old.version + 1, step.lease));
             } else if (step.f.equals("delete")) {
                 found.forEach(key -> keys.remove(key.key));
             }
@@ -99,7 +99,7 @@ record EtcdStore(List<TreeMap<String, Key>> revisions, Set<Long> leases, long co
     }
 
     String property(Compare compare) {
-        Key key = keysAt(revision()).getOrDefault(compare.key, new Key("", "none", 0, 0, 0, 0));
+        StoredKey key = keysAt(revision()).getOrDefault(compare.key, new StoredKey("", "none", 0, 0, 0, 0));
         return String.valueOf(Map.of(
                         "value",
                         key.value,
@@ -115,21 +115,21 @@ record EtcdStore(List<TreeMap<String, Key>> revisions, Set<Long> leases, long co
     }
 
     /** Returns the changes of a revision in a range of keys. A deleted key has the version 0. */
-    List<Key> events(Step range, long revision) {
-        TreeMap<String, Key> events = new TreeMap<>();
+    List<StoredKey> events(Step range, long revision) {
+        TreeMap<String, StoredKey> events = new TreeMap<>();
         if (revision > 1) {
             covered(range, keysAt(revision - 1))
-                    .forEach(old -> events.put(old.key, new Key(old.key, "", 0, revision, 0, 0)));
+                    .forEach(old -> events.put(old.key, new StoredKey(old.key, "", 0, revision, 0, 0)));
         }
         covered(range, keysAt(revision)).forEach(key -> events.put(key.key, key));
         return events.values().stream().filter(key -> key.mod == revision).toList();
     }
 
-    private static List<Key> covered(Step step, TreeMap<String, Key> keys) {
+    private static List<StoredKey> covered(Step step, TreeMap<String, StoredKey> keys) {
         return keys.values().stream().filter(key -> step.covers(key.key)).toList();
     }
 
-    private EtcdStore withKeys(TreeMap<String, Key> keys) {
+    private EtcdStore withKeys(TreeMap<String, StoredKey> keys) {
         return keys.equals(keysAt(revision()))
                 ? this
                 : new EtcdStore(

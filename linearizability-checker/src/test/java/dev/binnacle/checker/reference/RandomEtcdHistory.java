@@ -3,11 +3,11 @@ package dev.binnacle.checker.reference;
 import dev.binnacle.checker.reference.EtcdReference.Call;
 import dev.binnacle.checker.reference.EtcdReference.WatchCall;
 import dev.binnacle.checker.reference.EtcdStore.Compare;
-import dev.binnacle.checker.reference.EtcdStore.Key;
 import dev.binnacle.checker.reference.EtcdStore.Request;
 import dev.binnacle.checker.reference.EtcdStore.Response;
 import dev.binnacle.checker.reference.EtcdStore.Result;
 import dev.binnacle.checker.reference.EtcdStore.Step;
+import dev.binnacle.checker.reference.EtcdStore.StoredKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -127,15 +127,15 @@ final class RandomEtcdHistory {
         Step range = isLong ? new Step("range", "\0", "~", "", 0) : step("range", 0);
         long start = isLong ? 1 : 1 + random.nextInt((int) store.revision());
         long progress = isLong ? store.revision() : start + random.nextInt((int) (store.revision() - start + 1));
-        List<Key> events = new ArrayList<>();
+        List<StoredKey> events = new ArrayList<>();
         LongStream.rangeClosed(start, progress).forEach(revision -> events.addAll(store.events(range, revision)));
         if (isFaulty && !events.isEmpty()) {
             int index = random.nextInt(events.size());
-            Key key = events.get(index);
+            StoredKey key = events.get(index);
             switch (random.nextInt(3)) {
                 case 0 -> events.remove(index);
                 case 1 -> events.add(index, key);
-                default -> events.set(index, new Key(key.key(), "1", key.mod(), key.mod(), 1, 0));
+                default -> events.set(index, new StoredKey(key.key(), "1", key.mod(), key.mod(), 1, 0));
             }
         }
         watches.add(new WatchCall(range, start, events, progress));
@@ -212,7 +212,7 @@ final class RandomEtcdHistory {
     private static Map<String, Object> json(WatchCall watch) {
         List<Object> responses = new ArrayList<>();
         watch.events().stream()
-                .collect(Collectors.groupingBy(Key::mod, TreeMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(StoredKey::mod, TreeMap::new, Collectors.toList()))
                 .forEach((revision, keys) -> responses.add(Map.of(
                         "revision",
                         revision,
@@ -249,7 +249,7 @@ final class RandomEtcdHistory {
         return Map.of("kvs", result.keys().stream().map(RandomEtcdHistory::json).toList(), "deleted", result.deleted());
     }
 
-    private static Map<String, Object> json(Key key) {
+    private static Map<String, Object> json(StoredKey key) {
         return Map.of(
                 "key",
                 key.key(),

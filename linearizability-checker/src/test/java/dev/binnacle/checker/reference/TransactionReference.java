@@ -181,9 +181,10 @@ final class TransactionReference {
                 .flatMap(call -> steps(call).stream())
                 .filter(step -> !step.isRead && step.key.equals(read.key))
                 .forEach(step -> dirty.add(step.value));
-        return read.value instanceof List<?> list && version(read.key, order.size()) instanceof List<?> committed
-                ? interleaves(list, committed, dirty)
-                : dirty.contains(read.value) || Objects.equals(read.value, initial);
+        if (read.value instanceof List<?> list && version(read.key, order.size()) instanceof List<?> committed) {
+            return interleaves(list, committed, dirty);
+        }
+        return dirty.contains(read.value) || Objects.equals(read.value, initial);
     }
 
     private static boolean interleaves(List<?> list, List<?> committed, List<Object> dirty) {

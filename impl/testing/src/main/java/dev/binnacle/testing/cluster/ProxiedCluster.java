@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -284,6 +285,7 @@ public final class ProxiedCluster implements ClusterControl {
     @Override
     public void advanceClock(Duration duration) {
         Set<Long> ending = Poll.await("the leases", () -> leasesEndingWithin(duration));
+        changes.noteClockMove();
         boolean hasMoved = launcher.advanceClock(duration);
         Poll.until("the leases to end", () -> {
             // A lease that was renewed just after the move has time left, and stays.
@@ -335,7 +337,11 @@ public final class ProxiedCluster implements ClusterControl {
     public void verify(boolean allowsStaleReads, Path pageDirectory) {
 
         majority().forEach(this::observe);
-        HistoryVerifier.verify(recorder.calls(), changes, allowsStaleReads, pageDirectory, seed);
+        LongSupplier latestRevision =
+                () -> Poll.await("a read", () -> root(leader()).getPrefix("\0"))
+                        .getHeader()
+                        .getRevision();
+        HistoryVerifier.verify(recorder.calls(), changes, latestRevision, allowsStaleReads, pageDirectory, seed);
     }
 
     @Override

@@ -41,10 +41,20 @@ public final class ChangeLog {
     private final NavigableMap<Long, List<EtcdRequest.Step>> changes = new TreeMap<>();
     private RangeResponse initial = RangeResponse.getDefaultInstance();
     private long sizeBytes;
+    private boolean hasClockMoved;
 
     /** @param allKeys read before any client has connected */
     public synchronized void startAt(RangeResponse allKeys) {
         initial = allKeys;
+    }
+
+    /** From now on, a lease may end before its time to live has passed. */
+    public synchronized void noteClockMove() {
+        hasClockMoved = true;
+    }
+
+    synchronized boolean hasClockMoved() {
+        return hasClockMoved;
     }
 
     synchronized long initialRevision() {

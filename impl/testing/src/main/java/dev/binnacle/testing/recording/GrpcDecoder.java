@@ -92,8 +92,10 @@ public final class GrpcDecoder {
             } else if (!isFromClient && isLast) {
                 RecordedCall call = openCalls.remove(stream);
                 if (call != null) {
-                    call.end(Status.fromCodeValue(headers.getInt("grpc-status", Status.Code.UNKNOWN.value()))
-                            .getCode());
+                    call.end(
+                            Status.fromCodeValue(headers.getInt("grpc-status", Status.Code.UNKNOWN.value()))
+                                    .getCode(),
+                            recorder.nowNs());
                 }
             }
         }

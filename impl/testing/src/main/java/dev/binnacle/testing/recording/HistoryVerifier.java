@@ -8,6 +8,7 @@ import dev.binnacle.checker.etcd.KeyValue;
 import dev.binnacle.checker.etcd.Watch;
 import dev.binnacle.checker.report.Report;
 import dev.binnacle.checker.revisions.EtcdReport;
+import dev.binnacle.etcd.api.LeaderResponse;
 import dev.binnacle.history.HistoryBuilder;
 import dev.binnacle.history.HistorySource;
 import dev.binnacle.history.Nil;
@@ -22,7 +23,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
 
 /** Builds the checker's history from the recorded calls and the changes of the store, and checks it. */
 public final class HistoryVerifier {
@@ -40,7 +44,13 @@ public final class HistoryVerifier {
             ModelMapper.exchange(call)
                     .filter(each ->
                             !(each.request() instanceof EtcdRequest.Range range && isInSnapshot(range.at(), log)))
+                    .or(() -> LeaseMapper.exchange(call))
+                    .or(() -> LockMapper.exchange(call))
                     .ifPresent(exchanges::add);
+            if (call.method.equals("Election/Observe")) {
+                call.responses(LeaderResponse.parser())
+                        .forEach(leader -> seenNs.merge(LockRules.revisionOf(leader), call.returnNs(), Math::min));
+            }
             for (Watch watch : WatchMapper.watches(call)) {
                 if (!watch.responses().isEmpty() && !isInSnapshot(watch.start(), log)) {
                     history.addDistinct(
@@ -55,7 +65,7 @@ public final class HistoryVerifier {
         exchanges.forEach(each -> seenNs.merge(each.response().revision(), each.returnNs(), Math::min));
         if (seenNs.isEmpty()) {
             throw new AssertionError("there is nothing to verify: none of the " + calls.size()
-                    + " recorded calls is an answered read, write or watch");
+                    + " recorded calls is an answered call of keys, watches, leases, locks or elections");
         }
         long earliestNs = Long.MAX_VALUE;
         for (Map.Entry<Long, Long> seen : seenNs.descendingMap().entrySet()) {
@@ -70,22 +80,47 @@ public final class HistoryVerifier {
         return log.initialRevision() > 1 && revision > 0 && revision <= log.initialRevision();
     }
 
-    /** @throws AssertionError unless the history is linearizable */
+    /**
+     * @param latestRevision asks the cluster for its revision
+     * @throws AssertionError unless the history is linearizable, and locks and elections exclude each other
+     */
     public static void verify(
-            List<RecordedCall> calls, ChangeLog log, boolean allowsStaleReads, Path pageDirectory, long seed) {
+            List<RecordedCall> calls,
+            ChangeLog log,
+            LongSupplier latestRevision,
+            boolean allowsStaleReads,
+            Path pageDirectory,
+            long seed) {
         HistoryVerifier verifier = new HistoryVerifier(calls, log);
         verifier.addOtherWriters();
-        verifier.addGrants();
+        verifier.addOtherGrants(calls, log.initialRevision() > 1);
         boolean hasStaleRead = verifier.addExchanges(allowsStaleReads);
         Report report = EtcdReport.of(verifier.history.build(HistorySource.of("cluster with seed " + seed, "grpc")
                 .withModel("etcd")
                 .withClock(true)));
-        if (report.verdict() != Verdict.LINEARIZABLE) {
+        if (report.isValid()) {
+            Report checked = report;
+            report = new LockRules(calls, verifier.exchanges, new KeyLifetimes(verifier.changes), log, latestRevision)
+                    .findViolation()
+                    .map(sentence -> violation(checked, sentence))
+                    .orElse(checked);
+        }
+        if (!report.isValid()) {
             String remedy = hasStaleRead
                     ? "\nA serializable read returned outdated data. Make the read linearizable, or use allowingStaleReads()."
                     : "";
             throw new AssertionError(report.text() + remedy + "\nTimeline: " + writePage(report, pageDirectory));
         }
+    }
+
+    private static Report violation(Report passed, String sentence) {
+        Report.ReportHeader header = passed.header();
+        return new Report(
+                new Report.ReportHeader(header.title(), header.model(), Verdict.VIOLATION, header.checkNs()),
+                passed.timeline(),
+                List.of(sentence),
+                Report.Core.none(),
+                Report.Witness.none());
     }
 
     private static String writePage(Report report, Path directory) {
@@ -157,7 +192,8 @@ public final class HistoryVerifier {
 
     private static boolean hasWritten(Exchange exchange) {
         EtcdResponse response = exchange.response();
-        return exchange.request() instanceof EtcdRequest.Txn txn
+        return response.error().isEmpty()
+                && exchange.request() instanceof EtcdRequest.Txn txn
                 && ((response.succeeded() ? txn.success() : txn.failure())
                                 .stream().anyMatch(EtcdRequest.Put.class::isInstance)
                         || response.results().stream().anyMatch(result -> result.deleted() > 0));
@@ -167,17 +203,34 @@ public final class HistoryVerifier {
         history.addDistinct(client, callNs, returnNs, new Shape("etcd", Nil.NIL, request, response, Outcome.OK));
     }
 
-    /** The calls do not have all grants: a snapshot has leases, and the cluster grants one for a lock that names none. */
-    private void addGrants() {
+    /**
+     * Adds the grants that have no response. The calls do not have all grants: a snapshot has leases, the cluster grants
+     * one for a lock that names none, and JSON requests are not recorded.
+     */
+    private void addOtherGrants(List<RecordedCall> calls, boolean hasSnapshot) {
+        Set<Long> ungranted = new TreeSet<>();
         changes.values().stream()
                 .flatMap(List::stream)
-                .map(step -> step instanceof EtcdRequest.Put put ? put.lease() : 0L)
-                .filter(lease -> lease != 0)
-                .distinct()
-                .forEach(lease -> history.addDistinct(
-                        CLUSTER_CLIENT,
-                        0,
-                        0,
-                        new Shape("etcd", Nil.NIL, new EtcdRequest.Grant(lease), Nil.NIL, Outcome.UNKNOWN)));
+                .forEach(step -> ungranted.add(step instanceof EtcdRequest.Put put ? put.lease() : 0L));
+        exchanges.forEach(each -> ungranted.add(
+                each.request() instanceof EtcdRequest.Revoke revoke
+                        ? revoke.lease()
+                        : each.request() instanceof EtcdRequest.Grant grant ? grant.lease() : 0L));
+        ungranted.remove(0L);
+        for (RecordedCall call : calls) {
+            if (call.method.equals(LeaseMapper.GRANT)
+                    && LeaseMapper.grant(call).orElse(null) instanceof EtcdRequest.Grant grant) {
+                if (LeaseMapper.exchange(call).isEmpty()) {
+                    addUnanswered(call.connection, call.callNs, grant);
+                } else if (call.revision().isPresent() && !hasSnapshot) {
+                    ungranted.remove(grant.lease());
+                }
+            }
+        }
+        ungranted.forEach(lease -> addUnanswered(CLUSTER_CLIENT, 0, new EtcdRequest.Grant(lease)));
+    }
+
+    private void addUnanswered(int client, long callNs, EtcdRequest request) {
+        history.addDistinct(client, callNs, callNs, new Shape("etcd", Nil.NIL, request, Nil.NIL, Outcome.UNKNOWN));
     }
 }

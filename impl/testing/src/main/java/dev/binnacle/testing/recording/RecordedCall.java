@@ -8,6 +8,7 @@ import com.google.protobuf.TextFormat;
 import dev.binnacle.etcd.api.ElectionProto;
 import dev.binnacle.etcd.api.LockProto;
 import dev.binnacle.etcd.api.RpcProto;
+import dev.binnacle.etcd.api.UnlockResponse;
 import dev.binnacle.testing.spi.ClusterControl;
 import io.grpc.Status;
 import java.io.ByteArrayInputStream;
@@ -18,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -62,11 +64,30 @@ public final class RecordedCall {
         returnNs = nowNs;
     }
 
-    synchronized void end(Status.Code code) {
+    synchronized void end(Status.Code code, long nowNs) {
         status = code.name();
+        returnNs = responses.size() == 0 ? nowNs : returnNs;
     }
 
-    /** The time of the latest response. */
+    synchronized boolean hasEndedWith(Status.Code code) {
+        return status.equals(code.name());
+    }
+
+    synchronized <T> Optional<T> request(Parser<T> parser) {
+        return requests(parser).stream().findFirst();
+    }
+
+    synchronized <T> Optional<T> response(Parser<T> parser) {
+        return responses(parser).stream().findFirst();
+    }
+
+    /** The revision in the first response. Every response has its header in the same field. */
+    Optional<Long> revision() {
+        return response(UnlockResponse.parser())
+                .map(response -> response.getHeader().getRevision());
+    }
+
+    /** The time of the latest response, or of the end of a call without one. */
     synchronized long returnNs() {
         return returnNs;
     }

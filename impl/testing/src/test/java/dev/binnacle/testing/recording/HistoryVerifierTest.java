@@ -47,10 +47,10 @@ class HistoryVerifierTest {
         RecordedCall call = new RecordedCall(1, "n0", "/etcdserverpb." + method, 1);
         call.addRequestData(framed(request));
         Stream.of(responses).forEach(response -> call.addResponseData(framed(response), 2));
-        HistoryVerifier.verify(List.of(call), log, false, pages, 0);
+        HistoryVerifier.verify(List.of(call), log, () -> 3, false, pages, 0);
     }
 
-    private static byte[] framed(Message message) {
+    static byte[] framed(Message message) {
         byte[] bytes = message.toByteArray();
         return ByteBuffer.allocate(5 + bytes.length)
                 .put((byte) 0)
