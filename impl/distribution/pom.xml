@@ -14,11 +14,19 @@
 
   <properties>
     <lib.skip>false</lib.skip>
-    <!-- The absolute path of an etcdctl to include in the image. -->
+    <!-- The absolute path of an etcdctl to include in the image, with the etcdutl beside it. -->
     <image.etcdctl/>
+    <!-- The files of the system that the packages are for; see build-packages. -->
+    <packages.root>/</packages.root>
   </properties>
 
   <dependencies>
+    <!-- Only starts the members of the training run. -->
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-local-cluster</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- What the packages contain. -->
     <dependency>
       <groupId>dev.binnacle</groupId>
@@ -77,6 +85,7 @@
                   <arg value="${project.version}"/>
                   <arg value="${project.build.outputTimestamp}"/>
                   <arg value="${image.etcdctl}"/>
+                  <arg value="${packages.root}"/>
                 </java>
               </target>
             </configuration>

@@ -1,6 +1,19 @@
-# Sourced by the launchers: chooses the heap, the garbage collector and the compiler settings of a member. Uses only the shell itself.
+# shellcheck shell=sh
+# Sourced by the launchers: chooses the locale of the JVM, and the heap, the garbage collector and the compiler settings
+# of a member. In the usual cases it starts no process.
 
-# Sets data_dir as the member finds it. A configuration file replaces flags and variables.
+# The JVM decodes arguments, variables and file names as the locale says, and takes ASCII if that is unset or not
+# installed. A locale that names another encoding than UTF-8 is kept.
+choose_locale() {
+    case ${LC_ALL:-${LC_CTYPE:-${LANG:-}}} in
+        *[Uu][Tt][Ff]*) [ -d /usr/lib/locale/C.utf8 ] || [ -d /usr/lib/locale/C.UTF-8 ] || return 0 ;;
+        *.* | *@*) return 0 ;;
+    esac
+    export LC_ALL=C.UTF-8
+}
+
+# Sets data_dir as the member finds it. A configuration file replaces flags and variables. The launcher must define
+# run_class, which runs a main class.
 find_data_dir() { # arguments of the member
     data_dir=${ETCD_DATA_DIR:-} member_name=${ETCD_NAME:-} config_file=${ETCD_CONFIG_FILE:-}
     while [ $# -gt 0 ]; do
@@ -15,17 +28,33 @@ find_data_dir() { # arguments of the member
         esac
         shift
     done
-    if [ -f "$config_file" ] && [ -r "$config_file" ]; then
-        data_dir='' member_name=''
-        while read -r flag value || [ -n "$flag" ]; do
-            value=${value#[\"\']}
-            case $flag in
-                data-dir:) data_dir=${value%[\"\']} ;;
-                name:) member_name=${value%[\"\']} ;;
-            esac
-        done <"$config_file"
-    fi
     data_dir=${data_dir:-${member_name:-default}.etcd}
+    [ -f "$config_file" ] && [ -r "$config_file" ] || return 0
+    # Only the plainest line is read here, which saves the start of a JVM. The member's own parser reads all else.
+    while IFS= read -r line; do
+        case $line in
+            'data-dir: '*[!/A-Za-z0-9._-]*) ;;
+            'data-dir: /'*) data_dir=${line#* } && return 0 ;;
+        esac
+    done <"$config_file"
+    data_dir=$(run_class dev.binnacle.node.DataDirQuery "$config_file" 2>/dev/null) || data_dir=
+}
+
+# True if the control group of this process has less than 512 MiB, and then sets limit_mib.
+has_little_memory() {
+    group=
+    if [ -r /proc/self/cgroup ]; then
+        while IFS=: read -r hierarchy _ path; do
+            if [ "$hierarchy" = 0 ]; then group=$path; fi
+        done </proc/self/cgroup
+    fi
+    for file in "$group/memory.max" memory.max memory/memory.limit_in_bytes; do
+        if [ -r "/sys/fs/cgroup/$file" ] && read -r limit <"/sys/fs/cgroup/$file" && [ "$limit" != max ]; then
+            limit_mib=$((limit >> 20))
+            if [ "$limit_mib" -lt 512 ]; then return 0; fi
+        fi
+    done
+    return 1
 }
 
 # Sets jvm_options. BINNACLE_JAVA_OPTS must follow them on the command line, so that it overrides them.
@@ -39,9 +68,21 @@ choose_jvm_options() { # arguments of the member
     jvm_options="$jvm_options -XX:MaxInlineLevel=7 -XX:InlineSmallCode=500 -XX:FreqInlineSize=100 -XX:CompileThresholdScaling=2"
     # In a virtual machine, the first use of small pages slows collections and the loading of the index.
     huge_pages=/sys/kernel/mm/transparent_hugepage/enabled
-    if [ -r $huge_pages ] && read -r modes <$huge_pages && [ "${modes#*\[never\]}" = "$modes" ]; then
+    small_heap=
+    if has_little_memory; then
+        # The JVM and the database need about 100 MiB beside the heap. Huge pages and an arena of malloc for each thread
+        # would waste more.
+        small_heap="-Xmx$((limit_mib * 3 / 8))m -Xms32m"
+        export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-2}"
+    elif [ -r $huge_pages ] && read -r modes <$huge_pages && [ "${modes#*\[never\]}" = "$modes" ]; then
         jvm_options="$jvm_options -XX:+UseTransparentHugePages"
     fi
+    given_options="${BINNACLE_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}"
+    case $given_options in
+        *@* | *-Xmx* | *MaxHeapSize=* | *ZGC*) ;;
+        # Keeps the heap below 32 GiB on a large machine. A larger one needs longer pointers, and loses the AOT cache.
+        *) jvm_options="$jvm_options -XX:+UseCompressedOops" ;;
+    esac
     case ${BINNACLE_JAVA_OPTS:-} in
         *-XX:+Use*GC*) return ;;
     esac
@@ -59,8 +100,8 @@ choose_jvm_options() { # arguments of the member
     # What survives a second collection belongs to the store, and is not copied again.
     jvm_options="$jvm_options -XX:MaxTenuringThreshold=1"
     # Unless its size is given, the heap follows the size of the store instead of that of the machine.
-    case ${BINNACLE_JAVA_OPTS:-}${JAVA_TOOL_OPTIONS:-}${JDK_JAVA_OPTIONS:-} in
+    case $given_options in
         *@* | *-Xm[nsx]* | *HeapSize=* | *NewSize=* | *HeapFreeRatio=* | *RAM*) ;;
-        *) jvm_options="$jvm_options $heap_options" ;;
+        *) jvm_options="$jvm_options ${small_heap:-$heap_options}" ;;
     esac
 }

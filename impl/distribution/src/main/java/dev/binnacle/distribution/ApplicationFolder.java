@@ -1,5 +1,6 @@
 package dev.binnacle.distribution;
 
+import dev.binnacle.local.Directories;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -7,9 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
@@ -25,15 +24,19 @@ import java.util.zip.ZipOutputStream;
  * @param packageFiles the sources of scripts and configuration files
  */
 record ApplicationFolder(Path root, Path packageFiles, PackageInfo info) {
+    static final List<String> LAUNCHERS = List.of("binnacle", "etcd");
+
     private static final String CLASS_PATH_JAR = "binnacle.jar";
     private static final Set<String> PLATFORMS_OF_OTHERS = Set.of("osx", "windows", "darwin");
 
     /** Copies the programs of the module and the jars that the build has collected. Replaces an existing folder. */
     static ApplicationFolder create(Path module, Path root, PackageInfo info) throws IOException {
         ApplicationFolder application = new ApplicationFolder(root, module.resolve("src/main/package"), info);
-        deleteTree(root);
+        Directories.delete(root);
         Path repository = module.resolve("../..").normalize();
-        copy(module.resolve("src/main/package/bin/binnacle"), root.resolve("bin/binnacle"), true);
+        for (String launcher : LAUNCHERS) {
+            copy(application.packageFiles.resolve("bin/" + launcher), root.resolve("bin/" + launcher), true);
+        }
         copy(module.resolve("src/main/package/conf/binnacle.yml"), root.resolve("conf/binnacle.yml"), false);
         copy(repository.resolve("LICENSE"), root.resolve("LICENSE"), false);
         copy(module.resolve("src/main/package/lib/jvm-options.sh"), root.resolve("lib/jvm-options.sh"), false);
@@ -44,6 +47,7 @@ record ApplicationFolder(Path root, Path packageFiles, PackageInfo info) {
                 Path packaged = root.resolve("lib").resolve(jar.getFileName());
                 copy(jar, packaged, false);
                 LibraryJars.removeSignatureAndProviders(packaged);
+                LibraryJars.keepNativeLibraries(packaged, List.of(Architecture.values()));
             }
         }
         application.writeClassPathJar();
@@ -89,16 +93,24 @@ record ApplicationFolder(Path root, Path packageFiles, PackageInfo info) {
         }
     }
 
-    /** Adds native libraries and a Java runtime, with an AOT cache if the JDK can make one. */
-    void addRuntime() throws IOException, InterruptedException {
-        JavaRuntime.link(root.resolve("runtime"));
+    /** Adds native libraries and a Java runtime, with an AOT cache if this machine can make one for it. */
+    void addRuntime(TargetSystem system) throws IOException, InterruptedException {
+        JavaRuntime runtime = JavaRuntime.of(system);
+        runtime.link(root.resolve("runtime"));
         try (Stream<Path> files = Files.list(root.resolve("lib"))) {
             for (Path jar :
                     files.filter(file -> file.toString().endsWith(".jar")).toList()) {
-                LibraryJars.extractNativeLibraries(jar, root.resolve("lib/native"));
+                LibraryJars.extractNativeLibraries(jar, info.architecture(), root.resolve("lib/native"));
+                LibraryJars.keepNativeLibraries(jar, List.of());
             }
         }
-        if (JavaRuntime.supportsAotCache()) {
+        for (String library : info.architecture().nativeLibraries()) {
+            if (!Files.exists(root.resolve("lib/native").resolve(library))) {
+                throw new IOException("no jar has the native library " + library);
+            }
+        }
+        if (system.isBuildMachine() && runtime.supportsAotCache()) {
+            setFileTimes();
             TrainingRun.createCache(this);
         }
         setFileTimes();
@@ -108,28 +120,9 @@ record ApplicationFolder(Path root, Path packageFiles, PackageInfo info) {
         return root.resolve("bin/binnacle");
     }
 
-    /**
-     * The architecture of the build machine, which is that of the runtime, as Debian and container images name it.
-     */
-    static String architecture() {
-        String name = System.getProperty("os.arch").toLowerCase(Locale.ROOT);
-        return name.equals("aarch64") ? "arm64" : name.equals("x86_64") ? "amd64" : name;
-    }
-
     static void copy(Path from, Path to, boolean isExecutable) throws IOException {
         Files.createDirectories(to.getParent());
         Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
         Files.setPosixFilePermissions(to, PosixFilePermissions.fromString(isExecutable ? "rwxr-xr-x" : "rw-r--r--"));
-    }
-
-    static void deleteTree(Path root) throws IOException {
-        if (Files.exists(root)) {
-            try (Stream<Path> files = Files.walk(root)) {
-                List<Path> children = files.sorted(Comparator.reverseOrder()).toList();
-                for (Path file : children) {
-                    Files.delete(file);
-                }
-            }
-        }
     }
 }

@@ -2,6 +2,7 @@ package dev.binnacle.distribution;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.binnacle.node.config.EtcdVersion;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -22,7 +23,7 @@ import java.util.zip.GZIPInputStream;
 
 /**
  * The container image as an archive that {@code docker load}, {@code podman load} and {@code ctr images import} read.
- * It has one layer: the application, the C library and a shell of the build machine. No registry is needed.
+ * It has one layer: the application, the C library and a shell of the target system. No registry is needed.
  */
 final class ContainerImage {
     private static final String LAYER_TYPE = "application/vnd.oci.image.layer.v1.tar+gzip";
@@ -68,26 +69,28 @@ final class ContainerImage {
             writeDescriptor(json, LAYER_TYPE, new Blob(layerDigest, Files.size(layer)), Map.of());
             json.writeEndArray();
         }));
-        String tag = "binnacle:" + version;
+        // kubeadm appends /etcd to the name of a repository, and reads the tag as the version of etcd.
+        List<String> names = List.of(
+                "localhost/binnacle/etcd:" + EtcdVersion.SERVER + "-" + version,
+                "docker.io/library/binnacle:" + version);
         files.put("oci-layout", "{\"imageLayoutVersion\":\"1.0.0\"}".getBytes(StandardCharsets.UTF_8));
         files.put("index.json", json(json -> {
             json.writeNumberField("schemaVersion", 2);
             json.writeStringField("mediaType", INDEX_TYPE);
             json.writeArrayFieldStart("manifests");
-            writeDescriptor(
-                    json,
-                    MANIFEST_TYPE,
-                    manifest,
-                    Map.of(
-                            "io.containerd.image.name",
-                            "docker.io/library/" + tag,
-                            "org.opencontainers.image.ref.name",
-                            version));
+            for (String name : names) {
+                String tag = name.substring(name.indexOf(':') + 1);
+                writeDescriptor(
+                        json,
+                        MANIFEST_TYPE,
+                        manifest,
+                        Map.of("io.containerd.image.name", name, "org.opencontainers.image.ref.name", tag));
+            }
             json.writeEndArray();
         }));
-        files.put("manifest.json", dockerManifest(tag, config, layerDigest));
+        files.put("manifest.json", dockerManifest(names, config, layerDigest));
 
-        Path file = packages.resolve("binnacle-" + version + "-image-" + ApplicationFolder.architecture() + ".tar");
+        Path file = packages.resolve("binnacle-" + version + "-image-" + info.architecture() + ".tar");
         TarWriter.writeUncompressed(file, info, tar -> {
             for (Map.Entry<String, byte[]> each : files.entrySet()) {
                 tar.addBytes(each.getKey(), TarWriter.READABLE, each.getValue());
@@ -125,15 +128,18 @@ final class ContainerImage {
     }
 
     /** The manifest of archives that {@code docker save} writes; older engines read only this one. */
-    private static byte[] dockerManifest(String tag, Blob config, String layerDigest) throws IOException {
+    private static byte[] dockerManifest(List<String> names, Blob config, String layerDigest) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (JsonGenerator json = new JsonFactory().createGenerator(out)) {
             json.writeStartArray();
             json.writeStartObject();
             json.writeStringField("Config", blobPath(config.digest()));
-            json.writeArrayFieldStart("RepoTags");
-            json.writeString(tag);
-            json.writeEndArray();
+            writeStrings(
+                    json,
+                    "RepoTags",
+                    names.stream()
+                            .map(name -> name.replace("docker.io/library/", ""))
+                            .toList());
             json.writeArrayFieldStart("Layers");
             json.writeString(blobPath(layerDigest));
             json.writeEndArray();
@@ -145,7 +151,7 @@ final class ContainerImage {
 
     private void writeConfig(JsonGenerator json, String contentDigest) throws IOException {
         json.writeStringField("created", info.fileTime().toString());
-        json.writeStringField("architecture", ApplicationFolder.architecture());
+        json.writeStringField("architecture", info.architecture().toString());
         json.writeStringField("os", "linux");
         json.writeObjectFieldStart("config");
         if (!isRoot) {

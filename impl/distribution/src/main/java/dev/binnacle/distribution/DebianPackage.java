@@ -41,7 +41,7 @@ final class DebianPackage {
     private DebianPackage() {}
 
     static void write(Path packages, ApplicationFolder application, PackageInfo info) throws IOException {
-        String architecture = ApplicationFolder.architecture();
+        String architecture = info.architecture().toString();
         String version = info.version().replace("-SNAPSHOT", "~snapshot");
         Path files = application.packageFiles();
         Path data = packages.resolve("data.tar.gz");

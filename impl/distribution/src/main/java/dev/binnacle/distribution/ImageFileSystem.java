@@ -3,43 +3,35 @@ package dev.binnacle.distribution;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The file system of the container image. Besides the application it has only a shell, which starts the JVM, and the C
- * libraries that both need; all are copied from the build machine.
+ * The file system of the container image. Besides the application it has a shell, a few commands for files, and the C
+ * libraries that these need; all are copied from the target system.
  *
- * @param etcdctl a statically linked program to include, if any
+ * @param etcdTools programs of etcd to include, by name
  */
-record ImageFileSystem(
-        ApplicationFolder application, @Nullable Path etcdctl) {
+record ImageFileSystem(ApplicationFolder application, TargetSystem system, SortedMap<String, Path> etcdTools) {
     /** Of the user nonroot and its group. */
     static final int USER_ID = 65532;
 
-    private static final Path SHELL = Path.of("/bin/sh");
-    private static final Pattern LIBRARY = Pattern.compile("(/[^ ]+\\.so[^ ]*) \\(0x");
-    /** Loaded by name at run time, by the resolver of host names and by native libraries in jars. */
-    private static final Set<String> LIBRARIES_LOADED_BY_NAME = Set.of(
-            "libnss_files.so.2",
-            "libnss_dns.so.2",
-            "libresolv.so.2",
-            "libpthread.so.0",
-            "libdl.so.2",
-            "librt.so.1",
-            "libm.so.6",
-            "libgcc_s.so.1",
-            "libstdc++.so.6");
+    /** Loaded by name at run time by the resolver of host names, in older C libraries. */
+    private static final List<String> RESOLVER_LIBRARIES =
+            List.of("libnss_files.so.2", "libnss_dns.so.2", "libresolv.so.2");
 
-    /** The programs that scripts call. */
-    private static final List<Path> TOOLS = List.of(Path.of("/usr/bin/readlink"), Path.of("/bin/sed"));
+    /** The launcher calls the first three. The others are for a backup and a restore inside the container. */
+    private static final List<String> COMMANDS =
+            List.of("sh", "readlink", "sed", "cat", "cp", "ls", "mkdir", "mv", "rm", "sleep");
+
+    /** Without it, the JVM cannot read arguments and file names beyond ASCII. */
+    private static final List<String> LOCALES = List.of("usr/lib/locale/C.utf8", "usr/lib/locale/C.UTF-8");
 
     void addTo(TarWriter tar) throws IOException {
         for (String folder :
@@ -55,54 +47,58 @@ record ImageFileSystem(
         tar.addText("etc/group", TarWriter.READABLE, "root:x:0:\nnonroot:x:" + USER_ID + ":\n");
         tar.addText("etc/nsswitch.conf", TarWriter.READABLE, "hosts: files dns\n");
         tar.addTree(application.root(), "usr/lib/binnacle");
-        tar.addLink("usr/local/bin/binnacle", "../../lib/binnacle/bin/binnacle");
-        Path scripts = application.packageFiles().resolve("image");
-        tar.addFile("usr/local/bin/etcd", scripts.resolve("etcd"), TarWriter.EXECUTABLE);
-        tar.addFile("usr/local/bin/binnacle-health", scripts.resolve("binnacle-health"), TarWriter.EXECUTABLE);
-        if (etcdctl != null) {
-            tar.addFile("usr/local/bin/etcdctl", etcdctl, TarWriter.EXECUTABLE);
+        for (String launcher : ApplicationFolder.LAUNCHERS) {
+            tar.addLink("usr/local/bin/" + launcher, "../../lib/binnacle/bin/" + launcher);
         }
-        tar.addFile("bin/sh", SHELL.toRealPath(), TarWriter.EXECUTABLE);
-        for (Path tool : TOOLS) {
-            tar.addFile("bin/" + tool.getFileName(), tool.toRealPath(), TarWriter.EXECUTABLE);
+        Path health = application.packageFiles().resolve("image/binnacle-health");
+        tar.addFile("usr/local/bin/binnacle-health", health, TarWriter.EXECUTABLE);
+        for (Map.Entry<String, Path> tool : etcdTools.entrySet()) {
+            tar.addFile("usr/local/bin/" + tool.getKey(), tool.getValue(), TarWriter.EXECUTABLE);
+        }
+        for (String command : COMMANDS) {
+            tar.addFile("bin/" + command, system.program(command), TarWriter.EXECUTABLE);
         }
         for (Path library : libraries()) {
-            tar.addFile(library.toString().substring(1), library.toRealPath(), TarWriter.EXECUTABLE);
+            tar.addFile(system.root().relativize(library).toString(), library, TarWriter.EXECUTABLE);
         }
-    }
-
-    private Set<Path> libraries() throws IOException {
-        Set<Path> libraries = new TreeSet<>();
-        addLinkedLibraries(SHELL, libraries);
-        for (Path tool : TOOLS) {
-            addLinkedLibraries(tool, libraries);
-        }
-        try (Stream<Path> files = Files.walk(application.root().resolve("runtime"))) {
-            for (Path file : files.filter(ImageFileSystem::isNative).toList()) {
-                addLinkedLibraries(file, libraries);
+        for (String locale : LOCALES) {
+            if (Files.isDirectory(system.root().resolve(locale))) {
+                tar.addTree(system.root().resolve(locale), locale);
             }
         }
-        libraries.removeIf(library -> library.startsWith(application.root()));
-        Set<Path> folders = new TreeSet<>();
-        libraries.forEach(library -> folders.add(library.getParent()));
-        folders.stream()
-                .sorted(Comparator.naturalOrder())
-                .flatMap(folder -> LIBRARIES_LOADED_BY_NAME.stream().map(folder::resolve))
-                .filter(Files::exists)
-                .forEach(libraries::add);
-        return libraries;
     }
 
-    private static boolean isNative(Path file) {
-        return Files.isRegularFile(file)
-                && (file.toString().endsWith(".so")
-                        || Objects.requireNonNull(file.getParent()).endsWith("bin"));
-    }
-
-    private static void addLinkedLibraries(Path program, Set<Path> libraries) throws IOException {
-        Matcher matcher = LIBRARY.matcher(ProcessOutput.of(List.of("ldd", program.toString())));
-        while (matcher.find()) {
-            libraries.add(Path.of(matcher.group(1)));
+    /** Returns the libraries of the system that any program or library of the image needs. */
+    private Set<Path> libraries() throws IOException {
+        List<Path> own;
+        try (Stream<Path> files = Files.walk(application.root())) {
+            own = files.filter(file -> file.toString().endsWith(".so") || file.endsWith("bin/java"))
+                    .toList();
         }
+        Set<Path> libraries = new TreeSet<>();
+        RESOLVER_LIBRARIES.forEach(name -> system.library(name).ifPresent(libraries::add));
+        Queue<Path> unread = new ArrayDeque<>(libraries);
+        unread.addAll(own);
+        unread.addAll(etcdTools.values());
+        for (String command : COMMANDS) {
+            unread.add(system.program(command));
+        }
+        while (!unread.isEmpty()) {
+            ElfFile file = ElfFile.read(unread.remove());
+            if (Architecture.of(file) != system.architecture()) {
+                throw new IOException(file.path() + " is not for " + system.architecture());
+            }
+            for (String name : file.needed()) {
+                if (own.stream().noneMatch(library -> library.endsWith(name))) {
+                    Path library = system.library(name)
+                            .orElseThrow(() -> new IOException(
+                                    file.path() + " needs " + name + ": install it in " + system.root()));
+                    if (libraries.add(library)) {
+                        unread.add(library);
+                    }
+                }
+            }
+        }
+        return libraries;
     }
 }

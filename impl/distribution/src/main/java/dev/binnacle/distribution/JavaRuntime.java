@@ -3,35 +3,51 @@ package dev.binnacle.distribution;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
-/** Makes a small Java runtime with {@code jlink} of the newest suitable JDK on this machine. */
-final class JavaRuntime {
+/**
+ * Makes a small Java runtime with {@code jlink}.
+ *
+ * @param jdk has the modules, for the processor of the target system
+ * @param linker the JDK whose {@code jlink} runs on this machine
+ */
+record JavaRuntime(Path jdk, Path linker) {
     /** From this release on, a JDK can store compiled methods and linked classes in a cache (JEP 514, 515). */
     private static final int AOT_CACHE_RELEASE = 25;
     /** Where Debian and Red Hat install JDKs. */
-    private static final Path SYSTEM_JDKS = Path.of("/usr/lib/jvm");
+    private static final String SYSTEM_JDKS = "usr/lib/jvm";
 
     private static final String MODULES = "java.base,java.compiler,java.instrument,java.logging,java.management,"
-            + "java.naming,java.security.jgss,java.sql,java.xml,jdk.crypto.ec,jdk.jfr,jdk.management,jdk.naming.dns,jdk.net,"
-            + "jdk.unsupported,jdk.zipfs";
+            + "java.naming,java.security.jgss,java.sql,java.xml,jdk.crypto.ec,jdk.jfr,jdk.management,"
+            + "jdk.naming.dns,jdk.net,jdk.unsupported,jdk.zipfs";
 
-    private JavaRuntime() {}
-
-    /** The JDK of the build, unless a newer one that supports AOT caches is installed. */
-    private static Path jdk() throws IOException {
+    /** For this machine: the JDK of the build, unless a newer one that supports AOT caches is installed. */
+    static JavaRuntime of(TargetSystem system) throws IOException {
         Path own = Path.of(System.getProperty("java.home"));
-        if (Runtime.version().feature() >= AOT_CACHE_RELEASE || !Files.isDirectory(SYSTEM_JDKS)) {
-            return own;
+        int ownRelease = Runtime.version().feature();
+        if (system.isBuildMachine()) {
+            Path jdk = ownRelease >= AOT_CACHE_RELEASE
+                    ? own
+                    : newestJdk(system, release -> release >= AOT_CACHE_RELEASE).orElse(own);
+            return new JavaRuntime(jdk, jdk);
         }
-        try (Stream<Path> jdks = Files.list(SYSTEM_JDKS)) {
-            Optional<Path> newer = jdks.filter(jdk -> Files.isExecutable(jdk.resolve("bin/jlink")))
-                    .filter(jdk -> release(jdk) >= AOT_CACHE_RELEASE)
+        Path jdk = newestJdk(system, release -> release == ownRelease)
+                .orElseThrow(() -> new IOException(system.root().resolve(SYSTEM_JDKS) + " has no JDK " + ownRelease
+                        + ", the release that runs this build"));
+        return new JavaRuntime(jdk, own);
+    }
+
+    private static Optional<Path> newestJdk(TargetSystem system, IntPredicate isSuitableRelease) throws IOException {
+        Path folder = system.root().resolve(SYSTEM_JDKS);
+        try (Stream<Path> jdks = Files.isDirectory(folder) ? Files.list(folder) : Stream.empty()) {
+            return jdks.filter(jdk -> Files.isExecutable(jdk.resolve("bin/jlink")))
+                    .filter(jdk -> isSuitableRelease.test(release(jdk)))
                     .max(Comparator.comparingInt(JavaRuntime::release).thenComparing(Comparator.naturalOrder()));
-            return newer.orElse(own);
         }
     }
 
@@ -48,19 +64,21 @@ final class JavaRuntime {
         }
     }
 
-    static boolean supportsAotCache() throws IOException {
-        return release(jdk()) >= AOT_CACHE_RELEASE;
+    boolean supportsAotCache() {
+        return release(jdk) >= AOT_CACHE_RELEASE;
     }
 
-    static void link(Path runtime) throws IOException {
-        ProcessOutput.of(List.of(
-                jdk().resolve("bin/jlink").toString(),
-                "--add-modules",
-                MODULES,
+    void link(Path runtime) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                linker.resolve("bin/jlink").toString(),
+                "--add-modules=" + MODULES,
                 "--strip-java-debug-attributes",
                 "--no-header-files",
                 "--no-man-pages",
-                "--output",
-                runtime.toString()));
+                "--output=" + runtime));
+        if (!jdk.equals(linker)) {
+            command.add("--module-path=" + jdk.resolve("jmods"));
+        }
+        ProcessOutput.of(command);
     }
 }

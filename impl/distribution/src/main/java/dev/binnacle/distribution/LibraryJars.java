@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
-import java.util.Map;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
@@ -48,30 +47,37 @@ final class LibraryJars {
     }
 
     /**
-     * Copies the native libraries for this machine out of a jar. Otherwise each start writes them to the temporary
+     * Copies the native libraries for one processor out of a jar. Otherwise each start writes them to the temporary
      * folder, which may be read-only or forbid programs, and a killed member leaves them there.
      */
-    static void extractNativeLibraries(Path jar, Path folder) throws IOException {
-        boolean isArm = ApplicationFolder.architecture().equals("arm64");
-        String machine = isArm ? "aarch64" : "x86_64";
-        String epoll = "libnetty_transport_native_epoll_" + (isArm ? "aarch_64" : machine) + ".so";
-        String tls = "libnetty_tcnative_linux_" + (isArm ? "aarch_64" : machine) + ".so";
-        Map<String, String> namesByEntry = Map.of(
-                "org/lmdbjava/native/" + machine + "-linux-gnu.so",
-                "liblmdb.so",
-                "jni/" + machine + "-Linux/libjffi-1.2.so",
-                "libjffi-1.2.so",
-                "META-INF/native/" + epoll,
-                epoll,
-                "META-INF/native/" + tls,
-                tls);
+    static void extractNativeLibraries(Path jar, Architecture architecture, Path folder) throws IOException {
         try (FileSystem content = FileSystems.newFileSystem(jar)) {
-            for (Map.Entry<String, String> library : namesByEntry.entrySet()) {
-                Path entry = content.getPath(library.getKey());
-                if (Files.exists(entry)) {
-                    ApplicationFolder.copy(entry, folder.resolve(library.getValue()), false);
+            for (Path library : nativeLibraries(content)) {
+                String name = library.getFileName().toString();
+                if (architecture.nativeLibraries().contains(name)) {
+                    ApplicationFolder.copy(library, folder.resolve(name), false);
                 }
             }
+        }
+    }
+
+    /** Removes a member's native libraries from a jar, except those for Linux on these processors. */
+    static void keepNativeLibraries(Path jar, List<Architecture> architectures) throws IOException {
+        try (FileSystem content = FileSystems.newFileSystem(jar)) {
+            for (Path library : nativeLibraries(content)) {
+                String name = library.getFileName().toString();
+                if (architectures.stream()
+                        .noneMatch(kept -> kept.nativeLibraries().contains(name))) {
+                    Files.delete(library);
+                }
+            }
+        }
+    }
+
+    private static List<Path> nativeLibraries(FileSystem jar) throws IOException {
+        try (Stream<Path> files = Files.walk(jar.getPath("/"), 3)) {
+            return files.filter(file -> file.toString().matches("/(META-INF/native/libnetty_|librocksdbjni-).*"))
+                    .toList();
         }
     }
 }

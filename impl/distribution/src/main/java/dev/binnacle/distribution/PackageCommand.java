@@ -1,39 +1,57 @@
 package dev.binnacle.distribution;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
- * Creates all packages in the folder {@code target/packages} of this module. The same sources and the same JDK give the
- * same bytes, except for the AOT cache.
+ * Creates all packages in the folder {@code target/packages} of this module, or those for another processor in {@code
+ * target/packages-ARCH}. The same sources and the same JDK give the same bytes, except for the AOT cache.
  */
 public final class PackageCommand {
     private PackageCommand() {}
 
     /**
-     * Arguments: the folder of the module, the version, the time stamp of all packaged files, and the etcdctl for the
-     * image or an empty text.
+     * Arguments: the folder of the module, the version, the time stamp of all packaged files, the etcdctl for the
+     * image or an empty text, and the root of the {@link TargetSystem}.
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Path module = Path.of(arguments[0]);
-        PackageInfo info = new PackageInfo(arguments[1], Instant.parse(arguments[2]));
-        Path target = module.resolve("target");
-        Path packages = target.resolve("packages");
-        ApplicationFolder application = ApplicationFolder.create(module, target.resolve("binnacle"), info);
+        TargetSystem system =
+                TargetSystem.at(Path.of(arguments[4]).toAbsolutePath().normalize());
+        PackageInfo info = new PackageInfo(arguments[1], system.architecture(), Instant.parse(arguments[2]));
+        String suffix = system.isBuildMachine() ? "" : "-" + info.architecture();
+        Path packages = module.resolve("target/packages" + suffix);
+        ApplicationFolder application =
+                ApplicationFolder.create(module, module.resolve("target/binnacle" + suffix), info);
 
         String name = "binnacle-" + info.version();
+        if (system.isBuildMachine()) {
+            TarWriter.write(
+                    packages.resolve(name + "-no-runtime.tar.gz"), info, tar -> tar.addTree(application.root(), name));
+        }
+        application.addRuntime(system);
         TarWriter.write(
-                packages.resolve(name + "-no-runtime.tar.gz"), info, tar -> tar.addTree(application.root(), name));
-        application.addRuntime();
-        TarWriter.write(
-                packages.resolve(name + "-linux-" + ApplicationFolder.architecture() + ".tar.gz"),
+                packages.resolve(name + "-linux-" + info.architecture() + ".tar.gz"),
                 info,
                 tar -> tar.addTree(application.root(), name));
         DebianPackage.write(packages, application, info);
-        ContainerImage.write(
-                packages,
-                new ImageFileSystem(application, arguments[3].isEmpty() ? null : Path.of(arguments[3])),
-                info);
+        ContainerImage.write(packages, new ImageFileSystem(application, system, etcdTools(arguments[3])), info);
+    }
+
+    /** An etcdutl beside the etcdctl is included, too. */
+    private static SortedMap<String, Path> etcdTools(String etcdctl) {
+        SortedMap<String, Path> tools = new TreeMap<>();
+        if (!etcdctl.isEmpty()) {
+            tools.put("etcdctl", Path.of(etcdctl));
+            Path etcdutl = Path.of(etcdctl).resolveSibling("etcdutl");
+            if (Files.exists(etcdutl)) {
+                tools.put("etcdutl", etcdutl);
+            }
+        }
+        return tools;
     }
 }

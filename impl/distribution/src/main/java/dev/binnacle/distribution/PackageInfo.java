@@ -7,4 +7,4 @@ import java.time.Instant;
  *
  * @param fileTime the modification time of all packaged files, which makes the packages reproducible
  */
-record PackageInfo(String version, Instant fileTime) {}
+record PackageInfo(String version, Architecture architecture, Instant fileTime) {}

@@ -19,11 +19,12 @@ import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.etcd.api.WatchCreateRequest;
 import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.api.WatchRequest;
+import dev.binnacle.tls.KeyPairFiles;
+import dev.binnacle.tls.TlsFiles;
+import dev.binnacle.tls.TrustPolicy;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusException;
-import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -46,18 +47,16 @@ final class TrainingRequests implements AutoCloseable {
     private final ManagedChannel withTls;
 
     /** @param clientPorts of all members; the first member is trained */
-    TrainingRequests(List<Integer> clientPorts, int tlsPort) throws IOException {
+    TrainingRequests(List<Integer> clientPorts, int tlsPort, KeyPairFiles keys) throws IOException {
         httpUrl = "http://127.0.0.1:" + clientPorts.get(0);
         members = clientPorts.stream()
                 .map(port -> NettyChannelBuilder.forAddress("127.0.0.1", port)
                         .usePlaintext()
                         .build())
                 .toList();
-        // The certificate was just created for this run.
+        TlsFiles tls = new TlsFiles(keys, TrustPolicy.ALL_SERVERS); // the certificate was just created for this run
         withTls = NettyChannelBuilder.forAddress("127.0.0.1", tlsPort)
-                .sslContext(GrpcSslContexts.forClient()
-                        .trustManager(InsecureTrustManagerFactory.INSTANCE)
-                        .build())
+                .sslContext(tls.clientContext(List.of("h2")))
                 .build();
     }
 

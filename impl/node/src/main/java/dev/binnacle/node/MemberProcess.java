@@ -68,7 +68,7 @@ public final class MemberProcess {
         return "etcd Version: " + EtcdVersion.SERVER + "\nGit SHA: binnacle\nGo Version: Java "
                 + System.getProperty("java.version") + "\nGo OS/Arch: "
                 + System.getProperty("os.name").toLowerCase(Locale.ROOT) + "/"
-                + System.getProperty("os.arch") + "\n";
+                + System.getProperty("os.arch").replace("aarch64", "arm64") + "\n";
     }
 
     private static int runMember(MemberConfig config) {

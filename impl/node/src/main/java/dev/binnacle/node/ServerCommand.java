@@ -4,6 +4,8 @@ import dev.binnacle.cli.Subcommand;
 import dev.binnacle.node.config.FlagOptions;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 
 /**
@@ -11,10 +13,11 @@ import picocli.CommandLine.ParameterException;
  *
  * <p>The exit codes are those of etcd: 0 after help, version or removal from the cluster; 1 if the flags are
  * incompatible or the member cannot start; 2 for an unknown or malformed flag, and if the member stopped because its
- * disk failed; 143 after SIGTERM and 130 after SIGINT (0 for both as process 1).
+ * disk failed; 3 if the heap is full; 143 after SIGTERM and 130 after SIGINT (0 for both as process 1).
  */
 @Command(
         name = "server",
+        customSynopsis = "binnacle server [FLAGS]%n",
         description = {"Runs one member of a cluster. Without flags it serves clients on 127.0.0.1:2379.", ""},
         footer = {
             "",
@@ -34,7 +37,13 @@ public final class ServerCommand extends Subcommand {
     protected CommandLine createCommandLine() {
         CommandLine commandLine = super.createCommandLine();
         FlagOptions.addTo(commandLine.getCommandSpec(), name -> true);
+        commandLine.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, ServerCommand::listFlags);
         return commandLine.setOverwrittenOptionsAllowed(true);
+    }
+
+    /** Tools such as envtest search the help for a line that begins with a flag and its two hyphens. */
+    private static String listFlags(Help help) {
+        return help.optionList().replaceAll("(?m)^( +)-([a-z0-9-]+),\\s+(--\\2)", "$1$3");
     }
 
     @Override

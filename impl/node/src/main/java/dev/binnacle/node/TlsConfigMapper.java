@@ -1,5 +1,6 @@
 package dev.binnacle.node;
 
+import dev.binnacle.node.config.DataDir;
 import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.config.MemberConfig.TlsSettings;
 import dev.binnacle.node.config.StartException;
@@ -67,7 +68,7 @@ public final class TlsConfigMapper {
         boolean isSelfSigned = tls.isAuto() && certificates.certFile().isEmpty();
         KeyPairFiles server = keyFiles(certificates.certFile(), certificates.keyFile());
         if (isSelfSigned) {
-            Path directory = config.directories().dataDir().resolve("fixtures").resolve(port);
+            Path directory = DataDir.of(config).certificates(port);
             List<String> hosts =
                     listenUrls.stream().map(TlsConfigMapper::host).distinct().toList();
             server = SelfSignedCertificates.loadOrCreate(

@@ -39,6 +39,15 @@ class ServerCommandTest {
     }
 
     @Test
+    void the_help_begins_a_line_with_each_flag_as_envtest_expects() {
+        run("--help");
+
+        assertThat(out.toString(UTF_8))
+                .containsPattern("(?m)^\\s*--unsafe-no-fsync\\b")
+                .containsPattern("(?m)^\\s*--initial-advertise-peer-urls\\b");
+    }
+
+    @Test
     void the_version_is_that_of_etcd() {
         assertThat(run("--version")).isZero();
         assertThat(out.toString(UTF_8)).startsWith("etcd Version: 3.");

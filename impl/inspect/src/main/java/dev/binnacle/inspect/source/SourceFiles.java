@@ -42,7 +42,8 @@ public final class SourceFiles {
             if (!Files.isReadable(path)) {
                 throw new IOException("you may not read it");
             }
-            return Files.isDirectory(path) ? openDirectory(path) : openFile(name, path, null);
+            boolean isDataDir = Files.isDirectory(path) && !DataFileReader.accepts(path);
+            return isDataDir ? openDirectory(path) : openFile(name, path, null);
         } catch (UnreadableSourceException e) {
             throw e;
         } catch (IOException e) {
@@ -67,7 +68,8 @@ public final class SourceFiles {
     }
 
     private static Source openDataFile(String name, Path file) throws IOException {
-        return new Source(name, "data dir of Binnacle", Files.size(file), DataFileReader.open(file), null, null);
+        DataFileReader database = DataFileReader.open(file);
+        return new Source(name, "data dir of Binnacle", database.sizeBytes(), database, null, null);
     }
 
     /** @param temporaryFile deleted when the source is closed */

@@ -59,8 +59,7 @@ final class MemberConfigBuilder {
         String dataDir = values.text("data-dir");
         Path dataPath = Path.of(dataDir.isEmpty() ? name + ".etcd" : dataDir);
         String walDir = values.text("wal-dir");
-        return new Directories(
-                dataPath, walDir.isEmpty() ? dataPath.resolve("member").resolve("wal") : Path.of(walDir));
+        return new Directories(dataPath, walDir.isEmpty() ? DataDir.at(dataPath).wal() : Path.of(walDir));
     }
 
     private TimingSettings timing() throws ConfigException {
