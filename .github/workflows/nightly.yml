@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [models, properties, mutants, library, packages, etcd, kubernetes, pressure, campaigns]
+        part: [models, properties, mutants, library, packages, etcd, kubernetes, machines, pressure, campaigns]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -50,4 +50,4 @@ jobs:
         run: ./binnacle simulate --minutes 60 --seed $(((GITHUB_RUN_NUMBER * 8 + SHARD) * 10000000))
       - uses: actions/upload-artifact@v4
         if: failure()
-        with: { name: 'simulation-${{ matrix.shard }}', path: target/simulation, if-no-files-found: ignore }
+        with: { name: 'simulation-${{ matrix.shard }}', path: 'seed-*', if-no-files-found: ignore }

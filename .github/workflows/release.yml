@@ -18,9 +18,8 @@ jobs:
         with: { distribution: temurin, java-version: '25', cache: maven }
       - name: version of the tag
         run: ./mvnw -B -q versions:set -DnewVersion="${GITHUB_REF_NAME#v}" -DgenerateBackupPoms=false
-      - run: impl/system-tests/run build-etcd target/peers
       - run: ./mvnw -B install -Plint,release
-      - run: ./mvnw -B package -DskipTests -Dimage.etcdctl="$PWD/target/peers/etcdctl"
+      - run: impl/distribution/build-packages
       - run: sudo -E env "PATH=$PATH" impl/system-tests/run packages
       - name: list of parts (SBOM)
         run: ./mvnw -B -q -pl impl/distribution cyclonedx:makeBom -DoutputDirectory=target/packages -DoutputName=binnacle-sbom

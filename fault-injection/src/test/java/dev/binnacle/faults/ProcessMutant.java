@@ -265,8 +265,8 @@ enum ProcessMutant {
             "the log in memory is limited by entries, not by bytes",
             new SourceEdit(
                     "node/consensus/MemoryLimits",
-                    "2 * unitBytes, unitBytes, unitBytes,",
-                    "1L << 40, unitBytes, unitBytes,"),
+                    "4 * unitBytes,\n                2 * unitBytes,",
+                    "4 * unitBytes, 1L << 40,"),
             new DetectionScenario(3, "workloads register", "rate 50", "at 2s small-heap one")
                     .withFlags("--snapshot-count=10000")),
     WATCH_QUEUE_LIMITED_BY_COUNT(
@@ -296,7 +296,70 @@ enum ProcessMutant {
                             + " View view = last == null ? newest : last; last = newest;",
                     "@Override\n    View last;",
                     "View last;"),
-            new DetectionScenario(4, "workloads register", "at 3s kill-during-grants all"));
+            new DetectionScenario(4, "workloads register", "at 3s kill-during-grants all")),
+    NEW_DATA_DIR_ACCEPTED(
+            "a member with a wiped data dir votes as its former self",
+            new SourceEdit(
+                    "node/healing/PeerAdmission",
+                    "        if (expected.id() != 0) {\n",
+                    "        if (actual.generation() == 0) { return false; }\n        if (expected.id() != 0) {\n"),
+            DetectionScenario.losingTheOnlyCopy("wipe data-dir")),
+    MISSING_LOG_IGNORED(
+            "a member whose log is gone goes on with a new one",
+            new SourceEdit("node/storage/StorageOpener", "            requireNeverStarted(record);\n", ""),
+            DetectionScenario.losingTheOnlyCopy("wipe log")),
+    CUT_OFF_LOG_TAKEN_FOR_TORN_TAIL(
+            "a log that was cut off is taken for one whose last write was interrupted",
+            new SourceEdit(
+                    "wal/log/LogRecovery",
+                    "if (state.lastSequence < confirmed.sequence() || isCutOff(number, lastRecordEnd)) {",
+                    "if (lastRecordEnd < 0) {"),
+            DetectionScenario.losingTheOnlyCopy("truncate log")),
+    DAMAGED_LOG_NOT_HEALED(
+            "damage to the log or to its identity ends the member",
+            new SourceEdit(
+                    "node/membership/DataLostException",
+                    "return Optional.of(new DataLostException(damaged.finding()));",
+                    "return Optional.empty();"),
+            new DetectionScenario(
+                    3,
+                    "run 8s",
+                    "workloads register",
+                    "every 1s..2s one of flip-bit metadata follower for 200ms | truncate metadata follower for 200ms")),
+    DAMAGED_DATABASE_NOT_HEALED(
+            "damage to the database ends the member",
+            new SourceEdit(
+                    "node/membership/DataLostException",
+                    "failure instanceof DatabaseDamagedException damaged",
+                    "failure instanceof DatabaseDamagedException damaged && failure.getMessage() == null"),
+            new DetectionScenario(3, "run 10s", "workloads register", "at 7s truncate database follower for 200ms")),
+    DAMAGED_BLOCK_ENDS_SCAN(
+            "a member starts with the keys before a damaged block of its database",
+            new SourceEdit("backend/RangeCursor", "            requireNoError();\n", ""),
+            new DetectionScenario(
+                    10, "run 12s", "workloads register set", "at 7s flip-bit database follower for 200ms")),
+    MISSING_DATABASE_NOT_HEALED(
+            "a member whose database is gone does not get a new one",
+            new SourceEdit(
+                    "node/storage/StorageOpener",
+                    "if (backend.appliedIndex() < recovered.snapshot().index()) {",
+                    "if (backend.appliedIndex() < 0) {"),
+            new DetectionScenario(3, "run 14s", "workloads register", "at 12s wipe database follower for 200ms")),
+    HANGING_LEADER_KEEPS_LEADING(
+            "a leader whose disk hangs does not hand over",
+            new SourceEdit(
+                    "node/consensus/agent/DiskStallDetector",
+                    "if (!(isLogBehind() || isStoreStuck) || !state.isLeader()) {",
+                    "if (electionTicks > 0) {"),
+            new DetectionScenario(2, "workloads register lease", "at 5s freeze-disk leader for 8s")),
+    SLOW_WRITE_TAKEN_FOR_FAILED(
+            "a member ends when a write to its log takes long",
+            new SourceEdit("node/storage/WalAgent", "metrics.recordAppend(startNs);", """
+                    if (persist.persistId() > 100 && System.nanoTime() - startNs > 120_000_000) {
+                        throw new IllegalStateException("the disk has failed");
+                    }
+                    """),
+            new DetectionScenario(2, "run 10s", "workloads register", "at 4s slow-disk follower for 4s"));
 
     /** A description for the results table. */
     final String description;
@@ -358,6 +421,17 @@ enum ProcessMutant {
     record DetectionScenario(String flags, int minutes, String scenario) {
         DetectionScenario(int minutes, String... lines) {
             this("", minutes, String.join("\n", lines));
+        }
+
+        /** Only n1 and n2 get the writes. Then n2 loses its copy, and runs with n3 while n1 is down. */
+        static DetectionScenario losingTheOnlyCopy(String damage) {
+            return new DetectionScenario(
+                    4,
+                    "run 20s",
+                    "workloads register set",
+                    "at 1s kill n3 for 5s",
+                    "at 5s kill n1 for 12s",
+                    "at 5s " + damage + " n2 for 1s");
         }
 
         DetectionScenario withFlags(String moreFlags) {

@@ -25,7 +25,7 @@ final class FileDamage {
     private static final List<String> DATABASE_DIRECTORIES = List.of("member/kv", "member/snap");
 
     /** Files that only people read: what a member has set aside as damaged, and RocksDB's notes on its work. */
-    private static final Pattern UNUSED = Pattern.compile("damaged|/(LOG|OPTIONS)[^/]*$");
+    private static final Pattern UNUSED = Pattern.compile("set-aside|/(LOG|OPTIONS)[^/]*$");
 
     /** The kinds of files in a data dir. */
     enum FileKind {
