@@ -16,6 +16,8 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with: { distribution: temurin, java-version: '25', cache: maven }
+      - uses: actions/setup-go@v5
+        with: { go-version: stable, cache: false }
       - name: version of the tag
         run: ./mvnw -B -q versions:set -DnewVersion="${GITHUB_REF_NAME#v}" -DgenerateBackupPoms=false
       - run: ./mvnw -B install -Plint,release

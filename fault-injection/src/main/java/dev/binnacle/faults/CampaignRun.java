@@ -230,9 +230,6 @@ final class CampaignRun {
             results.add(RunChecks.load(okCount, minimum, seconds, cpuPressureSeconds));
             checkMinorityFaults(firstMembers, activeNemesis)
                     .forEach(timed -> results.add(RunChecks.unlessBusy(timed, seconds, cpuPressureSeconds)));
-            if (!activeNemesis.selfHealings().isEmpty()) {
-                results.add(MinorityFaultChecks.selfHealing(activeNemesis.selfHealings()));
-            }
             results.add(RunChecks.coverage(
                     activeNemesis.faultRecords(), scenario.faults().size()));
             results.add(RunChecks.faultRequests(scenario.faults().size(), activeNemesis.failedRequests()));
@@ -247,11 +244,16 @@ final class CampaignRun {
     }
 
     private List<ValidatorResult> checkMinorityFaults(List<String> firstMembers, Nemesis finished) {
-        if (!workloads.contains(probe)) {
-            return List.of();
+        List<ValidatorResult> results = new ArrayList<>();
+        if (workloads.contains(probe)) {
+            var checks = new MinorityFaultChecks(firstMembers, finished.faultRecords(), probe.writes());
+            results.add(checks.availability(waitMsMax()));
+            results.add(checks.leases(probe.endedLeases()));
         }
-        var checks = new MinorityFaultChecks(firstMembers, finished.faultRecords(), probe.writes());
-        return List.of(checks.availability(waitMsMax()), checks.leases(probe.endedLeases()));
+        if (!finished.selfHealings().isEmpty()) {
+            results.add(MinorityFaultChecks.selfHealing(finished.selfHealings()));
+        }
+        return results;
     }
 
     /** The members that must become whole without a command. */

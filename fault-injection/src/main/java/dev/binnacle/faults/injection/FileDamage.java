@@ -24,8 +24,8 @@ final class FileDamage {
     private static final String LOG_DIRECTORY = "member/wal";
     private static final List<String> DATABASE_DIRECTORIES = List.of("member/kv", "member/snap");
 
-    /** Files that only people read: what a member has set aside as damaged, and RocksDB's notes on its work. */
-    private static final Pattern UNUSED = Pattern.compile("set-aside|/(LOG|OPTIONS)[^/]*$");
+    /** Files that only people read: what a member has set aside as damaged, notes, and the text logs of RocksDB. */
+    private static final Pattern UNUSED = Pattern.compile("set-aside|/(LOG|OPTIONS|README)[^/]*$");
 
     /** The kinds of files in a data dir. */
     enum FileKind {
