@@ -1,6 +1,5 @@
 package dev.binnacle.checker;
 
-import dev.binnacle.checker.cycles.ConsistencyModel;
 import dev.binnacle.checker.search.Progress;
 import dev.binnacle.checker.search.Reductions;
 import java.time.Duration;
@@ -100,11 +99,6 @@ public record CheckOptions(
     public CheckOptions withConsistency(String consistency) {
         return withExpectation(new Expectation(
                 expectation.model(), expectation.initial(), consistency, expectation.countsReadsOfNil()));
-    }
-
-    /** Sets the consistency model that transactions must satisfy. */
-    public CheckOptions withConsistency(ConsistencyModel consistency) {
-        return withConsistency(consistency.toString());
     }
 
     /** Makes a read of nil in a history of Jepsen say that the register was absent, instead of matching every value. */

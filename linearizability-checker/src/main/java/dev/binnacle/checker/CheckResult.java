@@ -17,7 +17,10 @@ public sealed interface CheckResult<S> permits Judgement {
     /** The history, divided into parts that are checked one by one. */
     SplitHistory<S> split();
 
-    /** The verdicts of the parts that were checked, at most one for each part. After a violation the other parts are skipped. */
+    /**
+     * The verdicts of the parts that were checked, at most one for each part. After a violation the other parts are
+     * skipped.
+     */
     List<PartVerdict> parts();
 
     /** The reason for an undecided result, if no part has one; otherwise empty. */

@@ -1,5 +1,7 @@
 package dev.binnacle.checker;
 
+import dev.binnacle.checker.dispatch.MethodChoice;
+import dev.binnacle.checker.dispatch.OptionRules;
 import dev.binnacle.checker.etcd.HistoryFiles;
 import dev.binnacle.checker.model.Specification;
 import dev.binnacle.checker.report.Report;
@@ -11,8 +13,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Decides whether a history is linearizable, or satisfies what {@link CheckOptions} name. The entry point for programs: {@code
- * Checker.report(Path.of("history.edn")).writePage(Path.of("page.html"))}.
+ * Decides whether a history is linearizable, or satisfies what {@link CheckOptions} name. The entry point for programs:
+ * {@code Checker.report(Path.of("history.edn")).writePage(Path.of("page.html"))}.
  */
 public final class Checker {
 
@@ -57,12 +59,11 @@ public final class Checker {
     }
 
     /**
-     * Checks a history with the method that suits it and explains the result. Histories of etcd are replayed in the order of their
-     * revisions, transactions are checked by their dependencies, and all others are searched.
+     * Checks a history with the method that suits it and explains the result. Histories of etcd are replayed in the
+     * order of their revisions, transactions are checked by their dependencies, and all others are searched.
      *
-     * @throws IllegalArgumentException if an option cannot apply, if the model cannot be inferred, does not exist, or has
-     *     no such operation, or if no operation
-     *     returned anything that could be wrong
+     * @throws IllegalArgumentException if an option cannot apply, if the model cannot be inferred, does not exist, or
+     *     has no such operation, or if no operation returned anything that could be wrong
      */
     public static Report report(History history, CheckOptions options) {
         return new MethodChoice(history, options).report();

@@ -120,7 +120,9 @@ final class ParallelCheck<S> {
         return order;
     }
 
-    /** A violation ends the search of all later parts, but not of earlier ones, so that each run reports the same one. */
+    /**
+     * A violation ends the search of all later parts, but not of earlier ones, so that each run reports the same one.
+     */
     private void searchParts(
             SplitHistory<S> split, int[] order, AtomicInteger next, int threadCount, @Nullable PartVerdict[] found) {
         PartChecker partChecker = new PartChecker(split, options.reductions(), options.progress());

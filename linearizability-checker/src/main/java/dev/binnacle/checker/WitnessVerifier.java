@@ -14,8 +14,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies verdicts without code of the search: an order by replaying it, a violation by trying every order of its core. Short
- * enough to be reviewed as a whole; its result does not depend on any reduction.
+ * Verifies verdicts without code of the search: an order by replaying it, a violation by trying every order of its
+ * core. Short enough to be reviewed as a whole; its result does not depend on any reduction.
  */
 public final class WitnessVerifier<S> {
     /** The largest core whose orders are all tried. */
@@ -47,7 +47,10 @@ public final class WitnessVerifier<S> {
         }
     }
 
-    /** Whether the order is legal, see {@link #acceptsOrder(int[])}, and contains every operation of the part that returned. */
+    /**
+     * Whether the order is legal, see {@link #acceptsOrder(int[])}, and contains every operation of the part that
+     * returned.
+     */
     public boolean acceptsOrder(int[] part, int[] order) {
         if (!acceptsOrder(order)) {
             return false;
@@ -60,7 +63,10 @@ public final class WitnessVerifier<S> {
         return true;
     }
 
-    /** Whether the accepted orders explain the whole history: they contain every operation that returned with information. */
+    /**
+     * Whether the accepted orders explain the whole history: they contain every operation that returned with
+     * information.
+     */
     public boolean isComplete() {
         for (int operation = 0; operation < isPlaced.length; operation++) {
             if (!isPlaced[operation]
@@ -73,8 +79,8 @@ public final class WitnessVerifier<S> {
     }
 
     /**
-     * Whether the order of operations of a part is legal: each operation occurs at most once, none precedes an operation that
-     * returned before its call, and each is possible in the state that the previous ones lead to.
+     * Whether the order of operations of a part is legal: each operation occurs at most once, none precedes an
+     * operation that returned before its call, and each is possible in the state that the previous ones lead to.
      */
     public boolean acceptsOrder(int[] order) {
         S state = specification.initial();
@@ -96,8 +102,8 @@ public final class WitnessVerifier<S> {
     }
 
     /**
-     * Whether no order of these operations is legal. Tries all of them. Returns empty if there are more than {@link #CORE_MAX}
-     * operations or too many orders.
+     * Whether no order of these operations is legal. Tries all of them. Returns empty if there are more than {@link
+     * #CORE_MAX} operations or too many orders.
      */
     public static <S> Optional<Boolean> refutesAll(List<Operation> core, Specification<S> specification) {
         if (core.size() > CORE_MAX) {

@@ -2,7 +2,10 @@ package dev.binnacle.history;
 
 import java.util.Arrays;
 
-/** Where the file has each call and return: the line and, if there is one, the {@code :index}. By event, as in {@link History}. */
+/**
+ * Where the file has each call and return: the line and, if there is one, the {@code :index}. By event, as in {@link
+ * History}.
+ */
 final class EventPlaces {
     static final EventPlaces NONE = new EventPlaces();
     private static final int FIRST_CAPACITY = 1 << 8;

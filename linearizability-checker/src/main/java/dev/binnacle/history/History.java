@@ -10,12 +10,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A history in columns: about 40 bytes for each operation and one {@link Shape} for equal ones. Operations are numbered in the
- * order of their calls.
+ * A history in columns: about 40 bytes for each operation and one {@link Shape} for equal ones. Operations are numbered
+ * in the order of their calls.
  *
- * <p>{@code events} holds the real-time order, the only order that linearizability depends on: a call or a return in each
- * number. An operation of unknown outcome has no return. Where a call and a return have
- * the same time, the call comes first: the two operations then count as concurrent, which is the weaker assumption.
+ * <p>{@code events} holds the real-time order, the only order that linearizability depends on: a call or a return in
+ * each number. An operation of unknown outcome has no return. Where a call and a return have the same time, the call
+ * comes first: the two operations then count as concurrent, which is the weaker assumption.
  */
 public final class History {
     private final int[] clients;
@@ -139,8 +139,8 @@ public final class History {
     }
 
     /**
-     * Returns the history with the reads that returned nil. The readers of Jepsen's formats leave them out, because in a
-     * test of registers such a read matches every value, as in knossos.
+     * Returns the history with the reads that returned nil. The readers of Jepsen's formats leave them out, because in
+     * a test of registers such a read matches every value, as in knossos.
      */
     public History withReadsOfNil() {
         return withReadsOfNil == null ? this : withReadsOfNil;

@@ -92,7 +92,9 @@ public final class HistoryBuilder {
         return operation;
     }
 
-    /** Adds the result of a call, in event order. An operation that is never completed stays {@link Outcome#UNKNOWN}. */
+    /**
+     * Adds the result of a call, in event order. An operation that is never completed stays {@link Outcome#UNKNOWN}.
+     */
     public void complete(int operation, long atNs, Outcome outcome, Object result) {
         Shape call = removeOpenCall(operation);
         shapeOf[operation] = intern(new Shape(call.function(), call.key(), call.argument(), result, outcome));

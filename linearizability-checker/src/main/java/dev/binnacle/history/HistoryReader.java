@@ -12,9 +12,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * Reads a history in any supported format, which it detects from the content: Jepsen's EDN, JSON, text and binary files and logs,
- * porcupine's key-value lines, and Binnacle's JSON lines. Titles above the data, empty lines and everything that is not an operation
- * are skipped.
+ * Reads a history in any supported format, which it detects from the content: Jepsen's EDN, JSON, text and binary files
+ * and logs, porcupine's key-value lines, and Binnacle's JSON lines. Titles above the data, empty lines and everything
+ * that is not an operation are skipped.
  */
 public final class HistoryReader {
     static final String UNKNOWN_FORMAT =
@@ -44,11 +44,11 @@ public final class HistoryReader {
      */
     public static History read(Path file, InputStream in) throws IOException, MalformedHistoryException {
         String head = head(in);
-        if (head.contains("jepsen.util - ")) {
-            return JepsenLogFormat.read(file, in);
-        }
         if (JepsenFile.fits(head)) {
             return readBinary(file, in);
+        }
+        if (head.contains("jepsen.util - ")) {
+            return JepsenLogFormat.read(file, in);
         }
         if (head.isBlank()) {
             throw new MalformedHistoryException(file, 0, "the file is empty");
@@ -146,7 +146,10 @@ public final class HistoryReader {
         return -1;
     }
 
-    /** Opens a file, decompresses it if it is compressed, converts its text to UTF-8, and removes the quoting of a spreadsheet. */
+    /**
+     * Opens a file, decompresses it if it is compressed, converts its text to UTF-8, and removes the quoting of a
+     * spreadsheet.
+     */
     public static InputStream open(Path file) throws IOException {
         return open(file, InputFiles.openRaw(file));
     }

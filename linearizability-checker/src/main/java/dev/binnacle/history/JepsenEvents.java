@@ -11,8 +11,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the events of a Jepsen history, whatever it was written in: maps with {@code :process}, {@code :type}, {@code :f} and
- * {@code :value}. {@code :fail} means that the operation did not happen, {@code :info} that its outcome is unknown. Events of the nemesis are skipped, and so is everything that is not an event.
+ * Collects the events of a Jepsen history, whatever it was written in: maps with {@code :process}, {@code :type},
+ * {@code :f} and {@code :value}. {@code :fail} means that the operation did not happen, {@code :info} that its outcome
+ * is unknown. Events of the nemesis are skipped, and so is everything that is not an event.
  */
 final class JepsenEvents {
     /** Those of the models. */

@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the log of {@code jepsen.util} as Jepsen wrote it at first: {@code INFO  jepsen.util - 3 :invoke :write 4}. A register is
- * absent at first, {@code nil} is a value, and a failed {@code cas} means that the register had another value. Lines of other
- * loggers are skipped. {@link JepsenTextFormat} reads today's logs.
+ * Reads the log of {@code jepsen.util} as Jepsen wrote it at first: {@code INFO  jepsen.util - 3 :invoke :write 4}. A
+ * register is absent at first, {@code nil} is a value, and a failed {@code cas} means that the register had another
+ * value. Lines of other loggers are skipped. {@link JepsenTextFormat} reads today's logs.
  */
 final class JepsenLogFormat {
     private static final byte[] MARKER = "jepsen.util - ".getBytes(StandardCharsets.US_ASCII);

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads Jepsen's {@code history.txt}, with the process, the type, the function and the value of an event in each line, and the same
- * columns in {@code jepsen.log} and on the console. Columns are separated by tabs or, after a spreadsheet, by semicolons or commas. Other lines are
- * skipped.
+ * Reads Jepsen's {@code history.txt}, with the process, the type, the function and the value of an event in each line,
+ * and the same columns in {@code jepsen.log} and on the console. Columns are separated by tabs or, after a spreadsheet,
+ * by semicolons or commas. Other lines are skipped.
  */
 final class JepsenTextFormat {
     /** The loggers of events, as {@code jepsen.log} and the console name them. */

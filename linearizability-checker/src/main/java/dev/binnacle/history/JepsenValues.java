@@ -48,7 +48,7 @@ final class JepsenValues implements HistoryBuilder.ShapeChange {
         isIndependent = switch (function) {
             case "txn" -> hasKey && second instanceof List;
             case "cas" -> hasKey && second instanceof List<?> change && change.size() == 2;
-            case "acquire", "release", "alive", "inc", "increment", "dec", "decrement" -> hasKey;
+            case "acquire", "release", "alive", "inc", "increment", "dec", "decrement" -> hasKey || second == Nil.NIL;
             default -> second == Nil.NIL && !WRITES.contains(function);
         };
     }

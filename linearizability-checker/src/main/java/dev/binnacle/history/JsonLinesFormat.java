@@ -10,14 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads Binnacle's own format, JSON lines. The first line is the header, {@code {"format":"binnacle-history","version":1}},
- * with {@code model} and {@code initial} as options. Each other line is an operation with its interval, {@code
- * {"client":1,"f":"write","key":"x","value":4,"call":10,"return":25,"outcome":"ok"}}, with a {@code result} if the operation
- * returned one; or each is an event as in Jepsen, {@code {"client":1,"type":"invoke","f":"write","value":4,"time":10}}, then
- * {@code ok}, {@code fail} or {@code info}. A file has only one of the two kinds.
+ * Reads Binnacle's own format, JSON lines. The first line is the header, {@code
+ * {"format":"binnacle-history","version":1}}, with {@code model} and {@code initial} as options. Each other line is an
+ * operation with its interval, {@code
+ * {"client":1,"f":"write","key":"x","value":4,"call":10,"return":25,"outcome":"ok"}}, with a {@code result} if the
+ * operation returned one; or each is an event as in Jepsen, {@code
+ * {"client":1,"type":"invoke","f":"write","value":4,"time":10}}, then {@code ok}, {@code fail} or {@code info}. A file
+ * has only one of the two kinds.
  *
- * <p>Outcomes: {@code ok}; {@code refused}, if the condition of the operation did not hold; {@code fail}, if the operation
- * certainly did not happen; {@code info}, if its outcome is unknown. Times are nanoseconds of one clock.
+ * <p>Outcomes: {@code ok}; {@code refused}, if the condition of the operation did not hold; {@code fail}, if the
+ * operation certainly did not happen; {@code info}, if its outcome is unknown. Times are nanoseconds of one clock.
  */
 final class JsonLinesFormat {
     static final int VERSION = 1;

@@ -16,8 +16,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads JSON values one after another, from JSON lines or from the indented stream of etcd's robustness tests. Objects become
- * maps, arrays lists, whole numbers {@code Long}, and {@code null} {@link Nil}.
+ * Reads JSON values one after another, from JSON lines or from the indented stream of etcd's robustness tests. Objects
+ * become maps, arrays lists, whole numbers {@code Long}, and {@code null} {@link Nil}.
  */
 public final class JsonReader {
     private static final int END = -1;

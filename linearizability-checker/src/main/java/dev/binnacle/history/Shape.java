@@ -3,8 +3,8 @@ package dev.binnacle.history;
 import java.util.List;
 
 /**
- * An operation without its client and times. Equal shapes are stored once in a history, so a specification translates each
- * shape only once.
+ * An operation without its client and times. Equal shapes are stored once in a history, so a specification translates
+ * each shape only once.
  *
  * @param function the function, for example {@code write}
  * @param key the object it was called on; {@link Nil} if the history has only one

@@ -5,8 +5,8 @@ final class TimestampSorter {
     private TimestampSorter() {}
 
     /**
-     * Returns the rows {@code 0} to {@code count - 1} in ascending order of {@code instants}; rows with equal times keep their
-     * order.
+     * Returns the rows {@code 0} to {@code count - 1} in ascending order of {@code instants}; rows with equal times
+     * keep their order.
      */
     static int[] sort(long[] instants, int count) {
         int[] rows = new int[count];

@@ -12,8 +12,8 @@ final class DisagreementSearch {
     private DisagreementSearch() {}
 
     /**
-     * The index of the first history whose verdict is wrong, or missing because its witness does not replay; -1 if there
-     * is none.
+     * The index of the first history whose verdict is wrong, or missing because its witness does not replay; -1 if
+     * there is none.
      */
     static int firstDisagreement(List<History> histories, boolean[] isLinearizable) {
         List<Reductions> settings = List.of(

@@ -25,7 +25,10 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 
-/** Every specification declares the correct effects of its actions, and the search agrees with the exhaustive checker on it. */
+/**
+ * Every specification declares the correct effects of its actions, and the search agrees with the exhaustive checker on
+ * it.
+ */
 class ModelProperties {
     private static final Object NIL = Nil.NIL;
 
@@ -59,7 +62,10 @@ class ModelProperties {
         assertAgree(seed, history, specification, reductions);
     }
 
-    /** The exhaustive checker uses the same specification, so it cannot find a wrong rule for operations without a response. */
+    /**
+     * The exhaustive checker uses the same specification, so it cannot find a wrong rule for operations without a
+     * response.
+     */
     @Property(tries = 20_000, shrinking = ShrinkingMode.OFF)
     void lost_responses_never_turn_a_linearizable_history_into_a_violation(@ForAll long seed) {
         Random random = new Random(seed);

@@ -27,7 +27,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** The comparison with an exhaustive search detects a plausible bug in every reduction of the search. */
 class SearchMutantsTest {
@@ -50,37 +50,7 @@ class SearchMutantsTest {
     }
 
     @ParameterizedTest(name = "{0}: {1}")
-    @CsvSource(delimiter = '§', textBlock = """
-            search/Expander § if (!isLinearized) { § if (!isLinearized && !encoding.isHidden(node.configuration, slot)) {
-            search/Expander § visited.size() > limit § visited.size() > 1
-            search/Expander § if (triedStamps[action] == stamp) { § if (triedStamps[0] == stamp) {
-            search/Expander § isAnyOtherStateRequired = true; § isAnyOtherStateRequired = false;
-            search/Expander § requiredStamps[guard] = stamp; § requiredStamps[0] = stamp;
-            search/Expander § used >= position.available(counter) § used > position.available(counter)
-            configuration/ConfigurationEncoding § worse[hiddenOffset + word] & ~betterHidden) != 0 § worse[hiddenOffset + word] & ~betterHidden) > 1L << 40
-            configuration/ConfigurationEncoding § (differs & ~observationSlots[word]) != 0 § (differs & ~observationSlots[word]) < 0
-            configuration/ConfigurationEncoding § return usesNoMore(better, worse); § return usesNoMore(worse, better);
-            configuration/ConfigurationEncoding § openWrites[word] & ~configuration[LINEARIZED + word] § openWrites[word] & configuration[LINEARIZED + word]
-            search/LookaheadPruning § isLost = isRequired && !isWrittenByUnknown(guarded, state, configuration, position) § isLost = isRequired
-            search/LookaheadPruning § specification != null && lastWrittenAt[state] < position.position(); § specification != null && lastWrittenAt[state] >= 0;
-            compiled/StateLiveness § neededUntil[state] <= event § neededUntil[state] <= event + 2
-            search/ConfigurationNormalizer § UnknownOperationClasses.UNOBSERVED_COUNTER, used) § UnknownOperationClasses.UNOBSERVED_COUNTER, 0)
-            fastpath/ZoneChecker § latestCall[forwardZones[index - 1]] > earliestReturn[forwardZones[index]] § latestCall[forwardZones[index - 1]] > 0
-            fastpath/ZoneChecker § earliestReturn[block] < latestCall[forwardZones[low - 1]] § earliestReturn[block] > latestCall[forwardZones[low - 1]]
-            fastpath/ZoneChecker § isInOrder &= returnAt > latestCall[block]; § isInOrder &= returnAt > latestReturn[block];
-            fastpath/ZoneChecker § if (successor[required] != NONE) { § if (successor[required] == NONE) {
-            fastpath/FailedCasPlacement § mustWait ? nextChange[earliest] : earliest; § earliest;
-            fastpath/UnsourcedReadCheck § writtenUntil[compiledHistory.initialState(partCount++)] = 0; § writtenUntil[compiledHistory.initialState(partCount++)] = NEVER;
-            fastpath/UnsourcedReadCheck § openWriters[guard] == 0 § openWriters[guard] >= 0
-            fastpath/UnsourcedReadCheck § writtenUntil[guard] <= latestWriteBeforeCall[operation] § writtenUntil[guard] <= latestReturnedWrite[compiledHistory.part(shape)]
-            fastpath/UnsourcedReadCheck § writtenUntil[next] = calledCount; § writtenUntil[next] = operation;
-            fastpath/PartialLinearization § && operation < calledAtLastWrite[part] § && operation < calledCount
-            fastpath/PartialLinearization § compiledHistory.guard(shape) != currentState; § true;
-            fastpath/GreedyPass § isStuck[part] = !linearization.linearizeAtReturn(part, operation, calledCount); § linearization.linearizeAtReturn(part, operation, calledCount);
-            fastpath/RandomizedBacktracking § replay.run(budget) ? § replay.run(budget) || ids.length > 0 ?
-            search/DepthFirstSearch § || encoding.hasUnlinearized(configuration, § && encoding.hasUnlinearized(configuration,
-            search/FrontierSearch § if (isComplete) { § if (position.position() > 3) {
-            """)
+    @CsvFileSource(resources = "search-mutants.txt", delimiter = '§')
     void a_broken_reduction_is_caught(String type, String original, String mutated) throws Exception {
         Path source = Path.of("src/main/java/dev/binnacle/checker", type.trim() + ".java");
         String text = Files.readString(source);

@@ -63,8 +63,8 @@ class VerdictProperties {
     }
 
     /**
-     * Replaces the result of a read by the value of an earlier write that another write had replaced before the read was
-     * called.
+     * Replaces the result of a read by the value of an earlier write that another write had replaced before the read
+     * was called.
      */
     private static List<Operation> withStaleRead(List<Operation> good, Random random) {
         List<Operation> bad = new ArrayList<>(good);

@@ -36,10 +36,11 @@ class PartialReadsTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 7, 8192})
     void edn_values_are_read_from_pieces_of_any_size(int pieceBytes) throws IOException {
-        String text =
-                "0 -12 +3 123456789012345678 1234567890123456789 4.5 7N nil true :ok word \"a b\" \"sch\u00f6n\" \"q\\\"\\n\" [1 2]"
-                        + " (3) #{4} {:a 1, :b [2 nil]} #inst \"t\" 0x1F ##Inf 8.0 99999999999999999999 1/3 #_ 5 \\a #object[a \"b\"] ; no value\n\""
-                        + LONG + "\" 9";
+        String text = "0 -12 +3 123456789012345678 1234567890123456789 4.5 7N nil true :ok word \"a b\""
+                + " \"sch\u00f6n\" \"q\\\"\\n\" [1 2]"
+                + " (3) #{4} {:a 1, :b [2 nil]} #inst \"t\" 0x1F ##Inf 8.0 99999999999999999999"
+                + " 1/3 #_ 5 \\a #object[a \"b\"] ; no value\n\""
+                + LONG + "\" 9";
         EdnReader reader = new EdnReader(stream(text, pieceBytes), Nil.NIL, 1);
 
         List<Object> values = new ArrayList<>();

@@ -15,9 +15,9 @@ import java.util.jar.JarFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the members and their libraries from the jars inside this library's jar. They share only the JDK and the package
- * {@code spi} with the application, which can thus have any version of gRPC, Netty, protobuf and SLF4J. Relocating the
- * packages instead would break the libraries that have native code.
+ * Loads the members and their libraries from the jars inside this library's jar. They share only the JDK and the
+ * package {@code spi} with the application, which can thus have any version of gRPC, Netty, protobuf and SLF4J.
+ * Relocating the packages instead would break the libraries that have native code.
  */
 final class BundledLibraries extends URLClassLoader {
     private static final String DIRECTORY = "META-INF/binnacle-testing/";

@@ -25,9 +25,10 @@ final class BenchmarkChart {
         List<String> rowList = new ArrayList<>(lines);
         int width = LEFT + columnList.size() * CELL_SIZE + 20;
         int height = TOP + rowList.size() * CELL_SIZE + 50;
-        StringBuilder svg = new StringBuilder(
-                "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"" + width + "\" height=\"" + height
-                        + "\" font-family=\"sans-serif\" font-size=\"11\">\n<rect width=\"100%\" height=\"100%\" fill=\"white\"/>\n");
+        StringBuilder svg =
+                new StringBuilder("<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"" + width + "\" height=\"" + height
+                        + "\" font-family=\"sans-serif\" font-size=\"11\">\n<rect width=\"100%\""
+                        + " height=\"100%\" fill=\"white\"/>\n");
         drawText(
                 svg,
                 10,
@@ -51,7 +52,8 @@ final class BenchmarkChart {
                 10,
                 height - 16,
                 "start",
-                "> porcupine was stopped without a verdict; red: this checker was slower, or its verdict is not correct");
+                "> porcupine was stopped without a verdict; red: this checker was slower, or its"
+                        + " verdict is not correct");
         return svg.append("</svg>\n").toString();
     }
 

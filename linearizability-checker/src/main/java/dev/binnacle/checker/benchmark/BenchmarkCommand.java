@@ -35,7 +35,8 @@ public final class BenchmarkCommand {
     private static final String USAGE = """
             usage: binnacle check --benchmark DIRECTORY PORCUPINE [OPERATIONS_MAX [SECONDS_PER_CELL [CELLS]]]
 
-            CELLS is a regular expression that the name of a cell must contain, e.g. 'five-c20-n10000' or 'u1.0-good'.""";
+            CELLS is a regular expression that the name of a cell must contain, e.g. 'five-c20-n10000' or \
+            'u1.0-good'.""";
     private static final int[] CLIENTS = {1, 5, 10, 20, 50};
     private static final int[] OPERATIONS = {1_000, 10_000, 100_000, 1_000_000};
     private static final int[] UNKNOWN_PERMILLE = {0, 1, 10, 50};

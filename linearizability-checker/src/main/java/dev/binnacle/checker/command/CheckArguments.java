@@ -10,17 +10,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The parsed command line. Not picocli, as in the other commands: it takes 140 ms to load and parse, and a small check takes
- * 50 (measured with the archive of classes that {@code ./binnacle} creates).
+ * The parsed command line. Not picocli, as in the other commands: it takes 140 ms to load and parse, and a small check
+ * takes 50 (measured with the archive of classes that {@code ./binnacle} creates).
  */
 final class CheckArguments {
     static final String USAGE = """
             usage: binnacle check FILE... [options]
 
-            Checks whether histories are linearizable: whether an order of the operations that respects real time explains
-            every result. FILE is a run of Jepsen (its directory, or the history as EDN, JSON, text, log or test.jepsen),
-            porcupine key-value lines, JSON lines, or a directory of etcd's robustness tests, compressed or not; - is the
-            standard input. docs/checker.md has the formats, models and anomalies.
+            Checks whether histories are linearizable: whether an order of the operations that respects real time
+            explains every result. FILE is a run of Jepsen (its directory, or the history as EDN, JSON, text, log,
+            console output or test.jepsen), porcupine key-value lines, JSON lines, or a directory of etcd's
+            robustness tests, compressed or not; - is the standard input. docs/checker.md has the formats, models
+            and anomalies.
 
               --model NAME         what the history must satisfy (--models lists the names; default: inferred), or the
                                    name of a class that implements Specification
@@ -46,13 +47,13 @@ final class CheckArguments {
 
             examples:
               binnacle check history.edn                              Jepsen's history, model inferred
-              binnacle check store/latest --report page.html          the latest run of Jepsen, with the report as a page
+              binnacle check store/latest --report page.html          Jepsen's latest run, with the report as a page
               binnacle check --consistency snapshot-isolation append.edn
               binnacle check --model mutex lock.jsonl --time-limit 5m
               binnacle check results/* --junit verdicts.xml --github  in continuous integration
               binnacle check /tmp/TestRobustness/1734/                directory of etcd's robustness tests
 
-            exit code: 0 linearizable, 1 violation, 2 undecided, 3 bad input
+            exit code: 0 linearizable or valid, 1 violation, 2 undecided, 3 bad input
             """;
 
     private final List<Path> files = new ArrayList<>();

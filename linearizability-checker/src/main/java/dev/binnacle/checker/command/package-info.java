@@ -1,4 +1,8 @@
-/** The command {@code check}: its arguments, its progress bar and its output. */
+/**
+ * The command {@code check}: its arguments, its progress bar and its output.
+ *
+ * <p>Internal: its types may change in any release.
+ */
 @NullMarked
 package dev.binnacle.checker.command;
 

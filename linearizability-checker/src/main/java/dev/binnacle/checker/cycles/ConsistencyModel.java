@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Consistency models of transactions, from weak to strong, after Adya, Cerone and Gotsman, Daudjee, and Elle. A model forbids its own
- * anomalies and those of all models that it implies.
+ * Consistency models of transactions, from weak to strong, after Adya, Cerone and Gotsman, Daudjee, and Elle. A model
+ * forbids its own anomalies and those of all models that it implies.
  */
 @SuppressWarnings("ImmutableEnumChecker") // List.of and Set.of create immutable collections
 public enum ConsistencyModel {

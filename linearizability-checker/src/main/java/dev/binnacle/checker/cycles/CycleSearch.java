@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Searches for a short cycle of each kind: first by dependencies alone, then with the order of each client, then with real time. What
- * an anomaly implies is not searched for again.
+ * Searches for a short cycle of each kind: first by dependencies alone, then with the order of each client, then with
+ * real time. What an anomaly implies is not searched for again.
  */
 final class CycleSearch {
     /** Each node precedes the next one for the reason at the same index; the last one precedes the first. */
@@ -133,7 +133,9 @@ final class CycleSearch {
         }
     }
 
-    /** Breadth-first search from the edge's target back to its source. Returns the last state, -1 if there is no path. */
+    /**
+     * Breadth-first search from the edge's target back to its source. Returns the last state, -1 if there is no path.
+     */
     private int findPathBack(
             StronglyConnectedComponents components, int path, int closingEdge, int source, Shape shape) {
         boolean isSeparated = shape == Shape.SEPARATED;

@@ -53,7 +53,9 @@ final class TopologicalOrder {
         firstIn[target] = edgeCount++;
     }
 
-    /** Computes the order, with lower priorities first where there is a choice. Returns the edges of a cycle, if any. */
+    /**
+     * Computes the order, with lower priorities first where there is a choice. Returns the edges of a cycle, if any.
+     */
     List<Integer> sort(int[] priorities) {
         int[] waiting = new int[position.length];
         for (int edge = 0; edge < edgeCount; edge++) {

@@ -11,8 +11,8 @@ import java.util.List;
 
 /**
  * Checks transactions on lists or registers against a consistency model. Anomalies that the reads show directly or by a
- * cycle are named as in Elle. If the model forbids none of them, {@link OrderSearch} decides: a history passes only with
- * an order of its versions in which the model holds. Independent keys are checked one by one.
+ * cycle are named as in Elle. If the model forbids none of them, {@link OrderSearch} decides: a history passes only
+ * with an order of its versions in which the model holds. Independent keys are checked one by one.
  */
 public final class TransactionChecker {
     private final long startNs = System.nanoTime();

@@ -1,6 +1,8 @@
 /**
- * Checks transactions by the cycles of their dependency graph, after Adya and Elle (Kingsbury and Alvaro 2020): lists
- * with appends, and registers, under transactions over several keys.
+ * Checks transactions on lists and registers against consistency models: anomalies after Adya and Elle (Kingsbury and
+ * Alvaro 2020), and a search for the order of versions.
+ *
+ * <p>Internal, except {@code ConsistencyModel}.
  */
 @NullMarked
 package dev.binnacle.checker.cycles;

@@ -24,12 +24,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Reads JSON lines with the model {@code etcd}: the header, then one request a line with {@code client}, {@code f}, {@code
- * call}, {@code return} and {@code outcome} ({@code ok} or {@code info}). {@code f} is one of {@code put} (key, value, lease;
- * {@code prev}), {@code range} (key, end, at, limit, serializable; {@code kvs}, {@code count}), {@code delete} (key, end;
- * {@code deleted}), {@code txn} (compare, success, failure; {@code succeeded}, {@code results}), {@code grant}, {@code revoke}
- * (lease), {@code compact} (at) and {@code watch} (key, end, at, prevKv, responses). Responses have a {@code revision} or an
- * {@code error}.
+ * Reads JSON lines with the model {@code etcd}: the header, then one request a line with {@code client}, {@code f},
+ * {@code call}, {@code return} and {@code outcome} ({@code ok} or {@code info}). {@code f} is one of {@code put} (key,
+ * value, lease; {@code prev}), {@code range} (key, end, at, limit, serializable; {@code kvs}, {@code count}), {@code
+ * delete} (key, end; {@code deleted}), {@code txn} (compare, success, failure; {@code succeeded}, {@code results}),
+ * {@code grant}, {@code revoke} (lease), {@code compact} (at) and {@code watch} (key, end, at, prevKv, responses).
+ * Responses have a {@code revision} or an {@code error}.
  */
 public final class EtcdJsonLines {
     /** The results of most writes; shared, because a long history has a million of them. */

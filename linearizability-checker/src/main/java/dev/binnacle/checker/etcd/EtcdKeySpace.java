@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * etcd's key space as a specification for the search: ranges, transactions, leases, compaction and revisions. Exact, and meant
- * for short histories without revisions; {@link RevisionChecker} checks long ones. Serializable reads and reads of old
- * revisions have no place in the order and are checked only there.
+ * etcd's key space as a specification for the search: ranges, transactions, leases, compaction and revisions. Exact,
+ * and meant for short histories without revisions; {@link RevisionChecker} checks long ones. Serializable reads and
+ * reads of old revisions have no place in the order and are checked only there.
  */
 public record EtcdKeySpace() implements Specification<EtcdState> {
 
@@ -64,8 +64,8 @@ public record EtcdKeySpace() implements Specification<EtcdState> {
     }
 
     /**
-     * Whether this model alone decides the history: all requests are linearizable reads of the latest revision or transactions
-     * without leases.
+     * Whether this model alone decides the history: all requests are linearizable reads of the latest revision or
+     * transactions without leases.
      */
     public static boolean isExactFor(History history) {
         return history.shapes().stream().allMatch(EtcdKeySpace::isExactFor);

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest state of a key space, and how requests change it. Revisions start at 1. A transaction that changes anything takes
- * the next revision for all its changes; one that changes nothing takes none (etcd API, "Revisions").
+ * The latest state of a key space, and how requests change it. Revisions start at 1. A transaction that changes
+ * anything takes the next revision for all its changes; one that changes nothing takes none (etcd API, "Revisions").
  *
  * <p>Mutable. {@link EtcdKeySpace} copies it for each step; the replay by revisions changes one instance.
  */

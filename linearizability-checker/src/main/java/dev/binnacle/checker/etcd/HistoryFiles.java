@@ -16,8 +16,8 @@ public final class HistoryFiles {
     private HistoryFiles() {}
 
     /**
-     * Reads a file, a run of Jepsen's {@code store} directory, or a directory of etcd's robustness tests; {@code -} is the standard
-     * input. The file is read once, so it may be a pipe.
+     * Reads a file, a run of Jepsen's {@code store} directory, or a directory of etcd's robustness tests; {@code -} is
+     * the standard input. The file is read once, so it may be a pipe.
      *
      * @throws MalformedHistoryException if it has no history; the message says what it has instead
      */

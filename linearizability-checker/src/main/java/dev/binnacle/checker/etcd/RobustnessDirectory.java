@@ -28,9 +28,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the directory that etcd's robustness tests write: {@code operations.json} and {@code watch.json} in a folder for each
- * client, both streams of JSON objects. The outcome of a request that failed is unknown; a failed read carries no information.
- * Long values are recorded and compared as hashes.
+ * Reads the directory that etcd's robustness tests write: {@code operations.json} and {@code watch.json} in a folder
+ * for each client, both streams of JSON objects. The outcome of a request that failed is unknown; a failed read carries
+ * no information. Long values are recorded and compared as hashes.
  */
 public final class RobustnessDirectory {
     private static final int DEPTH_MAX = 4;

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The operation to blame: all others have an order once it is left out or, for a conditional write, once its condition is ignored.
- * Every such operation is in the core, because the core is a violation by itself. The failing operation comes first; if it is not to
- * blame, a write that was lost, for example, is found among the others.
+ * The operation to blame: all others have an order once it is left out or, for a conditional write, once its condition
+ * is ignored. Every such operation is in the core, because the core is a violation by itself. The failing operation
+ * comes first; if it is not to blame, a write that was lost, for example, is found among the others.
  *
  * @param operation its id, -1 if no single operation is to blame
  * @param isCondition whether only its condition is wrong: others observed its effect

@@ -11,13 +11,17 @@ import java.util.Set;
 
 /**
  * Removes operations from a violation while it stays one, and only those whose removal cannot create a violation. An
- * observation can always be removed. A write can be removed if no remaining operation requires its state and none requires
- * "any other state": an order of all operations is then also an order of the rest. A write can also be removed if all
- * operations that require its state are called after an unconditional write that is itself called after the removed write
- * returned, because that write replaces the state. The specification may name groups that can be removed together.
+ * observation can always be removed. A write can be removed if no remaining operation requires its state and none
+ * requires "any other state": an order of all operations is then also an order of the rest. A write can also be removed
+ * if all operations that require its state are called after an unconditional write that is itself called after the
+ * removed write returned, because that write replaces the state. The specification may name groups that can be removed
+ * together.
  */
 final class CoreMinimizer<S> {
-    /** With more operations, only writes whose state no operation requires are removed; the exact rule takes quadratic time. */
+    /**
+     * With more operations, only writes whose state no operation requires are removed; the exact rule takes quadratic
+     * time.
+     */
     private static final int EXACT_OPERATIONS_MAX = 1_000;
     /** The limit of operations checked, so that the result does not depend on the speed of the machine. */
     private static final long WORK_MAX = 2_000_000;

@@ -12,8 +12,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the core of a violation and describes it. All limits are numbers of operations or steps, so that the explanation is the same
- * in every run.
+ * Finds the core of a violation and describes it. All limits are numbers of operations or steps, so that the
+ * explanation is the same in every run.
  */
 public final class Explainer<S> {
     /** In longer parts, the failing operation is the first of the shortest violation found, not of the whole part. */
@@ -66,8 +66,9 @@ public final class Explainer<S> {
     }
 
     /**
-     * A window that begins after the call of the failing operation lacks it if it wrote nothing: that it wrote nothing is what
-     * makes the others impossible. More operations do not make an order possible, so the window stays a violation.
+     * A window that begins after the call of the failing operation lacks it if it wrote nothing: that it wrote nothing
+     * is what makes the others impossible. More operations do not make an order possible, so the window stays a
+     * violation.
      */
     private Window<S> withFailing(Window<S> core, int failing) {
         Operation operation = part.until(failing, PartHistory.NEVER);
@@ -96,8 +97,8 @@ public final class Explainer<S> {
     }
 
     /**
-     * Returns the rank of the first return up to which no order exists. The search reports such a return, but it knew the results of
-     * the operations that were open then; the first one may be earlier or a little later.
+     * Returns the rank of the first return up to which no order exists. The search reports such a return, but it knew
+     * the results of the operations that were open then; the first one may be earlier or a little later.
      */
     private int firstFailing() {
         int end = part.returnAt(part.returned(reported));

@@ -16,8 +16,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations of one part in the order of their calls, with the positions of their events. Times are positions, because only the
- * order of events matters.
+ * The operations of one part in the order of their calls, with the positions of their events. Times are positions,
+ * because only the order of events matters.
  */
 final class PartHistory<S> {
     static final int NEVER = Integer.MAX_VALUE;

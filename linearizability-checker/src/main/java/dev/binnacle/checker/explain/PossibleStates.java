@@ -12,8 +12,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds every state in which the object may have been while the failing operation was open: a search of all configurations after
- * each event, without any reduction.
+ * Finds every state in which the object may have been while the failing operation was open: a search of all
+ * configurations after each event, without any reduction.
  */
 final class PossibleStates<S> {
     private static final int OPEN_MAX = 62;

@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes a violation in sentences: the client, the place in the file, the possible states and the returned value, the write that
- * the operation missed, and the operation to blame.
+ * Describes a violation in sentences: the client, the place in the file, the possible states and the returned value,
+ * the write that the operation missed, and the operation to blame.
  */
 final class ViolationText<S> {
     private static final int STATES_MAX = 6;
@@ -158,8 +158,8 @@ final class ViolationText<S> {
     }
 
     /**
-     * Names the write that the failing operation missed, or says that no write can have produced its result. Returns {@code
-     * ""} if neither can be decided.
+     * Names the write that the failing operation missed, or says that no write can have produced its result. Returns
+     * {@code ""} if neither can be decided.
      */
     private String missedWrite() {
         Guarded<S> failingRule = part.rule(failing);

@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Some operations of a part and all states in which the object may have been before them. If no order of the operations is possible
- * from any of these states, then none is possible for the whole part: the window allows everything that the part allows.
+ * Some operations of a part and all states in which the object may have been before them. If no order of the operations
+ * is possible from any of these states, then none is possible for the whole part: the window allows everything that the
+ * part allows.
  *
  * @param operations in the order of calls
  * @param starts at least one
- * @param isAnywhere whether the starts are all states that were possible; states that no operation names have one representative
+ * @param isAnywhere whether the starts are all states that were possible; states that no operation names have one
+ *     representative
  */
 record Window<S>(Specification<S> specification, List<Operation> operations, List<S> starts, boolean isAnywhere) {
     private static final long STEPS_MIN = 200_000;

@@ -10,12 +10,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a short stretch of a part that is a violation by itself, so that the explanation of a long history needs only the operations
- * around it.
+ * Finds a short stretch of a part that is a violation by itself, so that the explanation of a long history needs only
+ * the operations around it.
  *
- * <p>If every action is a single rule, a stretch may begin anywhere: before it, the object was in the initial state or in one that an
- * earlier operation writes. Otherwise it begins at an operation that observed the whole state. Operations that were open at the
- * beginning may have happened before or after it, or never, as far as the stretch is concerned.
+ * <p>If every action is a single rule, a stretch may begin anywhere: before it, the object was in the initial state or
+ * in one that an earlier operation writes. Otherwise it begins at an operation that observed the whole state.
+ * Operations that were open at the beginning may have happened before or after it, or never, as far as the stretch is
+ * concerned.
  */
 final class WindowFinder<S> {
     private static final int FIRST_SIZE = 8;
@@ -118,7 +119,10 @@ final class WindowFinder<S> {
         return starts.size() > STARTS_MAX ? null : new Window<>(part.specification(), operations, starts, true);
     }
 
-    /** Returns the open writes that can matter: those of a state that an operation names, or all if any state can matter. */
+    /**
+     * Returns the open writes that can matter: those of a state that an operation names, or all if any state can
+     * matter.
+     */
     private List<Integer> openWrites(int start, Set<S> named, boolean requiresOther) {
         int beginning = part.callAt(start);
         List<Integer> open = new ArrayList<>();

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
  */
 @FunctionalInterface
 public interface Action<S> {
-    /** Returns the next state, or {@code null} if the operation cannot have its result in this state. Has no side effects. */
+    /**
+     * Returns the next state, or {@code null} if the operation cannot have its result in this state. Has no side
+     * effects.
+     */
     @Nullable
     S apply(S state);
 

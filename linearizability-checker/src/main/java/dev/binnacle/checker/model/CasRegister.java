@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A register for each key, with {@code read}, {@code write v} and {@code cas [from to]}. A {@code cas} that is refused or returns false means that the
- * register had another value. Also the model of plain registers, whose histories have no {@code cas}.
+ * A register for each key, with {@code read}, {@code write v} and {@code cas [from to]}. A {@code cas} that is refused
+ * or returns false means that the register had another value. Also the model of plain registers, whose histories have
+ * no {@code cas}.
  */
 public record CasRegister(String name, Object initial) implements Specification<Object> {
 

@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock with fencing tokens, and the resource that it protects. {@code acquire} returns a token greater than every earlier
- * one; {@code release token} releases the lock; {@code write token} is accepted only if the resource has seen no greater
- * token, and a refused write means that it has.
+ * A lock with fencing tokens, and the resource that it protects. {@code acquire} returns a token greater than every
+ * earlier one; {@code release token} releases the lock; {@code write token} is accepted only if the resource has seen
+ * no greater token, and a refused write means that it has.
  */
 public record FencedLock() implements Specification<FencedLock.State> {
 

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A FIFO queue with {@code enqueue v} and {@code dequeue}, which returns the oldest element, or nil if the queue is empty. */
+/**
+ * A FIFO queue with {@code enqueue v} and {@code dequeue}, which returns the oldest element, or nil if the queue is
+ * empty.
+ */
 public record FifoQueue() implements Specification<List<Object>> {
 
     private record Enqueue(Object element) implements Action<List<Object>> {

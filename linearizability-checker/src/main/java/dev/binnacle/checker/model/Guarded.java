@@ -4,9 +4,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An action that is one rule: in which states it is possible (all, only one, all but one) and which state follows. The actions
- * of registers and locks are of this kind. The search compiles them to integers and derives which states a history can
- * distinguish.
+ * An action that is one rule: in which states it is possible (all, only one, all but one) and which state follows. The
+ * actions of registers and locks are of this kind. The search compiles them to integers and derives which states a
+ * history can distinguish.
  *
  * @param when the kind of condition
  * @param state the state in the condition; unused for {@link When#ALWAYS}

@@ -11,8 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was put to one key, appended to it and read from it, and the order of the appends that follows from the results. Times are
- * positions among the events of the history.
+ * What was put to one key, appended to it and read from it, and the order of the appends that follows from the results.
+ * Times are positions among the events of the history.
  */
 final class KeyTexts {
     static final int NEVER = Integer.MAX_VALUE;
@@ -72,7 +72,10 @@ final class KeyTexts {
             returns[count++] = returnAt;
         }
 
-        /** The only change of the state that results show; {@code null} if there is none or several operations have this text. */
+        /**
+         * The only change of the state that results show; {@code null} if there is none or several operations have this
+         * text.
+         */
         @Nullable
         Step onlyStep() {
             return count > 1 || steps.isEmpty() ? null : steps.get(0);
@@ -189,8 +192,8 @@ final class KeyTexts {
     }
 
     /**
-     * Divides all results into appended texts. Returns false if that is possible in several ways, or if several operations can have
-     * made the same change.
+     * Divides all results into appended texts. Returns false if that is possible in several ways, or if several
+     * operations can have made the same change.
      */
     boolean order(long charactersMax) {
         if (appends.isEmpty() || appends.containsKey("")) {
@@ -310,8 +313,8 @@ final class KeyTexts {
     }
 
     /**
-     * Finds out which of several operations with the same text made which change, by the times at which it can have happened.
-     * Returns false if some change can have been made by several.
+     * Finds out which of several operations with the same text made which change, by the times at which it can have
+     * happened. Returns false if some change can have been made by several.
      */
     boolean assign(List<Step> assigned) {
         for (Append append : appends.values()) {

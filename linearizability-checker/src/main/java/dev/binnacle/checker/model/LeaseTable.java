@@ -5,9 +5,9 @@ import dev.binnacle.history.Shape;
 import java.util.Optional;
 
 /**
- * One lease for each key, with {@code grant}, {@code keepalive}, {@code revoke}, {@code expire} and {@code alive} (true or
- * false). {@code expire} is recorded as a call of unknown outcome at the earliest time at which the lease can expire. A lease
- * can be granted once.
+ * One lease for each key, with {@code grant}, {@code keepalive}, {@code revoke}, {@code expire} and {@code alive} (true
+ * or false). {@code expire} is recorded as a call of unknown outcome at the earliest time at which the lease can
+ * expire. A lease can be granted once.
  */
 public record LeaseTable() implements Specification<String> {
     private static final String NOT_GRANTED = "not granted";

@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A list for each key, with transactions {@code txn [[append k v] [r k [v ...]] ...]}. Exact, but the search takes exponential
- * time in the concurrency; {@code dev.binnacle.checker.cycles} checks long histories of this kind.
+ * A list for each key, with transactions {@code txn [[append k v] [r k [v ...]] ...]}. Exact, but the search takes
+ * exponential time in the concurrency; {@code dev.binnacle.checker.cycles} checks long histories of this kind.
  */
 public record ListAppend() implements Specification<Map<Object, List<Object>>> {
 

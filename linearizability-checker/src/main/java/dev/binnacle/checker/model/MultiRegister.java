@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Several registers with transactions {@code txn [[r k v] [w k v] ...]} (or {@code read} and {@code write} with such a list),
- * which are atomic. The result repeats the list with the values that were read.
+ * Several registers with transactions {@code txn [[r k v] [w k v] ...]} (or {@code read} and {@code write} with such a
+ * list), which are atomic. The result repeats the list with the values that were read.
  *
  * @param initialValue the value of each register at first
  */

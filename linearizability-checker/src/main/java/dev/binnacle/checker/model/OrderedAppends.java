@@ -15,10 +15,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link KeyValueModel} for a history whose results show the order of the appends. If the texts that were read can be divided into
- * appended texts in only one way, each append whose text was read has one possible state before and after it, and is a
- * compare-and-set. An append whose text was never read leaves a state that no operation observes. All actions are then single
- * rules, which the search decides without trying orders. Keys for which this does not hold keep their actions.
+ * {@link KeyValueModel} for a history whose results show the order of the appends. If the texts that were read can be
+ * divided into appended texts in only one way, each append whose text was read has one possible state before and after
+ * it, and is a compare-and-set. An append whose text was never read leaves a state that no operation observes. All
+ * actions are then single rules, which the search decides without trying orders. Keys for which this does not hold keep
+ * their actions.
  */
 final class OrderedAppends implements Specification<String> {
     /** Of all states together. With more, the states would take more memory than the search. */

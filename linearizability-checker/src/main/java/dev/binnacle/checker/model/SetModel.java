@@ -10,7 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set with {@code add v}, {@code remove v}, {@code contains v} (true or false) and {@code read}, which returns all elements.
+ * A set with {@code add v}, {@code remove v}, {@code contains v} (true or false) and {@code read}, which returns all
+ * elements.
  */
 public record SetModel() implements Specification<Set<Object>> {
 

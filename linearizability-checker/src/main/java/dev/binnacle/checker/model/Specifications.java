@@ -31,7 +31,8 @@ public final class Specifications {
     /**
      * Returns the specification with the name.
      *
-     * @throws IllegalArgumentException if there is none, or if the object has no initial value; the message names the remedy
+     * @throws IllegalArgumentException if there is none, or if the object has no initial value; the message names the
+     *     remedy
      */
     public static Specification<?> named(String name, Object initial) {
         Object canonical = Values.canonical(initial);

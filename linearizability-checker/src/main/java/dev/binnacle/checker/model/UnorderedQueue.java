@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue that may return its elements in any order, with {@code enqueue v} and {@code dequeue}, which returns an element, or nil if
- * the queue is empty.
+ * A queue that may return its elements in any order, with {@code enqueue v} and {@code dequeue}, which returns an
+ * element, or nil if the queue is empty.
  *
  * @param observesEmpty whether a {@code dequeue} found the queue empty; otherwise each element is checked on its own
  */
@@ -42,8 +42,8 @@ public record UnorderedQueue(boolean observesEmpty) implements Specification<Map
     }
 
     /**
-     * A dequeue without a response. Only a dequeue that finds the queue empty depends on it, and it can take effect just before that one.
-     * All elements must be removed then, so the order does not matter.
+     * A dequeue without a response. Only a dequeue that finds the queue empty depends on it, and it can take effect
+     * just before that one. All elements must be removed then, so the order does not matter.
      */
     private record DequeueUnknown() implements Action<Map<Object, Integer>> {
         @Override

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Compares values as databases do: a number is the same whatever its type. The readers create only {@code Long}; programs may pass
- * {@code Integer} as well.
+ * Compares values as databases do: a number is the same whatever its type. The readers create only {@code Long};
+ * programs may pass {@code Integer} as well.
  */
 public final class Values {
     private Values() {}

@@ -14,8 +14,8 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Writes a report as one self-contained page with the explanation and a lane for each client. The page opens from a file and
- * loads nothing.
+ * Writes a report as one self-contained page with the explanation and a lane for each client. The page opens from a
+ * file and loads nothing.
  */
 public final class HtmlReport {
     private static final String META_PLACEHOLDER = "@META@";

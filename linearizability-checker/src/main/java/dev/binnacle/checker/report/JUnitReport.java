@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Writes all verdicts of a run as JUnit XML, with one test case for each file: a violation is a failure, an undecided history
- * an error.
+ * Writes all verdicts of a run as JUnit XML, with one test case for each file: a violation is a failure, an undecided
+ * history an error.
  */
 public final class JUnitReport {
     private JUnitReport() {}

@@ -9,8 +9,8 @@ import java.util.PriorityQueue;
 import java.util.TreeSet;
 
 /**
- * Assigns operations to the lanes of the page, one lane for each client. If there are too many clients (Jepsen starts a new
- * one after each lost response), they share lanes: a lane is free when the last operation in it has returned.
+ * Assigns operations to the lanes of the page, one lane for each client. If there are too many clients (Jepsen starts a
+ * new one after each lost response), they share lanes: a lane is free when the last operation in it has returned.
  */
 final class LaneAssignment {
     private static final int UNSHARED_LANES_MAX = 200;

@@ -57,7 +57,10 @@ public record Report(ReportHeader header, Timeline timeline, Supplier<Findings> 
             this(title, model, verdict, checkNs, "");
         }
 
-        /** The verdict as reports show it: {@code VALID} for a history that satisfies something else than linearizability. */
+        /**
+         * The verdict as reports show it: {@code VALID} for a history that satisfies something else than
+         * linearizability.
+         */
         public String word() {
             return verdict == Verdict.LINEARIZABLE && !guarantee.isEmpty() ? "VALID" : verdict.name();
         }
@@ -67,7 +70,9 @@ public record Report(ReportHeader header, Timeline timeline, Supplier<Findings> 
         return header.verdict();
     }
 
-    /** Whether the history passed: it is linearizable, or satisfies the consistency model or workload that was named. */
+    /**
+     * Whether the history passed: it is linearizable, or satisfies the consistency model or workload that was named.
+     */
     public boolean isValid() {
         return verdict() == Verdict.LINEARIZABLE;
     }

@@ -23,8 +23,8 @@ final class AbsenceObservations {
     }
 
     /**
-     * Returns the first revision at or after {@code revision} at which the key was absent, {@code Integer.MAX_VALUE} if there
-     * is none.
+     * Returns the first revision at or after {@code revision} at which the key was absent, {@code Integer.MAX_VALUE} if
+     * there is none.
      */
     int firstFrom(String key, int revision) {
         SortedRevisions revisions = of(key);

@@ -18,8 +18,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A history as etcd requests and responses. The properties that every pass needs are in arrays: with a million operations, a
- * pass would spend most of its time on loading the request and response objects.
+ * A history as etcd requests and responses. The properties that every pass needs are in arrays: with a million
+ * operations, a pass would spend most of its time on loading the request and response objects.
  */
 final class EtcdOperations {
     /** The kind of an operation, by its request and response. */
@@ -177,7 +177,10 @@ final class EtcdOperations {
         return kinds[operation] == OperationKind.READ || kinds[operation] == OperationKind.SERIALIZABLE_READ;
     }
 
-    /** Returns the revision in the header of the response; 0 without a response, for an error, or if it was not recorded. */
+    /**
+     * Returns the revision in the header of the response; 0 without a response, for an error, or if it was not
+     * recorded.
+     */
     long revision(int operation) {
         return revisions[operation];
     }
@@ -188,8 +191,8 @@ final class EtcdOperations {
     }
 
     /**
-     * Returns the key if the operation is exactly one put without a lease and without a condition that could prevent it,
-     * otherwise {@code null}.
+     * Returns the key if the operation is exactly one put without a lease and without a condition that could prevent
+     * it, otherwise {@code null}.
      */
     @Nullable
     String singlePutKey(int operation) {
@@ -197,8 +200,8 @@ final class EtcdOperations {
     }
 
     /**
-     * Whether the response has more information than that an unconditional write succeeded. Only then must it be compared with
-     * the replayed state.
+     * Whether the response has more information than that an unconditional write succeeded. Only then must it be
+     * compared with the replayed state.
      */
     boolean isInformative(int operation) {
         return isInformative[operation];

@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * The possible writers of a gap, a revision that no response claims: writes without a response, revocations, and expired
- * leases.
+ * The possible writers of a gap, a revision that no response claims: writes without a response, revocations, and
+ * expired leases.
  */
 final class GapCandidates {
     private static final IndeterminateWrites NO_WRITES = new IndeterminateWrites();
@@ -159,8 +159,8 @@ final class GapCandidates {
     record CandidateSelection(int[] candidates, boolean hasLessLikely) {}
 
     /**
-     * Returns the candidates to try first, for the state just before the gap: those for the change that the plan has there, or
-     * else a change that no response restricts, or else all.
+     * Returns the candidates to try first, for the state just before the gap: those for the change that the plan has
+     * there, or else a change that no response restricts, or else all.
      */
     CandidateSelection select(int gap, EtcdState state) {
         if (evidence.isObserved(gap) || revokesAt.containsKey(gap)) {
@@ -258,7 +258,10 @@ final class GapCandidates {
         }
     }
 
-    /** A possible writer, and the latest revision at which its change can have happened; those without a limit come last. */
+    /**
+     * A possible writer, and the latest revision at which its change can have happened; those without a limit come
+     * last.
+     */
     private record GapCandidate(int id, int latestRevision) {}
 
     private OptionalInt firstUnused(int gap, List<Integer> group) {

@@ -20,8 +20,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The information in responses about gaps, the revisions that no response claims, and about the number of puts of each key.
- * With both, nearly every gap has only one possible writer.
+ * The information in responses about gaps, the revisions that no response claims, and about the number of puts of each
+ * key. With both, nearly every gap has only one possible writer.
  */
 final class GapEvidence {
     private final Map<Integer, List<KeyValue>> observedAtGap = new HashMap<>();
@@ -303,7 +303,9 @@ final class GapEvidence {
         return deletedAtGap.getOrDefault(gap, List.of());
     }
 
-    /** Whether a change of {@code keyCount} keys can have created the gap. A watch of all keys shows the exact number. */
+    /**
+     * Whether a change of {@code keyCount} keys can have created the gap. A watch of all keys shows the exact number.
+     */
     boolean canChange(int gap, int keyCount) {
         Set<String> all = allChangedKeysAtGap.get(gap);
         return all == null || all.size() == keyCount;
@@ -322,8 +324,8 @@ final class GapEvidence {
     /**
      * What responses require of a change at a gap.
      *
-     * @param latestRevision for a required change: the latest revision at which it can have happened; for others a preference,
-     *     smaller first
+     * @param latestRevision for a required change: the latest revision at which it can have happened; for others a
+     *     preference, smaller first
      */
     record ChangeConstraint(ChangeNeed need, int latestRevision) {
         static final ChangeConstraint UNCONSTRAINED = new ChangeConstraint(ChangeNeed.UNKNOWN, Integer.MAX_VALUE - 1);

@@ -10,9 +10,10 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assigns changes that must have happened to gaps. Two known facts about a key show what is missing between them: two versions
- * show the number of puts, presence and absence a put or a delete. Each missing change can have happened at the gaps between
- * its facts, except where the key was unchanged. A bipartite matching gives as many of them as possible a gap of their own.
+ * Assigns changes that must have happened to gaps. Two known facts about a key show what is missing between them: two
+ * versions show the number of puts, presence and absence a put or a delete. Each missing change can have happened at
+ * the gaps between its facts, except where the key was unchanged. A bipartite matching gives as many of them as
+ * possible a gap of their own.
  *
  * <p>The replay tries the plan first but does not depend on it.
  */

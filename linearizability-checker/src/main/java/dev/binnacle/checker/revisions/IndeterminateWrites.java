@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes of one key without a response, in the order of calls, by kind. Unconditional puts whose values were never read are
- * interchangeable, and so are unconditional deletes.
+ * Writes of one key without a response, in the order of calls, by kind. Unconditional puts whose values were never read
+ * are interchangeable, and so are unconditional deletes.
  */
 final class IndeterminateWrites {
     private final List<Integer> puts = new ArrayList<>();

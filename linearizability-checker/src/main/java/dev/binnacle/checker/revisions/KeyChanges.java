@@ -2,7 +2,10 @@ package dev.binnacle.checker.revisions;
 
 import java.util.Arrays;
 
-/** The known changes of one key with the information of responses about each; in one array, because they are read in order. */
+/**
+ * The known changes of one key with the information of responses about each; in one array, because they are read in
+ * order.
+ */
 final class KeyChanges {
     /** For a key without known changes. */
     static final KeyChanges EMPTY = new KeyChanges();

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks etcd histories in linear time by their revisions. Every successful response has the revision of the store, and a
- * write has a revision of its own. This gives the order of all writes, except for gaps: revisions that no response claims,
- * which belong to writes without a response.
+ * Checks etcd histories in linear time by their revisions. Every successful response has the revision of the store, and
+ * a write has a revision of its own. This gives the order of all writes, except for gaps: revisions that no response
+ * claims, which belong to writes without a response.
  *
  * <p>The steps are real time ({@link RevisionClaims}, {@link RealTimeRules}), the replay of every response and watch
- * ({@link RevisionReplay}), and the order of the requests that create no revision ({@link RequestOrder}). The store must
- * have been empty at the start, and the history must contain all writes, grants and compactions. A lease may expire at
- * any time.
+ * ({@link RevisionReplay}), and the order of the requests that create no revision ({@link RequestOrder}). The store
+ * must have been empty at the start, and the history must contain all writes, grants and compactions. A lease may
+ * expire at any time.
  */
 public final class RevisionChecker {
 
@@ -74,8 +74,8 @@ public final class RevisionChecker {
     }
 
     /**
-     * Orders operations by revision: first the write, then the reads of it in the order of calls. Serializable reads have no
-     * position.
+     * Orders operations by revision: first the write, then the reads of it in the order of calls. Serializable reads
+     * have no position.
      */
     private static int[] order(EtcdOperations operations, RevisionClaims claims) {
         int[] revisionOf = new int[operations.size()]; // 0 for none

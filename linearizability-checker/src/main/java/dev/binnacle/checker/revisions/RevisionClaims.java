@@ -9,9 +9,8 @@ import java.util.Optional;
 
 /**
  * The revisions that responses claim, and the limits that real time sets. A successful write claims its revision; a
- * revision that no response claims is a gap. A response
- * with revision r shows that r existed at its return and, unless the read was serializable, that r + 1 did not exist at its
- * call.
+ * revision that no response claims is a gap. A response with revision r shows that r existed at its return and, unless
+ * the read was serializable, that r + 1 did not exist at its call.
  */
 final class RevisionClaims {
     static final int NONE = -1;

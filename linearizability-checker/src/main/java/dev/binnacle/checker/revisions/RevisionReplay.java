@@ -20,14 +20,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replays the writes in the order of revisions and checks at each revision all responses from it. At a gap it assigns the most
- * likely writer. If a response then contradicts the state, it backtracks to the last gap with another candidate. The first run
- * skips gaps that seem unrelated to the contradiction; if it fails, the second run skips none.
+ * Replays the writes in the order of revisions and checks at each revision all responses from it. At a gap it assigns
+ * the most likely writer. If a response then contradicts the state, it backtracks to the last gap with another
+ * candidate. The first run skips gaps that seem unrelated to the contradiction; if it fails, the second run skips none.
  */
 final class RevisionReplay {
     /**
-     * The limit for replayed revisions, as a multiple of those in the history. Revisions replayed again after backtracking
-     * count again.
+     * The limit for replayed revisions, as a multiple of those in the history. Revisions replayed again after
+     * backtracking count again.
      */
     private static final int STEPS_PER_REVISION_MAX = 4;
 
@@ -39,8 +39,8 @@ final class RevisionReplay {
     private static final int THOROUGH_STEPS_MIN = 100_000;
 
     /**
-     * A correct history rarely contradicts so many assignments. After this many, the replay looks for contradictions that no
-     * assignment resolves.
+     * A correct history rarely contradicts so many assignments. After this many, the replay looks for contradictions
+     * that no assignment resolves.
      */
     private static final int CONTRADICTIONS_MANY = 50;
 
@@ -233,8 +233,8 @@ final class RevisionReplay {
     }
 
     /**
-     * Returns the latest choice with another candidate that may resolve the contradiction (with any other candidate in a
-     * thorough run). Its next candidates are the relevant ones.
+     * Returns the latest choice with another candidate that may resolve the contradiction (with any other candidate in
+     * a thorough run). Its next candidates are the relevant ones.
      */
     private @Nullable GapChoice popRelevant(Contradiction contradiction) {
         while (!choices.isEmpty() && choices.element().revision > contradiction.lastRelevant()) {
@@ -271,8 +271,8 @@ final class RevisionReplay {
     }
 
     /**
-     * Returns the remaining candidates that may affect the contradicted request. If the current one may affect it, the most
-     * likely candidate that does not is included too.
+     * Returns the remaining candidates that may affect the contradicted request. If the current one may affect it, the
+     * most likely candidate that does not is included too.
      */
     private int[] relevant(GapChoice choice, EtcdRequest contradictedRequest) {
         boolean needsOther = gaps.mayAffect(choice.candidates[choice.next - 1], contradictedRequest);

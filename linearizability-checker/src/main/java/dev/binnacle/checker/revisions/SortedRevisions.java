@@ -3,8 +3,8 @@ package dev.binnacle.checker.revisions;
 import java.util.Arrays;
 
 /**
- * Revisions in ascending order. Queries mostly come in the order of the history, so each search starts at the result of the
- * last one.
+ * Revisions in ascending order. Queries mostly come in the order of the history, so each search starts at the result of
+ * the last one.
  */
 final class SortedRevisions {
     private int[] values = new int[8];

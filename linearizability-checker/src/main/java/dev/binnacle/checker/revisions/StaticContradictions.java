@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Contradictions that hold for every assignment of gaps and need no replay: a read at revision q that returns a key as of
- * revision m although the key changed in between or its lease was revoked, or a value that no write can have put at revision m.
+ * Contradictions that hold for every assignment of gaps and need no replay: a read at revision q that returns a key as
+ * of revision m although the key changed in between or its lease was revoked, or a value that no write can have put at
+ * revision m.
  */
 final class StaticContradictions {
     private final EtcdOperations operations;

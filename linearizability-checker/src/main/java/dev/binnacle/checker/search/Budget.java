@@ -3,8 +3,8 @@ package dev.binnacle.checker.search;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Limits of a search: a deadline, checked every {@value #POLL_INTERVAL} steps, or a number of steps, which is the same in every run;
- * and the memory for the configurations of a frontier.
+ * Limits of a search: a deadline, checked every {@value #POLL_INTERVAL} steps, or a number of steps, which is the same
+ * in every run; and the memory for the configurations of a frontier.
  */
 public final class Budget {
     private static final int POLL_INTERVAL = 256;

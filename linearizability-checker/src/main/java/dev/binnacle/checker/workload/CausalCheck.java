@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Causal consistency of registers (Bouajjani et al. 2017): the operations of a client, and each write and its reads, are
- * in causal order. That order must have no cycle, and no read may return a value that another write has replaced in it.
- * If a value was written more than once, some choice of the write for each read must pass.
+ * Causal consistency of registers (Bouajjani et al. 2017): the operations of a client, and each write and its reads,
+ * are in causal order. That order must have no cycle, and no read may return a value that another write has replaced in
+ * it. If a value was written more than once, some choice of the write for each read must pass.
  */
 final class CausalCheck {
     static final List<String> FUNCTIONS = List.of("read", "read-init", "r", "write", "w");
@@ -85,8 +85,8 @@ final class CausalCheck {
             if (digit == chosen.length) {
                 List<String> sentences = new ArrayList<>(violation.get().sentences());
                 if (tried > 1) {
-                    sentences.add(
-                            "Values were written more than once; every other choice of the writes that reads saw fails too.");
+                    sentences.add("Values were written more than once; every other choice of the writes that"
+                            + " reads saw fails too.");
                 }
                 return WorkloadResult.violation(sentences, violation.get().operations());
             }
@@ -94,8 +94,10 @@ final class CausalCheck {
                 return new WorkloadResult(
                         Verdict.UNDECIDED,
                         List.of(
-                                "Undecided: no anomaly found that holds for all choices of the writes that reads saw, and there are too many to try.",
-                                "Not excluded: a cycle of the causal order, and a read of a replaced value. Write each value once."),
+                                "Undecided: no anomaly found that holds for all choices of the writes"
+                                        + " that reads saw, and there are too many to try.",
+                                "Not excluded: a cycle of the causal order, and a read of a replaced"
+                                        + " value. Write each value once."),
                         List.of());
             }
         }

@@ -62,7 +62,8 @@ final class LongForkCheck {
                     || step.value() == Nil.NIL) {
                 throw new IllegalArgumentException(
                         "the workload long-fork gives each key one value, but key " + step.key()
-                                + " gets another; check it with --model multi-register --consistency snapshot-isolation");
+                                + " gets another; check it with --model multi-register --consistency"
+                                + " snapshot-isolation");
             } else {
                 own.add(step.key());
             }

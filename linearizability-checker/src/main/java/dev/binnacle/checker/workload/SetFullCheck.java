@@ -16,8 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Elements are added and all are read, again and again. An element is lost if the last read misses it although it was known before: its
- * {@code add} or a read that shows it had returned. A read may be late; the model {@code set} forbids that too.
+ * Elements are added and all are read, again and again. An element is lost if the last read misses it although it was
+ * known before: its {@code add} or a read that shows it had returned. A read may be late; the model {@code set} forbids
+ * that too.
  */
 final class SetFullCheck {
     static final List<String> FUNCTIONS = List.of("add", "read");

@@ -51,8 +51,8 @@ public final class ByteLineReader {
     }
 
     /**
-     * Returns the rest of the line after {@code marker}, with a newline at its end, or null if the line does not contain the
-     * marker.
+     * Returns the rest of the line after {@code marker}, with a newline at its end, or null if the line does not
+     * contain the marker.
      */
     public byte @Nullable [] textAfter(byte[] marker) {
         for (int position = start; position + marker.length <= end; position++) {

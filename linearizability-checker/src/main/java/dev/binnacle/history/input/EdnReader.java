@@ -12,8 +12,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads EDN values one after another, and what Clojure prints beyond EDN. Keywords and symbols become strings without the colon,
- * integers {@code Long}, vectors and lists lists, and {@code nil} the object given. Tags are skipped; the tagged value is returned.
+ * Reads EDN values one after another, and what Clojure prints beyond EDN. Keywords and symbols become strings without
+ * the colon, integers {@code Long}, vectors and lists lists, and {@code nil} the object given. Tags are skipped; the
+ * tagged value is returned.
  */
 public final class EdnReader {
     private static final int END = -1;
@@ -119,8 +120,8 @@ public final class EdnReader {
     }
 
     /**
-     * Parses an integer, the most frequent value, without creating a string. Returns null if the token is something else or
-     * not completely in the buffer.
+     * Parses an integer, the most frequent value, without creating a string. Returns null if the token is something
+     * else or not completely in the buffer.
      */
     private @Nullable Long integer() throws IOException {
         long number = (long) current - '0';
@@ -346,7 +347,9 @@ public final class EdnReader {
         }
     }
 
-    /** A spreadsheet may have replaced the commas between fields: {@code :process 0; :type :ok}. That is not a comment. */
+    /**
+     * A spreadsheet may have replaced the commas between fields: {@code :process 0; :type :ok}. That is not a comment.
+     */
     private void skipComment() throws IOException {
         boolean separatesFields = depth > 0
                 && position > 1

@@ -39,8 +39,8 @@ public final class InputFiles {
     }
 
     /**
-     * Opens a file, or the standard input for {@code -}. {@link Files#newInputStream} would load 40 classes, which takes
-     * more than a millisecond.
+     * Opens a file, or the standard input for {@code -}. {@link Files#newInputStream} would load 40 classes, which
+     * takes more than a millisecond.
      */
     public static InputStream openRaw(Path file) throws IOException {
         String name = file.toString();

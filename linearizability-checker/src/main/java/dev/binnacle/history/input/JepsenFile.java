@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the history in {@code test.jepsen}, Jepsen's binary format of versions 0 and 1. The file consists of blocks, which an index
- * block numbers; the root block is the map of the test. Its history is a block of its own or a vector of blocks. Values are encoded
- * with Fressian.
+ * Reads the history in {@code test.jepsen}, Jepsen's binary format of versions 0 and 1. The file consists of blocks,
+ * which an index block numbers; the root block is the map of the test. Its history is a block of its own or a vector of
+ * blocks. Values are encoded with Fressian.
  */
 public final class JepsenFile {
     private static final String MAGIC = "JEPSEN";

@@ -5,8 +5,8 @@ import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses numbers so that equal ones are equal objects: a whole number is a {@code Long} whether it is written as {@code 12}, {@code
- * 12N}, {@code 12.0} or {@code 0xC}, or a {@code BigInteger} if it does not fit.
+ * Parses numbers so that equal ones are equal objects: a whole number is a {@code Long} whether it is written as {@code
+ * 12}, {@code 12N}, {@code 12.0} or {@code 0xC}, or a {@code BigInteger} if it does not fit.
  */
 public final class Numbers {
     private static final double EXACT_MAX = 1L << 53;
@@ -14,7 +14,10 @@ public final class Numbers {
 
     private Numbers() {}
 
-    /** Returns the number, or {@code null} if the token is none. A ratio is returned as text, because it has no type of its own. */
+    /**
+     * Returns the number, or {@code null} if the token is none. A ratio is returned as text, because it has no type of
+     * its own.
+     */
     public static @Nullable Object parse(String token) {
         try {
             int start = token.charAt(0) == '-' || token.charAt(0) == '+' ? 1 : 0;

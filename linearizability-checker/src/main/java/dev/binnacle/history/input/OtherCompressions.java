@@ -15,8 +15,8 @@ import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.tukaani.xz.XZInputStream;
 
 /**
- * Zip, bzip2, xz and Zstandard. A class of its own, because the JVM would load the libraries when it verifies a class that names
- * them.
+ * Zip, bzip2, xz and Zstandard. A class of its own, because the JVM would load the libraries when it verifies a class
+ * that names them.
  */
 final class OtherCompressions {
     private static final int NAMES_MAX = 5;

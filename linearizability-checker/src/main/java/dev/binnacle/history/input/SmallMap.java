@@ -11,8 +11,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A map for the values of a file, in two arrays. A history has millions of maps with a few fields, each read once; a hash table
- * would cost more than a comparison with every key. Large maps get one. Of several entries with the same key the last one counts.
+ * A map for the values of a file, in two arrays. A history has millions of maps with a few fields, each read once; a
+ * hash table would cost more than a comparison with every key. Large maps get one. Of several entries with the same key
+ * the last one counts.
  */
 public final class SmallMap<K> extends AbstractMap<K, Object> {
     private static final int COMPARED_MAX = 16;

@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts text to UTF-8 with newlines: UTF-16 and UTF-32, with or without a byte-order mark, and the line ends of old Macs. UTF-8
- * and Latin text stay as they are, except for a byte-order mark.
+ * Converts text to UTF-8 with newlines: UTF-16 and UTF-32, with or without a byte-order mark, and the line ends of old
+ * Macs. UTF-8 and Latin text stay as they are, except for a byte-order mark.
  */
 final class TextEncoding {
     private static final int HEAD_BYTES = 1 << 12;

@@ -8,8 +8,9 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Reads a history that a spreadsheet has opened as CSV and saved again. The spreadsheet puts quotation marks around cells, doubles
- * those inside them, and pads short lines with empty cells; this stream removes all that. Line numbers stay the same.
+ * Reads a history that a spreadsheet has opened as CSV and saved again. The spreadsheet puts quotation marks around
+ * cells, doubles those inside them, and pads short lines with empty cells; this stream removes all that. Line numbers
+ * stay the same.
  */
 public final class UnquotedCells extends InputStream {
     private static final String SEPARATORS = ",;\t";
@@ -22,8 +23,8 @@ public final class UnquotedCells extends InputStream {
     }
 
     /**
-     * Whether the start of a file has a quoted first cell, or doubled quotation marks directly before a word. No format of histories has
-     * either.
+     * Whether the start of a file has a quoted first cell, or doubled quotation marks directly before a word. No format
+     * of histories has either.
      */
     public static boolean fits(String head) {
         boolean isFound = head.startsWith("\"{");

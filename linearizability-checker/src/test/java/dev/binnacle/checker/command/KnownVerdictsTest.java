@@ -15,8 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Small history files in folders named after their verdict. The expected output for a violation or a malformed file is in a
- * file of the same name with {@code .expected} added. {@code -Drewrite} writes these files again; review the difference.
+ * Small history files in folders named after their verdict. The expected output for a violation or a malformed file is
+ * in a file of the same name with {@code .expected} added. {@code -Drewrite} writes these files again; review the
+ * difference.
  */
 class KnownVerdictsTest {
     private static final Path HISTORIES = Path.of("src/test/resources/dev/binnacle/checker/histories");

@@ -10,7 +10,9 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The program of the manual compiles against the public types, and judges an etcd history and a list-append history. */
+/**
+ * The program of the manual compiles against the public types, and judges an etcd history and a list-append history.
+ */
 class MavenExampleTest {
     private static final Path EXAMPLE = Path.of("../docs/examples/check-histories");
     private static final int LINES_MAX = 30;

@@ -16,22 +16,29 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Opens the pages of a violation and of a million operations in headless Chromium. {@code impl/system-tests/run page} runs it and names the
- * browser in the environment variable CHROMIUM and, optionally, a folder for screenshots in SCREENSHOTS.
+ * Opens the pages of a violation and of a million operations in headless Chromium. {@code impl/system-tests/run page}
+ * runs it and names the browser in the environment variable CHROMIUM and, optionally, a folder for screenshots in
+ * SCREENSHOTS.
  */
 class PageInBrowser {
     private static final Path HISTORIES = Path.of("src/test/resources/dev/binnacle/checker/histories");
     private static final double FRAME_MS_MAX = 500;
 
-    /** Zooms through the history, searches, and writes the results into the title. Requests for other resources are counted. */
+    /**
+     * Zooms through the history, searches, and writes the results into the title. Requests for other resources are
+     * counted.
+     */
     private static final String MEASURING_SCRIPT = """
             <script>
-            const times = []; for (let k = 0; k < 20; k++) { const start = performance.now(); window.page.view2(window.page.last * k / 40,
+            const times = []; for (let k = 0; k < 20; k++) { const start = performance.now(); \
+            window.page.view2(window.page.last * k / 40,
               window.page.last * (k + 1) / 25); window.page.paint(); times.push(performance.now() - start); }
             document.getElementById("search").value = "put"; document.getElementById("search").oninput();
-            document.title = JSON.stringify({ count: window.page.count, pinned: window.page.pinned, matches: window.page.matches,
+            document.title = JSON.stringify({ count: window.page.count, pinned: window.page.pinned, matches: \
+            window.page.matches,
               worstMs: Math.max(...times), verdict: document.getElementById("verdict").textContent,
-              explanation: document.getElementById("explanation").textContent, detail: document.getElementById("detail").textContent,
+              explanation: document.getElementById("explanation").textContent, detail: \
+            document.getElementById("detail").textContent,
               requests: performance.getEntriesByType("resource").length });
             </script></body>""";
 

@@ -53,7 +53,8 @@ class SavedAgainTest {
     private static final String ETCD = """
             {"format":"binnacle-history","version":1,"model":"etcd"}
             {"client":1,"f":"put","key":"a","value":"\u00e4","call":1,"return":2,"outcome":"ok","revision":2}
-            {"client":2,"f":"get","key":"a","call":3,"return":4,"outcome":"ok","revision":2,"kvs":[{"key":"a","value":"\u00f6"}]}
+            {"client":2,"f":"get","key":"a","call":3,"return":4,"outcome":"ok","revision":2,"kvs":[{"key":"a",\
+            "value":"\u00f6"}]}
             """;
 
     @TempDir

@@ -18,8 +18,8 @@ class StartupTest {
     Path pages;
 
     /**
-     * The first generated {@code equals} or {@code hashCode} of a record takes 20 ms to link, half of such a check. An archive
-     * of classes does not shorten it on JDK 17; lambdas take a few ms with it.
+     * The first generated {@code equals} or {@code hashCode} of a record takes 20 ms to link, half of such a check. An
+     * archive of classes does not shorten it on JDK 17; lambdas take a few ms with it.
      */
     @ParameterizedTest
     @CsvSource({

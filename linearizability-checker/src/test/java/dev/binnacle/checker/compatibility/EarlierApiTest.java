@@ -46,8 +46,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Programs that use the first names of the public types compile and run. A name here is removed only in a release that announces
- * it; the classes themselves refer to the current names.
+ * Programs that use the first names of the public types compile and run. A name here is removed only in a release that
+ * announces it; the classes themselves refer to the current names.
  */
 @SuppressWarnings("deprecation")
 class EarlierApiTest {

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * A long history of registers, linearizable by construction except for one operation that a faulty store answered wrongly. Each
- * operation takes effect at one instant between its call and its return.
+ * A long history of registers, linearizable by construction except for one operation that a faulty store answered
+ * wrongly. Each operation takes effect at one instant between its call and its return.
  */
 final class PlantedViolation {
     /** What the store did wrong. */

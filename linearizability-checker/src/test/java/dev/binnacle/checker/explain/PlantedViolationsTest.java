@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The explanation of a long history names the operation that was answered wrongly, or one that is as much to blame: all others are
- * linearizable without it too, or if its condition is ignored.
+ * The explanation of a long history names the operation that was answered wrongly, or one that is as much to blame: all
+ * others are linearizable without it too, or if its condition is ignored.
  */
 class PlantedViolationsTest {
     private static final int SENTENCES_MAX = 25;

@@ -11,25 +11,25 @@ import org.jspecify.annotations.Nullable;
  * @param outcome {@code ok}, {@code refused}, {@code fail} or {@code info}
  */
 record Call(
-        int client,
+        Interval interval,
         @Nullable Object key,
         String f,
         @Nullable Object argument,
         @Nullable Object result,
-        String outcome,
-        long call,
-        long end) {
+        String outcome) {
+    record Interval(int client, long call, long end) {}
+
     boolean is(String name) {
         return outcome.equals(name);
     }
 
     boolean returnedBefore(Call other) {
-        return !is("info") && end < other.call;
+        return !is("info") && interval.end < other.interval.call;
     }
 
     /** Whether the other operation is a later one of the same client. */
     boolean precedesInSession(Call other) {
-        return client == other.client && returnedBefore(other);
+        return interval.client == other.interval.client && returnedBefore(other);
     }
 
     static Collection<List<Call>> byKey(List<Call> calls) {

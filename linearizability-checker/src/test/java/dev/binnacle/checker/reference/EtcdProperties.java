@@ -3,7 +3,9 @@ package dev.binnacle.checker.reference;
 import dev.binnacle.checker.CheckOptions;
 import dev.binnacle.checker.report.Report;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -18,9 +20,28 @@ class EtcdProperties {
                     new RandomEtcdHistory(random, count, random.nextInt(3) * 0.2, random.nextInt(count + 1));
             if (history.calls.stream().anyMatch(call -> call.response() != null)) {
                 agreement.expect(
-                        EtcdReference.isLinearizable(history.calls, history.watches),
+                        EtcdReference.isLinearizable(history.calls, history.watches, UnaryOperator.identity()),
                         check(history),
                         history::jsonLines);
+            }
+        }
+        agreement.requireBothVerdicts();
+    }
+
+    @Property(tries = 1)
+    void small_histories_of_the_robustness_tests_agree_with_the_reference(@ForAll Random random) {
+        Agreement agreement = new Agreement("etcd's robustness tests");
+        while (agreement.isOpen()) {
+            int count = 2 + random.nextInt(9);
+            List<EtcdReference.Call> calls =
+                    new RandomEtcdHistory(random, count, random.nextInt(3) * 0.2, random.nextInt(count)).calls;
+            if (calls.stream().allMatch(RobustnessFormat::canExpress)
+                    && calls.stream().anyMatch(call -> call.response() != null)) {
+                String file = RobustnessFormat.write(calls);
+                agreement.expect(
+                        EtcdReference.isLinearizable(calls, List.of(), RobustnessFormat::recordedPart),
+                        Agreement.check(file.getBytes(StandardCharsets.UTF_8), CheckOptions.defaults()),
+                        () -> file);
             }
         }
         agreement.requireBothVerdicts();

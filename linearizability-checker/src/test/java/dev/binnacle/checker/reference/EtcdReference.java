@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -27,9 +28,11 @@ final class EtcdReference {
 
     private final List<Call> calls = new ArrayList<>();
     private final List<WatchCall> watches;
+    private final UnaryOperator<Response> recordedPart;
     private final Set<List<Object>> visited = new HashSet<>();
 
-    private EtcdReference(List<Call> recorded, List<WatchCall> watches) {
+    private EtcdReference(List<Call> recorded, List<WatchCall> watches, UnaryOperator<Response> recordedPart) {
+        this.recordedPart = recordedPart;
         this.watches = watches;
         for (Call call : recorded) {
             calls.add(call);
@@ -40,8 +43,9 @@ final class EtcdReference {
         }
     }
 
-    static boolean isLinearizable(List<Call> calls, List<WatchCall> watches) {
-        return new EtcdReference(calls, watches).search(EtcdStore.EMPTY, 0);
+    /** @param recordedPart removes from a response what the format of the file does not have */
+    static boolean isLinearizable(List<Call> calls, List<WatchCall> watches, UnaryOperator<Response> recordedPart) {
+        return new EtcdReference(calls, watches, recordedPart).search(EtcdStore.EMPTY, 0);
     }
 
     private boolean search(EtcdStore store, int done) {
@@ -67,7 +71,7 @@ final class EtcdReference {
         return store.leases().stream().anyMatch(lease -> search(store.expire(lease), done));
     }
 
-    private static @Nullable EtcdStore after(Call call, EtcdStore store) {
+    private @Nullable EtcdStore after(Call call, EtcdStore store) {
         Response seen = call.response;
         Request request = call.request;
         if (seen == null) {
@@ -90,7 +94,7 @@ final class EtcdReference {
                 request.f().equals("compact") && transition.response().error().equals(seen.error());
         boolean fits = isCompaction
                 ? transition.response().revision() <= seen.revision()
-                : transition.response().equals(seen);
+                : recordedPart.apply(transition.response()).equals(recordedPart.apply(seen));
         return fits ? transition.after() : null;
     }
 

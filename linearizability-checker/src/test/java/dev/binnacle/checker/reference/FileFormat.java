@@ -75,7 +75,7 @@ enum FileFormat {
     private static Map<String, Object> interval(Call call) {
         return map(
                 "client",
-                call.client(),
+                call.interval().client(),
                 "f",
                 call.f(),
                 "key",
@@ -85,9 +85,9 @@ enum FileFormat {
                 "result",
                 call.result(),
                 "call",
-                call.call(),
+                call.interval().call(),
                 "return",
-                call.end(),
+                call.interval().end(),
                 "outcome",
                 call.outcome());
     }
@@ -95,15 +95,20 @@ enum FileFormat {
     private List<Map<String, Object>> events(List<Call> calls) {
         TreeMap<Long, Map<String, Object>> byTime = new TreeMap<>();
         if (calls.get(0).key() != null && !hasRefusal("")) { // only such a call tells tuples from pairs
-            Call read = new Call(9, "p", "read", null, null, "fail", 0, 1);
+            Call read = new Call(new Call.Interval(9, 0, 1), "p", "read", null, null, "fail");
             byTime.putAll(Map.of(0L, event(read, "invoke", 0), 1L, event(read, "fail", 1)));
         }
         for (Call call : calls) {
             if (this != FIRST_LOG || !call.f().equals("cas") || !call.is("fail")) {
-                byTime.put(call.call(), event(call, "invoke", call.call()));
                 byTime.put(
-                        call.end(),
-                        event(call, this == FIRST_LOG && call.is("refused") ? "fail" : call.outcome(), call.end()));
+                        call.interval().call(),
+                        event(call, "invoke", call.interval().call()));
+                byTime.put(
+                        call.interval().end(),
+                        event(
+                                call,
+                                this == FIRST_LOG && call.is("refused") ? "fail" : call.outcome(),
+                                call.interval().end()));
             }
         }
         return List.copyOf(byTime.values());
@@ -113,7 +118,7 @@ enum FileFormat {
         if (this == EVENTS) {
             return map(
                     "client",
-                    call.client(),
+                    call.interval().client(),
                     "type",
                     type,
                     "f",
@@ -133,7 +138,7 @@ enum FileFormat {
         boolean isTuple = call.key() != null && this != PORCUPINE;
         return map(
                 "process",
-                call.client(),
+                call.interval().client(),
                 "type",
                 type,
                 "f",

@@ -32,8 +32,8 @@ final class LinearizabilityReference {
                                     .toList());
             results.add(null);
             followsPrevious.set(calls.size() + 1, calls.size() + results.size());
-            results.forEach(result -> calls.add(new Call(
-                    call.client(), call.key(), "dequeue", null, result, call.outcome(), call.call(), call.end())));
+            results.forEach(result ->
+                    calls.add(new Call(call.interval(), call.key(), "dequeue", null, result, call.outcome())));
         }
     }
 

@@ -70,7 +70,7 @@ class ObjectProperties {
                                 && (Set.of().equals(call.result())
                                         || Long.valueOf(0).equals(call.result()))
                                 && random.nextBoolean()
-                        ? new Call(call.client(), call.key(), "read", null, null, "ok", call.call(), call.end())
+                        ? new Call(call.interval(), call.key(), "read", null, null, "ok")
                         : call)
                 .toList();
     }

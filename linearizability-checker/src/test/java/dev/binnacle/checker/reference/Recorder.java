@@ -37,19 +37,15 @@ final class Recorder {
         instant = Math.max(instant, busyUntil[client]) + 2;
         long call = Math.max(busyUntil[client] + 1, instant - 1 - random.nextInt(6));
         busyUntil[client] = instant + 1 + random.nextInt(6);
-        calls.add(new Call(
-                client,
-                key,
-                f,
-                argument,
-                outcome.equals("ok") ? result : null,
-                outcome,
-                100 * call + calls.size(),
-                100 * busyUntil[client] + 50 + calls.size()));
+        Call.Interval interval =
+                new Call.Interval(client, 100 * call + calls.size(), 100 * busyUntil[client] + 50 + calls.size());
+        calls.add(new Call(interval, key, f, argument, outcome.equals("ok") ? result : null, outcome));
     }
 
     List<Call> calls() {
-        return calls.stream().sorted(Comparator.comparingLong(Call::call)).toList();
+        return calls.stream()
+                .sorted(Comparator.comparingLong(call -> call.interval().call()))
+                .toList();
     }
 
     @SafeVarargs

@@ -25,7 +25,7 @@ class TransactionProperties {
             Agreement agreement = new Agreement(model + " " + level);
             while (agreement.isOpen()) {
                 Object initial = isList || random.nextInt(4) > 0 ? null : (Object) 0L;
-                CheckOptions options = CheckOptions.defaults().withModel(model).withConsistency(level);
+                CheckOptions options = CheckOptions.defaults().withModel(model).withConsistency(level.toString());
                 List<Call> calls = RandomTransactions.generate(random, isList, initial);
                 agreement.expect(
                         TransactionReference.isValid(level.toString(), isList, initial, calls),

@@ -132,7 +132,9 @@ final class TransactionReference {
         return !step.isRead && chooseSources(at, index + 1, reads);
     }
 
-    /** Whether the read has the value after an earlier write of its own transaction; if it is atomic, after the last. */
+    /**
+     * Whether the read has the value after an earlier write of its own transaction; if it is atomic, after the last.
+     */
     private boolean isOwnVersion(int at, int index) {
         Step read = steps(at).get(index);
         List<Step> own = steps(at).subList(0, index).stream()

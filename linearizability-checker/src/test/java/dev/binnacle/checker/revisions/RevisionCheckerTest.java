@@ -18,9 +18,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RevisionCheckerTest {
     private static final String HEADER = "{\"format\":\"binnacle-history\",\"version\":1,\"model\":\"etcd\"}\n";
     private static final String PUT_A =
-            "{\"client\":1,\"call\":1,\"return\":2,\"outcome\":\"ok\",\"f\":\"put\",\"key\":\"a\",\"value\":\"1\",\"revision\":2}\n";
+            "{\"client\":1,\"call\":1,\"return\":2,\"outcome\":\"ok\",\"f\":\"put\",\"key\":\"a\","
+                    + "\"value\":\"1\",\"revision\":2}\n";
     private static final String PUT_B =
-            "{\"client\":1,\"call\":3,\"return\":4,\"outcome\":\"ok\",\"f\":\"put\",\"key\":\"a\",\"value\":\"2\",\"revision\":3}\n";
+            "{\"client\":1,\"call\":3,\"return\":4,\"outcome\":\"ok\",\"f\":\"put\",\"key\":\"a\","
+                    + "\"value\":\"2\",\"revision\":3}\n";
     private static final String KV_1 = "{\"key\":\"a\",\"value\":\"1\",\"create\":2,\"mod\":2,\"version\":1}";
     private static final String KV_2 = "{\"key\":\"a\",\"value\":\"2\",\"create\":2,\"mod\":3,\"version\":2}";
 
@@ -150,17 +152,18 @@ class RevisionCheckerTest {
     @Test
     void a_compare_that_should_have_failed_is_found() throws Exception {
         String txn = "\"f\":\"txn\",\"compare\":[{\"key\":\"a\",\"target\":\"mod\",\"op\":\"=\",\"value\":2}],"
-                + "\"success\":[{\"f\":\"put\",\"key\":\"a\",\"value\":\"3\"}],\"succeeded\":true,\"results\":[{}],\"revision\":4";
+                + "\"success\":[{\"f\":\"put\",\"key\":\"a\",\"value\":\"3\"}],\"succeeded\":true,"
+                + "\"results\":[{}],\"revision\":4";
 
         assertThat(check(PUT_A, PUT_B, request(5, txn)).name()).isEqualTo("WRONG_ANSWER");
     }
 
     @Test
     void a_put_under_a_revoked_lease_is_found() throws Exception {
-        String grant =
-                "{\"client\":3,\"call\":1,\"return\":2,\"outcome\":\"ok\",\"f\":\"grant\",\"lease\":7,\"revision\":1}\n";
-        String revoke =
-                "{\"client\":3,\"call\":3,\"return\":4,\"outcome\":\"ok\",\"f\":\"revoke\",\"lease\":7,\"revision\":1}\n";
+        String grant = "{\"client\":3,\"call\":1,\"return\":2,\"outcome\":\"ok\",\"f\":\"grant\",\"lease\":7,"
+                + "\"revision\":1}\n";
+        String revoke = "{\"client\":3,\"call\":3,\"return\":4,\"outcome\":\"ok\",\"f\":\"revoke\",\"lease\":7,"
+                + "\"revision\":1}\n";
         String put = request(5, "\"f\":\"put\",\"key\":\"a\",\"value\":\"1\",\"lease\":7,\"revision\":2");
 
         assertThat(check(grant, revoke, put).name()).isEqualTo("LEASE_AFTER_REVOKE");
@@ -228,8 +231,10 @@ class RevisionCheckerTest {
                 client.resolve("operations.json"), robustness("put-operation", 2, 1) + robustness("read", 2, 20));
         Files.writeString(
                 client.resolve("watch.json"),
-                "{\"Request\":{\"Key\":\"k\",\"Revision\":1,\"WithPrefix\":true},\"Responses\":[{\"Events\":[{\"Type\":\"put-operation\","
-                        + "\"Key\":\"key1\",\"Value\":{\"Value\":\"v\"},\"Revision\":2,\"IsCreate\":true}],\"Revision\":2,\"Time\":11}]}");
+                "{\"Request\":{\"Key\":\"k\",\"Revision\":1,\"WithPrefix\":true},"
+                        + "\"Responses\":[{\"Events\":[{\"Type\":\"put-operation\","
+                        + "\"Key\":\"key1\",\"Value\":{\"Value\":\"v\"},\"Revision\":2,"
+                        + "\"IsCreate\":true}],\"Revision\":2,\"Time\":11}]}");
 
         assertThat(RevisionChecker.check(RobustnessDirectory.read(directory))
                         .finding()
@@ -242,9 +247,11 @@ class RevisionCheckerTest {
         String input = isRead
                 ? "\"Type\":\"range\",\"Range\":{\"Start\":\"key1\",\"End\":\"\",\"Limit\":0,\"Revision\":0}"
                 : "\"Type\":\"txn\",\"Txn\":{\"Conditions\":null,\"OperationsOnSuccess\":[{\"Type\":\"" + kind
-                        + "\",\"Put\":{\"Key\":\"key1\",\"Value\":{\"Value\":\"v\",\"Hash\":0},\"LeaseID\":0}}],\"OperationsOnFailure\":null}";
+                        + "\",\"Put\":{\"Key\":\"key1\",\"Value\":{\"Value\":\"v\",\"Hash\":0},"
+                        + "\"LeaseID\":0}}],\"OperationsOnFailure\":null}";
         String output = isRead
-                ? "\"Range\":{\"KVs\":[{\"Key\":\"key1\",\"Value\":{\"Value\":\"v\"},\"ModRevision\":2,\"Version\":1}],\"Count\":1}"
+                ? "\"Range\":{\"KVs\":[{\"Key\":\"key1\",\"Value\":{\"Value\":\"v\"},\"ModRevision\":2,"
+                        + "\"Version\":1}],\"Count\":1}"
                 : "\"Txn\":{\"Failure\":false,\"Results\":[{\"KVs\":null,\"Count\":0,\"Deleted\":0}]}";
         return "{\n \"ClientId\": 1,\n \"Input\": {" + input + "},\n \"Call\": " + call + ",\n \"Output\": {" + output
                 + ",\"Revision\":" + revision + ",\"Error\":\"\"},\n \"Return\": " + (call + 5) + "\n}\n";

@@ -13,7 +13,10 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
-/** The proxies in front of the two ports of a member. They apply the faults and pass the data of clients on to the recorder. */
+/**
+ * The proxies in front of the two ports of a member. They apply the faults and pass the data of clients on to the
+ * recorder.
+ */
 final class MemberProxies implements AutoCloseable {
     private static final int BACKLOG = 256;
 

@@ -40,7 +40,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster whose traffic passes through proxies, so that faults and recording work for every implementation of etcd. */
+/**
+ * A cluster whose traffic passes through proxies, so that faults and recording work for every implementation of etcd.
+ */
 public final class ProxiedCluster implements ClusterControl {
     private static final List<String> DEFAULT_FLAGS =
             List.of("--heartbeat-interval=25", "--election-timeout=500", "--bcrypt-cost=4");

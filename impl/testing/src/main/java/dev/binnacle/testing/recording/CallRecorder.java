@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The calls of all clients of a cluster. If they take too much memory, recording ends and the cluster goes on. Thread-safe. */
+/**
+ * The calls of all clients of a cluster. If they take too much memory, recording ends and the cluster goes on.
+ * Thread-safe.
+ */
 public final class CallRecorder {
     /** For the calls, and again for the changes. */
     static final long SIZE_BYTES_MAX = Runtime.getRuntime().maxMemory() / 16;

@@ -141,7 +141,9 @@ public final class ChangeLog {
         }
     }
 
-    /** The checker starts with an empty store. These changes lead to the initial keys with their revisions and versions. */
+    /**
+     * The checker starts with an empty store. These changes lead to the initial keys with their revisions and versions.
+     */
     private NavigableMap<Long, List<EtcdRequest.Step>> changesBeforeStart() {
         if (initialRevision() > INITIAL_REVISION_MAX) {
             throw new AssertionError("the history cannot be checked: the snapshot has revision " + initialRevision()

@@ -107,7 +107,8 @@ public final class HistoryVerifier {
         }
         if (!report.isValid()) {
             String remedy = hasStaleRead
-                    ? "\nA serializable read returned outdated data. Make the read linearizable, or use allowingStaleReads()."
+                    ? "\nA serializable read returned outdated data. Make the read linearizable, or use"
+                            + " allowingStaleReads()."
                     : "";
             throw new AssertionError(report.text() + remedy + "\nTimeline: " + writePage(report, pageDirectory));
         }
@@ -133,7 +134,10 @@ public final class HistoryVerifier {
         }
     }
 
-    /** Returns whether a serializable read was stale. It is added as a linearizable one, which the checker then explains. */
+    /**
+     * Returns whether a serializable read was stale. It is added as a linearizable one, which the checker then
+     * explains.
+     */
     private boolean addExchanges(boolean allowsStaleReads) {
         boolean hasStaleRead = false;
         for (Exchange each : exchanges) {
@@ -204,8 +208,8 @@ public final class HistoryVerifier {
     }
 
     /**
-     * Adds the grants that have no response. The calls do not have all grants: a snapshot has leases, the cluster grants
-     * one for a lock that names none, and JSON requests are not recorded.
+     * Adds the grants that have no response. The calls do not have all grants: a snapshot has leases, the cluster
+     * grants one for a lock that names none, and JSON requests are not recorded.
      */
     private void addOtherGrants(List<RecordedCall> calls, boolean hasSnapshot) {
         Set<Long> ungranted = new TreeSet<>();

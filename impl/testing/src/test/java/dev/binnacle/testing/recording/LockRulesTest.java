@@ -33,8 +33,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Responses of locks, elections and leases that no correct member sends. The store has put job/1 with lease 1 at revision
- * 2 and job/2 with lease 2 at revision 3, and has deleted job/1 at revision 4.
+ * Responses of locks, elections and leases that no correct member sends. The store has put job/1 with lease 1 at
+ * revision 2 and job/2 with lease 2 at revision 3, and has deleted job/1 at revision 4.
  */
 class LockRulesTest {
     private static final LeaderKey FIRST = LeaderKey.newBuilder()

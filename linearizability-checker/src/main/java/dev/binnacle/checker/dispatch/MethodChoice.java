@@ -1,5 +1,9 @@
-package dev.binnacle.checker;
+package dev.binnacle.checker.dispatch;
 
+import dev.binnacle.checker.CheckOptions;
+import dev.binnacle.checker.Checker;
+import dev.binnacle.checker.Expectation;
+import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.cycles.ConsistencyModel;
 import dev.binnacle.checker.cycles.TransactionChecker;
 import dev.binnacle.checker.etcd.EtcdKeySpace;
@@ -28,7 +32,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /** Checks a history against a built-in model, by the method that suits both. */
-final class MethodChoice {
+public final class MethodChoice {
     /** With more reads of repeated values, the search for a linearization is likelier to decide than trying writers. */
     private static final int AMBIGUOUS_READS_FEW = 16;
 
@@ -39,13 +43,13 @@ final class MethodChoice {
     private final CheckOptions options;
     private final Expectation expected;
 
-    MethodChoice(History recorded, CheckOptions options) {
+    public MethodChoice(History recorded, CheckOptions options) {
         this.recorded = recorded;
         this.options = options;
         this.expected = options.expectation();
     }
 
-    Report report() {
+    public Report report() {
         if (isEtcd()) {
             return reportEtcd();
         }
@@ -90,7 +94,13 @@ final class MethodChoice {
     }
 
     private static <S> Report search(History history, Specification<S> specification, CheckOptions limits) {
-        return SearchReport.of(new ParallelCheck<>(history, specification, limits).run());
+        CheckOptions onlyLimits = new CheckOptions(
+                limits.timeLimitNs(),
+                limits.frontierBytesMax(),
+                limits.threads(),
+                limits.reductions(),
+                limits.progress());
+        return SearchReport.of(Checker.check(history, specification, onlyLimits));
     }
 
     /** A linearization satisfies every consistency model, and without one only the strictest is violated. */
@@ -142,7 +152,7 @@ final class MethodChoice {
     }
 
     /** A history in which nothing can be wrong is not evidence, so it must not pass. */
-    static void requireObservation(History history, Specification<?> specification, int ignoredReads) {
+    public static void requireObservation(History history, Specification<?> specification, int ignoredReads) {
         int returned = 0;
         boolean[] isKnown = new boolean[history.shapes().size()];
         for (int operation = 0; operation < history.size(); operation++) {
@@ -169,7 +179,8 @@ final class MethodChoice {
                 + (ignored == 0
                         ? ""
                         : "; " + (ignored == 1 ? "1 read of nil was" : ignored + " reads of nil were")
-                                + " ignored, because nil matches every value in Jepsen's formats. With --count-nil-reads, nil means that"
+                                + " ignored, because nil matches every value in Jepsen's formats. With"
+                                + " --count-nil-reads, nil means that"
                                 + " the register is absent"));
     }
 

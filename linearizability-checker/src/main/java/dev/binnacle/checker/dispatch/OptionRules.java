@@ -1,5 +1,7 @@
-package dev.binnacle.checker;
+package dev.binnacle.checker.dispatch;
 
+import dev.binnacle.checker.CheckOptions;
+import dev.binnacle.checker.Expectation;
 import dev.binnacle.checker.cycles.ConsistencyModel;
 import dev.binnacle.checker.model.CasRegister;
 import dev.binnacle.checker.model.MultiRegister;
@@ -10,11 +12,11 @@ import dev.binnacle.history.Nil;
 import java.util.List;
 
 /** Which options apply to which model. An option that would be ignored is an error. */
-final class OptionRules {
+public final class OptionRules {
     private OptionRules() {}
 
     /** With a specification as an object, the options may only repeat what it says. */
-    static void requireFit(Specification<?> specification, Expectation expected) {
+    public static void requireFit(Specification<?> specification, Expectation expected) {
         requireLinearizability(specification.name(), expected);
         if (expected.model().isEmpty() && expected.initial() == Nil.NIL) {
             return;
@@ -38,7 +40,8 @@ final class OptionRules {
         if (!expected.consistency().isEmpty()
                 && ConsistencyModel.named(expected.consistency()) != ConsistencyModel.STRICT_SERIALIZABLE) {
             throw new IllegalArgumentException("the consistency model " + ConsistencyModel.named(expected.consistency())
-                    + " is for transactions of the built-in models list-append and multi-register, selected by name; the model "
+                    + " is for transactions of the built-in models list-append and multi-register,"
+                    + " selected by name; the model "
                     + model + " is checked for linearizability");
         }
     }
@@ -56,7 +59,7 @@ final class OptionRules {
     }
 
     /** A read of nil says something about a set or a counter. Whether it does about a register is an option. */
-    static History operationsFor(History history, Specification<?> specification, CheckOptions options) {
+    public static History operationsFor(History history, Specification<?> specification, CheckOptions options) {
         boolean counts = options.expectation().countsReadsOfNil()
                 || specification.name().equals("set")
                 || specification.name().equals("counter");

@@ -1,0 +1,232 @@
+package dev.binnacle.checker.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.binnacle.checker.CheckOptions;
+import dev.binnacle.checker.Checker;
+import dev.binnacle.checker.model.Counter;
+import dev.binnacle.checker.model.ListAppend;
+import dev.binnacle.history.History;
+import dev.binnacle.history.HistoryBuilder;
+import dev.binnacle.history.HistorySource;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Options, keys and functions are applied or refused, and never dropped. */
+class VerdictsOfOptionsTest {
+    private static final String STALE_WITH_REPEATED_VALUE =
+            "0 txn [[:w :y 1]]; 0 txn [[:w :y 1]]; 0 txn [[:w :x 1]]; 1 txn [[:r :x nil]]";
+    private static final String REGISTER = "0 write 1; 1 read 1";
+
+    @TempDir
+    Path directory;
+
+    private record Output(int code, String text) {}
+
+    /**
+     * @param operations {@code client function value} for each one, with the value of its completion; they do not
+     *     overlap
+     */
+    private Output check(String operations, String options) throws IOException {
+        StringBuilder edn = new StringBuilder();
+        for (String operation : operations.split("; ", -1)) {
+            String[] parts = operation.split(" ", 3);
+            String[] values = parts[2].split(" -> ", -1);
+            String call = values.length == 1 && parts[1].equals("read") ? "nil" : values[0];
+            edn.append("{:process %s :type :invoke :f :%s :value %s}\n".formatted(parts[0], parts[1], call));
+            edn.append("{:process %s :type :ok :f :%s :value %s}\n"
+                    .formatted(parts[0], parts[1], values[values.length - 1]));
+        }
+        return run(edn.toString(), options);
+    }
+
+    private Output run(String content, String options) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+        String file = Files.writeString(directory.resolve("history"), content).toString();
+        int code = new CheckCommand(out, out, directory)
+                .run((file + " " + options).strip().split(" ", -1));
+        return new Output(code, bytes.toString(StandardCharsets.UTF_8));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "read-atomic | 0 txn [[:append :x 1] [:append :y 1]]; 1 txn [[:r :y []] [:r :x [1]]] | fractured-read",
+                "monotonic-atomic-view | 0 txn [[:w :x 1] [:w :y 1]]; 1 txn [[:r :x 1] [:r :y nil]] |"
+                        + " observed-transaction-vanishes",
+                "serializable | 0 txn [[:w :x 1] [:w :y 1]]; 1 txn [[:r :x 1] [:w :y 2]]; 2 txn [[:r :y"
+                        + " 1] [:w :x 2]] | G2-item",
+                "snapshot-isolation | 0 txn [[:r :x []] [:append :y 1] [:append :z 1]]; 1 txn [[:r :y"
+                        + " []] [:append :x 1] [:append :z 2]] | no-version-order",
+                "strong-session-serializable | 0 txn [[:w :x 1]]; 0 txn [[:w :x 2]]; 0 txn [[:r :x 1]]"
+                        + " | no-version-order",
+                "read-committed | 0 txn [[:r :x 1] [:w :x 1]] | future-read",
+                "read-uncommitted | 0 txn [[:r :x 1]] | garbage-read"
+            })
+    void a_model_refuses_the_anomaly_that_defines_it(String model, String operations, String anomaly)
+            throws IOException {
+        Output output = check(operations, "--consistency " + model);
+
+        assertThat(output.code).as(output.text).isEqualTo(1);
+        assertThat(output.text).contains(anomaly + ": ");
+    }
+
+    @Test
+    void the_consistency_model_applies_when_a_value_is_written_twice() throws IOException {
+        assertThat(check(STALE_WITH_REPEATED_VALUE, "--consistency serializable").text)
+                .startsWith("VALID");
+        assertThat(check(STALE_WITH_REPEATED_VALUE, "").text).startsWith("VIOLATION");
+    }
+
+    @Test
+    void a_search_that_does_not_finish_names_what_it_did_not_exclude_in_every_report() throws IOException {
+        String operations = IntStream.rangeClosed(1, 300)
+                .mapToObj(value -> "0 txn [[:w :x " + value + "]]; 1 txn [[:r :x " + value + "]]")
+                .collect(Collectors.joining("; "));
+        Path json = directory.resolve("verdicts.json");
+        Path junit = directory.resolve("verdicts.xml");
+
+        Output output = check(
+                operations, "--consistency snapshot-isolation --time-limit 0s --json " + json + " --junit " + junit);
+
+        assertThat(output.code).isEqualTo(2);
+        assertThat(List.of(output.text, Files.readString(json), Files.readString(junit)))
+                .allSatisfy(text -> assertThat(text)
+                        .contains(
+                                "UNDECIDED",
+                                "no anomaly found",
+                                "Not excluded: G-nonadjacent, G-single, lost-update."));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                REGISTER + " | --consistency serializable | the consistency model serializable is for transactions",
+                REGISTER + " | --model causal --consistency serializable | the workload causal has its own rule",
+                REGISTER + " | --model monotonic --initial 3 | the workload monotonic has no initial value",
+                REGISTER + " | --model etcd | the model etcd needs requests with revisions",
+                REGISTER + " | --class-path . | --class-path applies only if",
+                REGISTER + " | --model dev.binnacle.checker.model.Mutex --initial 1 | the initial value 1 cannot apply",
+                REGISTER + "; 1 release 1 | --model causal | the workload causal has no function 'release'",
+                "0 add 1; 0 remove 1; 1 read #{} | --model set-full | the workload set-full has no function 'remove'",
+                "0 txn [[:remove :x 1] [:r :x nil]] | --threads 1 | no micro-operation 'remove' on registers",
+                "0 txn [[:w :x 1] [:r :x [1]]] | --model list-append | no micro-operation 'w' on lists",
+                "0 add 1; 1 contains 1 -> :yes | --threads 1 | 'contains 1' returns true or false",
+                "0 write 1; 1 read [:a nil] -> [:a 1] | --threads 1 | 'write 1' has no key",
+                "0 write 1; 1 read nil | --threads 1 | '1 read of nil was ignored, because nil matches"
+                        + " every value in Jepsen''s formats. With --count-nil-reads'"
+            })
+    void what_cannot_apply_is_an_error_that_names_it(String operations, String options, String message)
+            throws IOException {
+        Output output = check(operations, options);
+
+        assertThat(output.code).as(output.text).isEqualTo(CheckCommand.BAD_INPUT);
+        assertThat(output.text).contains(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--model register", "--initial 1", "--consistency serializable"})
+    void requests_of_etcd_take_no_other_model(String options) throws IOException {
+        String history = """
+                {"format":"binnacle-history","version":1,"model":"etcd"}
+                {"client":1,"call":1,"return":2,"outcome":"ok","f":"put","key":"a","value":"1","revision":2}
+                """;
+
+        assertThat(run(history, "").code).isZero();
+        assertThat(run(history, options).code).isEqualTo(CheckCommand.BAD_INPUT);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "0 write 1; 1 read nil | --count-nil-reads | 1",
+                "0 add 1; 1 read nil; 1 read #{1} | --model set | 1",
+                "0 enqueue 1; 1 dequeue 1 -> 1 | --model queue | 0",
+                "0 enqueue 1; 0 enqueue 2; 1 drain nil -> [1 2] | --threads 1 | 0",
+                "0 enqueue 1; 0 enqueue 2; 1 drain nil -> [2] | --model unordered-queue | 1",
+                "0 write [1 2]; 0 cas [[1 2] [3 4]]; 1 read [3 4] | --threads 1 | 0",
+                "0 add [:a 1]; 0 add [:b 2]; 0 read [:a nil] -> [:a #{1}]; 0 read [:b nil] -> [:b #{2}]"
+                        + " | --model set-full | 0",
+                "0 add [:a 1]; 0 add [:b 1]; 0 read [:a nil] -> [:a #{}]; 0 read [:b nil] -> [:b #{1}]"
+                        + " | --model set-full | 1"
+            })
+    void each_model_reads_values_by_its_own_rules(String operations, String options, int code) throws IOException {
+        Output output = check(operations, options);
+
+        assertThat(output.code).as(output.text).isEqualTo(code);
+    }
+
+    @Test
+    void a_java_program_cannot_name_what_its_specification_would_ignore() {
+        History history = new HistoryBuilder().build(HistorySource.of("empty", "program"));
+        CheckOptions options = CheckOptions.defaults();
+
+        assertThat(Checker.check(
+                                history,
+                                new Counter(),
+                                options.withModel("counter").withInitial(0))
+                        .isValid())
+                .isTrue();
+        assertThatThrownBy(() -> Checker.check(history, new Counter(), options.withModel("queue")))
+                .hasMessageContaining("the options name the model queue");
+        assertThatThrownBy(() -> Checker.check(history, new ListAppend(), options.withConsistency("serializable")))
+                .hasMessageContaining("the consistency model serializable");
+    }
+
+    @Test
+    void a_value_that_nobody_wrote_may_be_the_initial_one() throws IOException {
+        assertThat(check("1 read 0; 0 write 7", "").text)
+                .contains("name it with --initial", "from the state nil")
+                .doesNotContain("whatever the state");
+    }
+
+    @Test
+    void a_bank_that_lost_money_for_good_does_not_blame_the_read_before() throws IOException {
+        String operations = "0 read {1 100}; 0 read {1 90}; 0 read {1 90}";
+
+        assertThat(check(operations, "--model bank").text)
+                .contains("The total changes", "--initial")
+                .doesNotContain("instead of");
+        assertThat(check(operations, "--model bank --initial 100").text).contains("a total of 90 instead of 100");
+    }
+
+    @Test
+    void time_that_runs_out_in_the_last_step_of_the_search_is_no_failure_of_the_checker() throws IOException {
+        String additions = IntStream.rangeClosed(1, 16)
+                .mapToObj(client -> "{:process " + client + " :type :invoke :f :add :value " + (1 << client) + "}\n")
+                .collect(Collectors.joining());
+
+        Output output = run(
+                additions + "{:process 0 :type :invoke :f :read} {:process 0 :type :ok :f :read :value 1}",
+                "--time-limit 0s");
+
+        assertThat(output.text).contains("Undecided: out of time.");
+    }
+
+    @Test
+    void a_value_in_a_log_that_cannot_be_read_is_not_skipped() throws IOException {
+        String prefix = "INFO [2024-05-01 10:00:00,000] jepsen worker 0 - jepsen.util 0\t";
+
+        Output output = run(prefix + ":invoke\t:read\tnil\n" + prefix + ":ok\t:read\t[1 2\n", "");
+
+        assertThat(output.code).isEqualTo(CheckCommand.BAD_INPUT);
+        assertThat(output.text).contains("history:2:");
+    }
+}
