@@ -168,9 +168,8 @@ public final class MethodChoice {
 
     private static boolean observes(Specification<?> specification, Shape shape) {
         boolean isQueue = specification instanceof FifoQueue || specification instanceof UnorderedQueue;
-        return isQueue && shape.function().equals("drain")
-                ? shape.outcome() == Outcome.OK
-                : specification.observes(shape);
+        boolean isDrain = isQueue && shape.function().equals("drain");
+        return isDrain ? shape.outcome() == Outcome.OK : specification.observes(shape);
     }
 
     private static IllegalArgumentException nothingToJudge(History history, int returned, int ignored) {
