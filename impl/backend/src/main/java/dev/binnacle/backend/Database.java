@@ -34,6 +34,7 @@ class Database {
 
     private volatile StoredState state;
     private volatile long flushedIndex;
+    private volatile long usedBytesWithoutAppends; // those since the database was opened
     private boolean hasUnflushedCommits;
     private long unflushedRemovedBytes;
 
@@ -61,6 +62,7 @@ class Database {
             throw e;
         }
         flushedIndex = state.applied().index();
+        usedBytesWithoutAppends = state.usedBytes();
         housekeeping = startHousekeeping();
     }
 
@@ -75,6 +77,7 @@ class Database {
         flushedIndex = state.applied().index();
         lock = replaced.lock;
         replaced.lock = null;
+        usedBytesWithoutAppends = state.usedBytes();
         housekeeping = startHousekeeping();
     }
 
@@ -154,8 +157,9 @@ class Database {
         return new FileSnapshotReceiver(directory, config);
     }
 
-    Size size() {
-        return new Size(housekeeping.fileBytes(), state.usedBytes());
+    /** Counts the records that were appended through {@code last}, and all other writes once they are committed. */
+    Size size(EntryBoundary last) {
+        return new Size(housekeeping.fileBytes(), usedBytesWithoutAppends + last.appendedBytes());
     }
 
     /**
@@ -175,6 +179,7 @@ class Database {
                 reached = write instanceof EntryBoundary boundary ? boundary : reached;
             }
             state = commit.finish(reached.applied(), reached.lastRecord());
+            usedBytesWithoutAppends = state.usedBytes() - reached.appendedBytes();
             unflushedRemovedBytes += commit.removedBytes();
             hasUnflushedCommits = true;
             return reached;

@@ -17,8 +17,9 @@ public final class DatabaseDamagedException extends BackendException {
     /** @param what describes the damage */
     static DatabaseDamagedException of(Path database, String what, @Nullable Throwable cause) {
         return new DatabaseDamagedException(
-                "database " + database + " is damaged (" + what + "); check the disk, then let the member rejoin its"
-                        + " cluster without this data, or restore a backup",
+                "database " + database + " is damaged (" + what.replace("; ", ", ")
+                        + "); check the disk. A member gets its data again from a"
+                        + " majority of the others; without one, restore a backup",
                 cause);
     }
 

@@ -15,18 +15,26 @@ final class EntryBoundary extends BufferedWrite {
     private final Revision lastRecord;
     private final long writeCount;
     private final long sizeBytes;
+    private final long appendedBytes;
 
     /** The boundary that represents the contents of the opened database. */
     static EntryBoundary initial(StoredState state) {
-        return new EntryBoundary(0, state.applied(), state.lastRecord(), 0, 0);
+        return new EntryBoundary(0, state.applied(), state.lastRecord(), 0, 0, 0);
     }
 
-    EntryBoundary(long sequence, AppliedPosition applied, Revision lastRecord, long writeCount, long sizeBytes) {
+    EntryBoundary(
+            long sequence,
+            AppliedPosition applied,
+            Revision lastRecord,
+            long writeCount,
+            long sizeBytes,
+            long appendedBytes) {
         this.sequence = sequence;
         this.applied = applied;
         this.lastRecord = lastRecord;
         this.writeCount = writeCount;
         this.sizeBytes = sizeBytes;
+        this.appendedBytes = appendedBytes;
     }
 
     AppliedPosition applied() {
@@ -44,6 +52,11 @@ final class EntryBoundary extends BufferedWrite {
 
     long sizeBytes() {
         return sizeBytes;
+    }
+
+    /** The stored size of the appended records. */
+    long appendedBytes() {
+        return appendedBytes;
     }
 
     boolean isAfter(EntryBoundary other) {

@@ -163,17 +163,17 @@ public final class RocksBackend implements DurableBackend {
 
     @Override
     public void scan(long fromMain, long throughMain, RecordVisitor visitor) {
-        merge(Family.RECORDS, fromMain, throughMain, visitor, stored -> {
+        merge(Family.RECORDS, new Revision(fromMain, 0), throughMain, visitor, stored -> {
             Revision at = stored.revision();
             return visitor.visit(at.main(), at.sub(), RecordCodec.decode(at, stored.stored()));
         });
     }
 
     @Override
-    public void scanKeys(long fromMain, long throughMain, KeyVisitor visitor) {
+    public void scanKeys(long fromMain, int fromSub, long throughMain, KeyVisitor visitor) {
         RecordVisitor ofBuffered = (main, sub, record) ->
                 visitor.visit(main, sub, record.key(), record.createRevision(), record.version(), record.lease());
-        merge(Family.HEADS, fromMain, throughMain, ofBuffered, stored -> {
+        merge(Family.HEADS, new Revision(fromMain, fromSub), throughMain, ofBuffered, stored -> {
             byte[] head = stored.head();
             return visitor.visit(
                     stored.revision().main(),
@@ -190,16 +190,16 @@ public final class RocksBackend implements DurableBackend {
      */
     private void merge(
             Family family,
-            long fromMain,
+            Revision from,
             long throughMain,
             RecordVisitor ofBuffered,
             Predicate<RecordCursor> ofStored) {
-        Revision start = new Revision(Math.max(0, fromMain), 0);
+        Revision start = from.main() < 0 ? new Revision(0, 0) : from;
         if (throughMain < start.main()) {
             return;
         }
-        List<BufferedWrite.RecordWrite> buffered = writeBuffer.records(fromMain, throughMain);
         Revision end = new Revision(throughMain, Integer.MAX_VALUE);
+        List<BufferedWrite.RecordWrite> buffered = writeBuffer.records(start, end);
         int next = 0;
         try (RecordCursor stored = RangeCursor.records(database.files(), null, family, start, end)) {
             boolean hasStored = stored.next();
@@ -247,11 +247,9 @@ public final class RocksBackend implements DurableBackend {
         entries.forEach(visitor::visit);
     }
 
-    /** {@inheritDoc} The bytes in use include an estimate for the buffered writes. */
     @Override
     public Size size() {
-        Size stored = database.size();
-        return new Size(stored.fileBytes(), stored.usedBytes() + writeBuffer.sizeBytes());
+        return database.size(writeBuffer.lastBoundary());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.binnacle.backend;
 
 import dev.binnacle.backend.file.AppliedPosition;
+import dev.binnacle.backend.file.RecordCodec;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.StorageBackend.Table;
@@ -31,6 +32,7 @@ final class WriteBuffer {
     private boolean hasOnlyAppended = true; // in the current entry
     private long writeCount;
     private long sizeBytes;
+    private long appendedBytes;
 
     /** Written by the applying thread. */
     private volatile EntryBoundary lastBoundary;
@@ -53,6 +55,7 @@ final class WriteBuffer {
     void append(Revision revision, MvccKeyValue record) {
         lastRevision = Math.max(lastRevision, revision.main());
         lastRecord = revision;
+        appendedBytes += RecordCodec.sizeBytes(record);
         add(new BufferedWrite.RecordWrite(revision, record));
     }
 
@@ -95,8 +98,8 @@ final class WriteBuffer {
     }
 
     private EntryBoundary addBoundary(AppliedPosition applied, Revision lastCompleteRecord) {
-        EntryBoundary boundary =
-                new EntryBoundary(lastBoundary.sequence() + 1, applied, lastCompleteRecord, writeCount, sizeBytes);
+        EntryBoundary boundary = new EntryBoundary(
+                lastBoundary.sequence() + 1, applied, lastCompleteRecord, writeCount, sizeBytes, appendedBytes);
         lastWrite.next = boundary;
         lastWrite = boundary;
         lastBoundary = boundary;
@@ -162,13 +165,9 @@ final class WriteBuffer {
         return tableWrites(table).get(key);
     }
 
-    /** The buffered writes of records between the main revisions (inclusive), ascending. */
-    List<BufferedWrite.RecordWrite> records(long fromMain, long throughMain) {
-        Revision from = new Revision(fromMain, 0);
-        Revision through = new Revision(throughMain, Integer.MAX_VALUE);
-        return fromMain > throughMain
-                ? List.of()
-                : new ArrayList<>(records.subMap(from, true, through, true).values());
+    /** The buffered writes of the records from {@code start} on and before {@code end}, ascending. */
+    List<BufferedWrite.RecordWrite> records(Revision start, Revision end) {
+        return new ArrayList<>(records.subMap(start, end).values());
     }
 
     List<BufferedWrite.TableWrite> entries(Table table) {

@@ -51,11 +51,11 @@ import dev.binnacle.node.peer.PeerNetwork;
 import dev.binnacle.node.peer.PeerRequestHandler;
 import dev.binnacle.node.snapshot.LogCompactor;
 import dev.binnacle.node.snapshot.SnapshotWorker;
+import dev.binnacle.node.space.MemberGauges;
+import dev.binnacle.node.space.SpaceLimits;
 import dev.binnacle.node.storage.DataDirRecord;
-import dev.binnacle.node.storage.DiskSpaceLimit;
 import dev.binnacle.node.storage.MemberStorage;
 import dev.binnacle.node.storage.SlowApplyMonitor;
-import dev.binnacle.node.storage.StorageQuota;
 import dev.binnacle.node.storage.StoreAgent;
 import dev.binnacle.node.storage.WalAgent;
 import dev.binnacle.node.storage.WalMetrics;
@@ -71,7 +71,6 @@ import dev.binnacle.wal.log.RecoveredLog;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -203,7 +202,10 @@ final class Node {
     private StoreAgent createStoreAgent() {
         return new StoreAgent(
                 storage.backend(),
-                new StoreConfig(Integer.MAX_VALUE, memoryLimits.responseSizeBytesMax()),
+                new StoreConfig(
+                        Integer.MAX_VALUE,
+                        memoryLimits.responseSizeBytesMax(),
+                        CorruptionChecks.hashedSizeBytesMax(config.storage().corruptionChecks())),
                 pendingProposals,
                 storeSignal,
                 new SlowApplyMonitor(registry, config.timing().slowApplyMs()),
@@ -320,27 +322,14 @@ final class Node {
     }
 
     private StoreRequests createStoreRequests(RevisionCompactor compactor) {
-        StorageQuota quota = new StorageQuota(
+        SpaceLimits space = new SpaceLimits(
                 storage.identity().memberId(),
                 config.storage().quotaBytes(),
-                () -> store.backend().size(),
-                this::proposeAsRoot,
-                clock);
-        return new StoreRequests(
-                store,
-                compactor,
-                quota,
-                new DiskSpaceLimit(environment.files()::hasFreeSpace, this::isNeededForQuorum, clock));
-    }
-
-    private boolean isNeededForQuorum() {
-        Map<Long, PeerStats> connections = peers.stats();
-        List<Long> voters = consensusState.membership().voters();
-        long connectedCount = voters.stream()
-                .map(connections::get)
-                .filter(connection -> connection != null && connection.isConnected())
-                .count();
-        return connectedCount < voters.size() / 2 + 1;
+                memoryLimits.indexSizeBytesMax(),
+                new MemberGauges(store, environment.files(), peers, consensusState),
+                this::proposeAsRoot);
+        store.addObserver(space);
+        return new StoreRequests(store, compactor, space);
     }
 
     private FirstElection firstElection() {

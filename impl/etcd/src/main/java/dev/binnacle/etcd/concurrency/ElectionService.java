@@ -11,7 +11,7 @@ import dev.binnacle.etcd.api.ProclaimRequest;
 import dev.binnacle.etcd.api.ProclaimResponse;
 import dev.binnacle.etcd.api.ResignRequest;
 import dev.binnacle.etcd.api.ResignResponse;
-import dev.binnacle.etcd.kv.KvService;
+import dev.binnacle.etcd.kv.WriteAdmission;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.InvalidRequestException;
 import dev.binnacle.etcd.rpc.MethodFactory;
@@ -82,7 +82,7 @@ public final class ElectionService {
     private void proclaim(ProclaimRequest request, UnaryCall<ProclaimResponse> call) throws InvalidRequestException {
         byte[] key = leaderKey(request.hasLeader(), request.getLeader());
         byte[] value = request.getValue().toByteArray();
-        if (!context.member().hasRoomFor(KvService.putQuotaCost(key.length, value.length))) {
+        if (!context.member().hasRoomFor(WriteAdmission.putCost(key.length, value.length))) {
             throw new InvalidRequestException(EtcdErrors.NO_SPACE);
         }
         long leaseId = request.getLeader().getLease();

@@ -1,8 +1,8 @@
 package dev.binnacle.etcd.concurrency;
 
 import com.google.protobuf.ByteString;
-import dev.binnacle.etcd.kv.KvService;
 import dev.binnacle.etcd.kv.LeaseService;
+import dev.binnacle.etcd.kv.WriteAdmission;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.StreamingCall;
@@ -188,7 +188,7 @@ public final class KeyQueue {
                     .concat(ByteString.copyFromUtf8("/" + Long.toString(leaseId, 16)))
                     .toByteArray();
             byte[] value = request.value.toByteArray();
-            if (!member.hasRoomFor(KvService.putQuotaCost(key.length, value.length))) {
+            if (!member.hasRoomFor(WriteAdmission.putCost(key.length, value.length))) {
                 call.close(EtcdErrors.NO_SPACE);
                 return;
             }

@@ -12,7 +12,6 @@ import dev.binnacle.etcd.api.RangeResponse;
 import dev.binnacle.etcd.api.RequestOp;
 import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.etcd.api.TxnResponse;
-import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.InvalidRequestException;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.MethodFactory;
@@ -37,9 +36,6 @@ import java.util.function.Function;
 
 /** etcd's KV service: reads use views, writes are replicated. */
 public final class KvService {
-    /** What etcd adds to the size of key and value when it checks the quota. */
-    private static final long PUT_OVERHEAD_BYTES = 256;
-
     private final MemberApi member;
     private final RequestMapper requestMapper;
     private final ResponseMapper responseMapper;
@@ -96,7 +92,7 @@ public final class KvService {
     }
 
     private void put(PutRequest request, UnaryCall<PutResponse> call) throws InvalidRequestException {
-        requireQuota(quotaCost(request));
+        WriteAdmission.requireRoom(member, call, request);
         TxnOp.Put put = requestMapper.put(request);
         commandRunner.run(
                 call.withPrincipal(put),
@@ -118,7 +114,7 @@ public final class KvService {
 
     private void txn(TxnRequest request, UnaryCall<TxnResponse> call) throws InvalidRequestException {
         long startNs = System.nanoTime();
-        requireQuota(quotaCost(request));
+        WriteAdmission.requireRoom(member, call, request);
         TxnOp.Txn txn = requestMapper.txn(request);
         if (!txn.isReadOnly()) {
             commandRunner.run(
@@ -207,36 +203,5 @@ public final class KvService {
         call.send(CompactionResponse.newBuilder()
                 .setHeader(responseMapper.header(storeRevision))
                 .build());
-    }
-
-    /** As in etcd, the quota is checked before the request is validated. */
-    private void requireQuota(long costBytes) throws InvalidRequestException {
-        if (costBytes > 0 && !member.hasRoomFor(costBytes)) {
-            throw new InvalidRequestException(EtcdErrors.NO_SPACE);
-        }
-    }
-
-    private static long quotaCost(PutRequest put) {
-        return putQuotaCost(put.getKey().size(), put.getValue().size());
-    }
-
-    public static long putQuotaCost(int keyBytes, int valueBytes) {
-        return PUT_OVERHEAD_BYTES + keyBytes + valueBytes;
-    }
-
-    private static long quotaCost(TxnRequest txn) {
-        return Math.max(quotaCost(txn.getSuccessList()), quotaCost(txn.getFailureList()));
-    }
-
-    private static long quotaCost(List<RequestOp> branch) {
-        long costBytes = 0;
-        for (RequestOp op : branch) {
-            costBytes += switch (op.getRequestCase()) {
-                case REQUEST_PUT -> quotaCost(op.getRequestPut());
-                case REQUEST_TXN -> quotaCost(op.getRequestTxn());
-                case REQUEST_RANGE, REQUEST_DELETE_RANGE, REQUEST_NOT_SET -> 0;
-            };
-        }
-        return costBytes;
     }
 }

@@ -71,7 +71,7 @@ public final class MaintenanceService {
             case GET ->
                 member.linearizableView(call.<View>onResult(view -> sendAlarms(
                         view.revision(),
-                        view.alarms().stream()
+                        member.alarms().stream()
                                 .filter(alarm -> matches(request, alarm))
                                 .toList(),
                         call)));
@@ -132,7 +132,7 @@ public final class MaintenanceService {
         if (member.leaderId() == 0) {
             response.addErrors(EtcdErrors.NO_LEADER.getDescription());
         }
-        view.alarms().forEach(alarm -> response.addErrors(alarmText(alarm)));
+        member.alarms().forEach(alarm -> response.addErrors(alarmText(alarm)));
         response.addAllErrors(status.errors());
         call.send(response.build());
     }

@@ -58,7 +58,7 @@ final class HealthChecks {
      * @param isSerializable whether to check only what this member can do without a quorum
      */
     void runOverall(List<String> excluded, boolean isSerializable, Consumer<String> callback) {
-        for (Alarm alarm : member.view().alarms()) {
+        for (Alarm alarm : member.alarms()) {
             if (!excluded.contains(alarm.kind().name())) {
                 callback.accept("ALARM " + alarm.kind());
                 return;

@@ -120,7 +120,7 @@ public final class MemberMetrics {
                 .help("Alarms raised, for each member.")
                 .labelNames("server_id", "alarm_type")
                 .callback(gauge -> {
-                    for (Alarm alarm : member.view().alarms()) {
+                    for (Alarm alarm : member.alarms()) {
                         gauge.call(
                                 1,
                                 Long.toHexString(alarm.memberId()),

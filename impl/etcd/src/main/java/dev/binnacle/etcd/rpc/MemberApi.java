@@ -1,5 +1,6 @@
 package dev.binnacle.etcd.rpc;
 
+import dev.binnacle.store.Alarm;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.command.AuthCommand;
@@ -114,11 +115,23 @@ public interface MemberApi {
     /** Succeeds once the records up to {@code revision} are removed from the database (CompactionRequest.physical). */
     void awaitCompaction(long revision, ResponseCallback<Boolean> callback);
 
-    /**
-     * Whether the quota has room for a put of {@code costBytes}, computed as in etcd. If not, the member raises the
-     * NOSPACE alarm.
-     */
+    /** Whether quota, disk and heap have room for a write that adds {@code costBytes}. */
     boolean hasRoomFor(long costBytes);
+
+    /** The same for puts that replace values by ones that are not larger, which go on for longer. */
+    default boolean hasRoomToOverwrite(long costBytes) {
+        return hasRoomFor(costBytes);
+    }
+
+    /** Whether this member's disk is far from full. */
+    default boolean hasAmpleDiskSpace() {
+        return true;
+    }
+
+    /** The alarms of the newest view, and NOSPACE while this member has no room for writes. */
+    default List<Alarm> alarms() {
+        return view().alarms();
+    }
 
     /** Sets the listener, which receives the ID of each new leader or 0. Called once. */
     void onLeaderChange(Consumer<Long> listener);

@@ -196,6 +196,29 @@ class KvServiceTest {
         assertThat(errorOf(() -> server.kv().txn(txn))).isEqualTo("UNAVAILABLE: etcdserver: request timed out");
     }
 
+    @Test
+    void a_full_store_accepts_only_puts_that_do_not_grow_a_key() {
+        String noSpace = "RESOURCE_EXHAUSTED: etcdserver: mvcc: database space exceeded";
+        server.put("compact_rev_key", "999");
+        server.member.hasRoom = false;
+        server.member.hasRoomToOverwrite = true;
+
+        assertThat(server.kv().txn(puts("compact_rev_key", "1000")).getSucceeded())
+                .isTrue();
+        server.put("compact_rev_key", "1001");
+        assertThat(errorOf(() -> server.put("compact_rev_key", "x".repeat(1000))))
+                .isEqualTo(noSpace);
+        assertThat(errorOf(() -> server.put("new", ""))).isEqualTo(noSpace);
+        assertThat(errorOf(() -> server.kv().txn(puts("new", "")))).isEqualTo(noSpace);
+    }
+
+    private static TxnRequest puts(String key, String value) {
+        PutRequest.Builder put = PutRequest.newBuilder().setKey(utf8(key)).setValue(utf8(value));
+        return TxnRequest.newBuilder()
+                .addSuccess(RequestOp.newBuilder().setRequestPut(put))
+                .build();
+    }
+
     private static TxnRequest onlyReads(RangeRequest range) {
         return TxnRequest.newBuilder()
                 .addSuccess(RequestOp.newBuilder().setRequestRange(range))

@@ -8,9 +8,14 @@ import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.request.ResponseCallback;
+import dev.binnacle.store.storage.StorageBackend;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /**
  * Removes the records that a compaction made superfluous. It works in small slices with pauses between them, so that
@@ -18,6 +23,7 @@ import java.util.List;
  * {@code --compaction-sleep-interval}). While no writes arrive, it does not pause.
  */
 public final class RevisionCompactor implements StoreObserver {
+    private static final Logger LOG = LoggerFactory.getLogger(RevisionCompactor.class);
     private static final long NS_PER_MS = 1_000_000L;
 
     private final StoreAgent store;
@@ -75,10 +81,27 @@ public final class RevisionCompactor implements StoreObserver {
         if (isFinished) {
             metrics.recordEnd(store.clock().nowNs() - startNs);
             store.publishView(); // etcd's HashKV returns the hash of a finished compaction
+            logEnd(keySpace.finishedCompactRevision(), store.clock().nowNs() - startNs);
         }
         nextSliceNs = hasAppliedSinceSlice ? nowNs + pauseNs : nowNs;
         hasAppliedSinceSlice = false;
         completeWaiters(keySpace.finishedCompactRevision());
+    }
+
+    /** With the message and the fields of etcd, which dashboards and scripts look for. */
+    private void logEnd(long revision, long durationNs) {
+        StorageBackend.Size size = store.backend().size();
+        LoggingEventBuilder line = LOG.atInfo()
+                .addKeyValue("compact-revision", revision)
+                .addKeyValue("took", String.format(Locale.ROOT, "%.3fms", (double) durationNs / NS_PER_MS));
+        for (View.HashKv hash : store.view().compactionHashes()) {
+            if (hash.hashRevision() == revision) {
+                line = line.addKeyValue("hash", Integer.toUnsignedLong(hash.hash()));
+            }
+        }
+        line.addKeyValue("current-db-size-bytes", size.totalBytes())
+                .addKeyValue("current-db-size-in-use-bytes", size.usedBytes())
+                .log("finished scheduled compaction");
     }
 
     private void completeWaiters(long finishedRevision) {

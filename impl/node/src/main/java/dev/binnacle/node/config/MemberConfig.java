@@ -116,7 +116,7 @@ public record MemberConfig(
 
     /**
      * @param logCompaction when the log is compacted, and how much of it
-     * @param quotaBytes {@code --quota-backend-bytes}, or the default; negative for no limit
+     * @param quotaBytes {@code --quota-backend-bytes}; 0 or negative for none
      * @param compaction automatic compaction of the key space
      * @param backend how the database commits and compacts
      * @param corruptionChecks comparisons of the data with that of other members

@@ -25,7 +25,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Converts flag values to a {@link MemberConfig}, and rejects incompatible ones. */
 final class MemberConfigBuilder {
-    private static final long QUOTA_DEFAULT_BYTES = 2L << 30;
     private static final int ELECTION_MS_MAX = 50_000;
     private static final int ELECTION_PER_HEARTBEAT_MIN = 5;
     private static final long WATCH_PROGRESS_MS_MIN = 100;
@@ -95,7 +94,7 @@ final class MemberConfigBuilder {
         return new StorageSettings(
                 new LogCompactionSettings(
                         values.intOrDefault("snapshot-count"), values.intOrDefault("snapshot-catchup-entries")),
-                quota == 0 ? QUOTA_DEFAULT_BYTES : quota,
+                quota,
                 autoCompaction(),
                 backend,
                 corruptionChecks(),

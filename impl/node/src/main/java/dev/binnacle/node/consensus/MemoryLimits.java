@@ -51,6 +51,11 @@ public record MemoryLimits(
                 responseSizeBytesMax);
     }
 
+    /** The index of the keys and the leases may take nearly half of the heap, so that deleting all of them fits. */
+    public long indexSizeBytesMax() {
+        return Math.max(2 * UNIT_BYTES_MIN, 2 * responseSizeBytesMax - UNIT_BYTES_MIN);
+    }
+
     /** Entries between two compactions of the log. A start loads those after the last one. */
     public long compactionIntervalBytes() {
         return logSizeBytesMax / 4;

@@ -10,6 +10,7 @@ import dev.binnacle.node.storage.StoreObserver;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.command.Command;
+import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class CorruptionChecks implements StoreObserver, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CorruptionChecks.class);
     private static final long NS_PER_MS = 1_000_000L;
     private static final int WAITING_MAX = 16;
+    private static final long AWAITED_SIZE_BYTES_MAX = 128L << 20;
 
     private final MemberApi member;
     private final PeerNetwork peers;
@@ -88,17 +90,40 @@ public final class CorruptionChecks implements StoreObserver, AutoCloseable {
         };
     }
 
+    /** The size of the store up to which each compaction computes the hash that CompactHashCheck compares. */
+    public static long hashedSizeBytesMax(CorruptionCheckSettings settings) {
+        return settings.compactionIntervalMs() > 0 ? Long.MAX_VALUE : StoreConfig.SMALL_STORE_BYTES;
+    }
+
     /**
      * The check of the feature gate InitialCorruptCheck. Members that cannot respond are left out. Fails with a {@link
-     * StartException} if the data differs.
+     * StartException} if the data differs. A large store does not wait for the check, which then raises the alarm.
      */
     public CompletableFuture<Void> checkAtStart() {
         LOG.info("starting initial corruption check");
-        MemberHash own = MemberHash.of(member.view(), 0);
-        return hashesOfPeers(own.hashRevision()).thenAccept(hashes -> {
-            hashes.forEach((peerId, hash) -> requireSame(own, peerId, hash));
-            LOG.info("initial corruption checking passed; no corruption");
+        View view = member.view();
+        boolean isLarge = member.status().dbUsedBytes() > AWAITED_SIZE_BYTES_MAX;
+        CompletableFuture<Void> check = hashesOfPeers(view.revision()).thenAccept(hashes -> {
+            if (!hashes.isEmpty()) {
+                MemberHash own = MemberHash.of(view, 0);
+                if (isLarge && hashes.values().stream().anyMatch(own::contradicts)) {
+                    raiseAlarm(member.memberId(), own.hashRevision());
+                    return;
+                }
+                hashes.forEach((peerId, hash) -> requireSame(own, peerId, hash));
+            }
+            LOG.atInfo()
+                    .addKeyValue("number-of-peers-checked", hashes.size())
+                    .log("initial corruption checking passed; no corruption");
         });
+        if (!isLarge) {
+            return check;
+        }
+        var unused = check.exceptionally(failure -> {
+            LOG.warn("the initial corruption check could not finish: {}", failure.getMessage());
+            return null;
+        });
+        return CompletableFuture.completedFuture(null);
     }
 
     private void requireSame(MemberHash own, long peerId, MemberHash hash) {

@@ -8,6 +8,7 @@ import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.membership.ReconfigurationRules;
 import dev.binnacle.node.peer.LeaderApi;
 import dev.binnacle.node.storage.StoreObserver;
+import dev.binnacle.store.Alarm;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreResponse;
@@ -174,7 +175,22 @@ public final class LocalMember implements MemberApi, LeaderApi, StoreObserver {
 
     @Override
     public boolean hasRoomFor(long costBytes) {
-        return store.hasRoomFor(costBytes);
+        return store.space().hasRoomFor(costBytes);
+    }
+
+    @Override
+    public boolean hasRoomToOverwrite(long costBytes) {
+        return store.space().hasRoomToOverwrite(costBytes);
+    }
+
+    @Override
+    public boolean hasAmpleDiskSpace() {
+        return store.space().hasAmpleDiskSpace();
+    }
+
+    @Override
+    public List<Alarm> alarms() {
+        return store.space().alarms(store.view());
     }
 
     @Override

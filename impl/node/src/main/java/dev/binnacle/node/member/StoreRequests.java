@@ -3,9 +3,8 @@ package dev.binnacle.node.member;
 import dev.binnacle.etcd.rpc.MemberApi.DatabaseCopy;
 import dev.binnacle.etcd.rpc.MemberApi.WatchStreamHandle;
 import dev.binnacle.node.background.RevisionCompactor;
+import dev.binnacle.node.space.SpaceLimits;
 import dev.binnacle.node.storage.DatabaseHash;
-import dev.binnacle.node.storage.DiskSpaceLimit;
-import dev.binnacle.node.storage.StorageQuota;
 import dev.binnacle.node.storage.StoreAgent;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.request.MemberStatus;
@@ -23,18 +22,16 @@ public final class StoreRequests {
 
     private final StoreAgent store;
     private final RevisionCompactor compactor;
-    private final StorageQuota quota;
-    private final DiskSpaceLimit diskSpace;
+    private final SpaceLimits space;
 
-    public StoreRequests(StoreAgent store, RevisionCompactor compactor, StorageQuota quota, DiskSpaceLimit diskSpace) {
+    public StoreRequests(StoreAgent store, RevisionCompactor compactor, SpaceLimits space) {
         this.store = store;
         this.compactor = compactor;
-        this.quota = quota;
-        this.diskSpace = diskSpace;
+        this.space = space;
     }
 
-    boolean hasRoomFor(long costBytes) {
-        return diskSpace.hasRoomFor(costBytes) && quota.hasRoomFor(costBytes);
+    SpaceLimits space() {
+        return space;
     }
 
     View view() {
@@ -54,7 +51,7 @@ public final class StoreRequests {
                 appliedIndex,
                 size.totalBytes(),
                 size.usedBytes(),
-                Math.max(quota.quotaBytes(), 0),
+                space.quotaBytes(),
                 List.of()); // MaintenanceService adds alarms and a missing leader
     }
 

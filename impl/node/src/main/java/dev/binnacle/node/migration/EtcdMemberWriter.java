@@ -14,6 +14,7 @@ import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -65,6 +66,9 @@ final class EtcdMemberWriter {
             if (table != Table.CLUSTER) {
                 database.forEach(table.bucket(), entries::put);
             }
+            if (table == Table.MEMBERS) {
+                entries.replaceAll((key, json) -> withoutHealing(json));
+            }
             if (table == Table.META) {
                 String json = "{\"voters\":[%s],\"learners\":[%s]}".formatted(idsText(false), idsText(true));
                 entries.put(EtcdRecordCodec.text("confState"), EtcdRecordCodec.text(json));
@@ -75,6 +79,14 @@ final class EtcdMemberWriter {
             out.endBucket(table.bucket());
         }
         return out.finish();
+    }
+
+    /** In etcd, a member's id is also its id in Raft, however often it was healed. */
+    static byte[] withoutHealing(byte[] json) {
+        JsonObject member = EtcdMembers.json(ByteString.copyFrom(json));
+        member.remove("generation");
+        member.remove("isHealing");
+        return member.toString().getBytes(StandardCharsets.UTF_8);
     }
 
     private List<Long> ids(boolean ofLearners) {
@@ -137,7 +149,11 @@ final class EtcdMemberWriter {
         RollingCrc32c checksum = new RollingCrc32c();
         try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
             writeRecord(out, checksum, CHECKSUM_RECORD, ByteString.EMPTY);
-            writeRecord(out, checksum, EtcdWalReader.METADATA, message(state.memberId(), state.clusterId()));
+            writeRecord(
+                    out,
+                    checksum,
+                    EtcdWalReader.METADATA,
+                    message(state.identity().memberId(), state.identity().clusterId()));
             writeRecord(out, checksum, EtcdWalReader.SNAPSHOT, message(0L, 0L));
             long index = state.appliedIndex();
             writeRecord(out, checksum, EtcdWalReader.SNAPSHOT, message(index, state.appliedTerm(), configuration()));

@@ -4,6 +4,7 @@ import dev.binnacle.backend.DataFileReader;
 import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.node.config.DataDir;
 import dev.binnacle.store.ClusterMember;
+import dev.binnacle.wal.format.WalIdentity;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,8 +32,7 @@ public final class EtcdReturn {
      * @param termsOfEmptyEntries of the entries after the applied one
      */
     public record RaftState(
-            long clusterId,
-            long memberId,
+            WalIdentity identity,
             long term,
             long appliedIndex,
             long appliedTerm,

@@ -86,6 +86,8 @@ public final class PeerRequestHandler implements PeerHandler {
                         new ClusterMembers(member.clusterId(), member.view().members())));
             case PeerRpcCodec.REPLACE_DATA_DIR -> replaceDataDir(PeerRpcCodec.decodeLong(body), responder);
             case PeerRpcCodec.HASH_KV -> hashKv(PeerRpcCodec.decodeLong(body), responder);
+            case PeerRpcCodec.HAS_DISK_SPACE ->
+                responder.succeed(PeerRpcCodec.encodeLong(member.hasAmpleDiskSpace() ? 1 : 0));
             case PeerRpcCodec.PROPOSALS_REFUSED -> {
                 for (ByteBuffer sequences = ByteBuffer.wrap(body); sequences.hasRemaining(); ) {
                     consensus.offerRefusal(sequences.getLong());

@@ -35,6 +35,9 @@ public final class PeerRpcCodec {
     /** Member id (8) of a member that has lost its data → its new generation (4), then the reply to {@link #MEMBERS}. */
     public static final int REPLACE_DATA_DIR = 7;
 
+    /** Nothing → 1 if the disk of the member is far from full, else 0 (8). */
+    public static final int HAS_DISK_SPACE = 8;
+
     private PeerRpcCodec() {}
 
     /** The reply to {@link #REPLACE_DATA_DIR}. */

@@ -92,8 +92,8 @@ public final class DiskFiles implements MemberFiles {
     }
 
     @Override
-    public boolean hasFreeSpace() {
-        return DiskSpaceLimit.hasFreeSpace(dataDir.root()) && DiskSpaceLimit.hasFreeSpace(dataDir.wal());
+    public DiskSpace diskSpace() {
+        return DiskSpace.of(dataDir.root()).tighter(DiskSpace.of(dataDir.wal()));
     }
 
     @Override

@@ -21,8 +21,8 @@ public interface MemberFiles {
     /** Opens the database, or creates it. */
     DurableBackend openDatabase();
 
-    /** Whether log and database can grow by what a member accepts in a short time. Thread-safe. */
-    boolean hasFreeSpace();
+    /** Of the disk of the log or that of the database, whichever is fuller. Thread-safe. */
+    DiskSpace diskSpace();
 
     /** The bytes of the {@link DataDirRecord}; empty if there is none. */
     Optional<byte[]> readRecord() throws IOException;

@@ -108,9 +108,12 @@ public final class StoppedMember implements AutoCloseable {
             throw new StartException("this member does not know whether the last writes in its log are committed;"
                     + " start the cluster again, stop its clients, then stop the members and repeat this command");
         }
+        if (view().members().stream().anyMatch(ClusterMember::isHealing)) {
+            throw new StartException("a member is still getting its data back; start the cluster again, and repeat this"
+                    + " command when all members are ready");
+        }
         return new EtcdReturn.RaftState(
-                identity().clusterId(),
-                identity().memberId(),
+                identity(),
                 Math.max(storage.recovered().hardState().term(), keySpace.appliedTerm()),
                 keySpace.appliedIndex(),
                 keySpace.appliedTerm(),

@@ -179,6 +179,7 @@ public final class StoreAgent implements Agent {
         long startNs = System.nanoTime();
         ApplyResult result = keySpace.apply(entry.index(), entry.term(), command);
         slowApplyMonitor.recordCommand(command, result.response(), startNs);
+        unpublishedResponseBytes += result.copiedBytes();
         if (pendingProposals.isOwn(proposal)) {
             unpublished.add(new AppliedEntry(ProposalHeader.sequence(proposal), result));
             unpublishedResponseBytes += result.response().result().sizeBytes();

@@ -33,7 +33,7 @@ class ConfigLoaderTest {
         assertThat(config.urls().listenClient()).containsExactly(URI.create("http://localhost:2379"));
         assertThat(config.cluster().initialMembers())
                 .isEqualTo(Map.of("default", List.of(URI.create("http://localhost:2380"))));
-        assertThat(config.storage().quotaBytes()).isEqualTo(2L << 30);
+        assertThat(config.storage().quotaBytes()).isZero();
         assertThat(config.timing().requestTimeoutMs()).isEqualTo(7_000);
     }
 

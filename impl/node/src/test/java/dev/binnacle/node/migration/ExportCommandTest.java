@@ -134,6 +134,14 @@ class ExportCommandTest {
     }
 
     @Test
+    void etcd_does_not_get_the_fields_of_a_healed_member() {
+        String member = "{\"id\":18446744073709551615,\"name\":\"m1\"";
+        byte[] healed = (member + ",\"generation\":2,\"isHealing\":false}").getBytes(StandardCharsets.UTF_8);
+
+        assertThat(EtcdMemberWriter.withoutHealing(healed)).asString().isEqualTo(member + "}");
+    }
+
+    @Test
     void a_file_and_a_return_to_etcd_exclude_each_other() {
         assertThat(run("export", "back.db", "--to-etcd")).isNotZero();
         assertThat(output).contains("either FILE or --to-etcd");

@@ -3,6 +3,7 @@ package dev.binnacle.simulation.machine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.binnacle.backend.DurableBackend;
+import dev.binnacle.node.storage.DiskSpace;
 import dev.binnacle.node.storage.MemberFiles;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.wal.format.WalIdentity;
@@ -195,8 +196,9 @@ final class SimulatedDataDir {
         }
 
         @Override
-        public boolean hasFreeSpace() {
-            return !isFull;
+        public DiskSpace diskSpace() {
+            long sizeBytes = 1L << 40;
+            return new DiskSpace(sizeBytes, isFull ? 0 : sizeBytes);
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.binnacle.store.Invariant;
 import dev.binnacle.store.storage.StorageBackend;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.zip.CRC32C;
 
 /**
@@ -45,6 +46,7 @@ final class IndexLoader implements StorageBackend.KeyVisitor {
     }
 
     KeyTree<KeyHistory> buildTree() {
+        numbers.finish();
         List<byte[]> keys = numbers.keys();
         int[] order = KeySort.order(keys);
         return KeyTree.ofSorted(
@@ -61,8 +63,12 @@ final class IndexLoader implements StorageBackend.KeyVisitor {
     }
 
     void attachKeys(ReplicatedLeases leases) {
+        forEach((key, history) -> leases.move(key, 0, history.lease()));
+    }
+
+    void forEach(BiConsumer<byte[], KeyHistory> visitor) {
         for (int number = 0; number < histories.size(); number++) {
-            leases.move(numbers.keys().get(number), 0, histories.get(number).lease());
+            visitor.accept(numbers.keys().get(number), histories.get(number));
         }
     }
 }

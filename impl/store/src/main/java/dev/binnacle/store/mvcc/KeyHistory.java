@@ -2,6 +2,7 @@ package dev.binnacle.store.mvcc;
 
 import dev.binnacle.store.Invariant;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,21 +12,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Immutable for readers. Successive histories of a key share the array of older changes; it grows at its end, beyond
  * the part that earlier histories read. A history can therefore have only one successor.
  */
-final class KeyHistory implements KeyTree.Counted {
-    /**
-     * {@code older} starts with the create revision and version of its first change; those of later ones are derived.
-     */
-    private static final int BASE_WORDS = 2;
-
-    private static final int ENTRY_WORDS = 2;
-
+abstract sealed class KeyHistory implements KeyTree.Counted {
     private final long main;
     private final int sub;
-    private final int olderCount;
-    private final long createRevision;
-    private final long version;
-    private final long lease;
-    private final long @Nullable [] older;
 
     /** The part of a change that the index stores. A delete has create revision and version 0. */
     record Change(long main, int sub, long createRevision, long version) {
@@ -34,58 +23,91 @@ final class KeyHistory implements KeyTree.Counted {
         }
     }
 
-    private KeyHistory(Change newest, long lease, long @Nullable [] older, int olderCount) {
-        this.main = newest.main;
-        this.sub = newest.sub;
-        this.createRevision = newest.createRevision;
-        this.version = newest.version;
-        this.lease = lease;
-        this.older = older;
-        this.olderCount = olderCount;
+    private KeyHistory(long main, int sub) {
+        this.main = main;
+        this.sub = sub;
     }
 
     /** A history that starts with a key's first put, or with the oldest record that the backend still contains. */
     static KeyHistory startingWith(Change first, long lease) {
-        return new KeyHistory(first, lease, null, 0);
+        return new Listed(first, lease, null, 0);
     }
 
     /** Adds a put at (main, sub). */
-    KeyHistory put(long main, int sub, long lease) {
-        return append(new Change(main, sub, isDeleted() ? main : createRevision, version + 1), lease);
+    final KeyHistory put(long main, int sub, long lease) {
+        return listed().append(new Change(main, sub, isDeleted() ? main : createRevision(), version() + 1), lease);
     }
 
     /** Adds a delete at (main, sub). */
-    KeyHistory delete(long main, int sub) {
-        return append(new Change(main, sub, 0, 0), 0);
+    final KeyHistory delete(long main, int sub) {
+        return new Deleted(main, sub, listed());
     }
 
-    private KeyHistory append(Change next, long nextLease) {
-        int start = BASE_WORDS + ENTRY_WORDS * olderCount;
-        long[] words = older;
-        if (words == null) {
-            words = new long[start + ENTRY_WORDS];
-            words[0] = createRevision;
-            words[1] = version;
-        } else if (start == words.length) {
-            words = Arrays.copyOf(words, 2 * start);
-        }
-        Invariant.check(words[start] == 0, "a history has at most one successor", words[start], main);
-        words[start] = main;
-        words[start + 1] = ((long) sub << 1) | (isDeleted() ? 1 : 0);
-        return new KeyHistory(next, nextLease, words, olderCount + 1);
+    abstract int size();
+
+    /** For a change other than the newest, searches back to the creation of the key. */
+    abstract Change changeAt(int index);
+
+    abstract boolean isDeleteAt(int index);
+
+    abstract long mainOf(int index);
+
+    abstract int subOf(int index);
+
+    abstract long createRevision();
+
+    abstract long version();
+
+    /** Lease at the newest change, 0 for none. */
+    abstract long lease();
+
+    /**
+     * The memory that this history takes, with references of four bytes. The 32 bytes of a newest change that is a
+     * delete are left out: whoever limits the sum keeps room for them, so that a delete never fills the store.
+     */
+    abstract long heapBytes();
+
+    /** The same changes in the form that can be extended. */
+    abstract Listed listed();
+
+    /** The changes from {@code first} on, which is above 0. */
+    abstract KeyHistory from(int first);
+
+    final long main() {
+        return main;
     }
 
-    int size() {
-        return olderCount + 1;
+    final int sub() {
+        return sub;
+    }
+
+    final boolean isDeleted() {
+        return version() == 0;
+    }
+
+    @Override
+    public final boolean isCounted() {
+        return !isDeleted();
+    }
+
+    @Override
+    public final long unchangedSince() {
+        return isDeleted() ? main : Math.max(createRevision(), mainOf(0));
+    }
+
+    @Override
+    public final boolean wasCountedAt(long revision) {
+        int index = indexAt(revision);
+        return index >= 0 && !isDeleteAt(index);
     }
 
     /** Index of the newest change at or before {@code revision}, -1 if there is none. */
-    int indexAt(long revision) {
+    final int indexAt(long revision) {
         if (main <= revision) {
-            return olderCount;
+            return size() - 1;
         }
         int low = 0;
-        int high = olderCount - 1;
+        int high = size() - 2;
         while (low <= high) {
             int middle = (low + high) >>> 1;
             if (mainOf(middle) <= revision) {
@@ -97,62 +119,7 @@ final class KeyHistory implements KeyTree.Counted {
         return high;
     }
 
-    /** For a change other than the newest, searches back to the creation of the key. */
-    Change changeAt(int index) {
-        if (index == olderCount) {
-            return new Change(main, sub, createRevision, version);
-        }
-        if (isDeleteAt(index)) {
-            return new Change(mainOf(index), subOf(index), 0, 0);
-        }
-        int first = index;
-        while (first > 0 && !isDeleteAt(first - 1)) {
-            first--;
-        }
-        long[] words = words();
-        // Only the oldest generation can have lost its first changes to a compaction; words[0] and words[1] replace
-        // them.
-        boolean isOldest = first == 0;
-        long created = isOldest ? words[0] : mainOf(first);
-        long firstVersion = isOldest ? words[1] : 1;
-        return new Change(mainOf(index), subOf(index), created, firstVersion + index - first);
-    }
-
-    boolean isDeleteAt(int index) {
-        return index == olderCount ? isDeleted() : (words()[BASE_WORDS + ENTRY_WORDS * index + 1] & 1) == 1;
-    }
-
-    boolean isDeleted() {
-        return version == 0;
-    }
-
-    @Override
-    public boolean isCounted() {
-        return !isDeleted();
-    }
-
-    long main() {
-        return main;
-    }
-
-    int sub() {
-        return sub;
-    }
-
-    long createRevision() {
-        return createRevision;
-    }
-
-    long version() {
-        return version;
-    }
-
-    /** Lease at the newest change, 0 for none. */
-    long lease() {
-        return lease;
-    }
-
-    boolean contains(long wantedMain, int wantedSub) {
+    final boolean contains(long wantedMain, int wantedSub) {
         for (int index = indexAt(wantedMain); index >= 0 && mainOf(index) == wantedMain; index--) {
             if (subOf(index) == wantedSub) {
                 return true;
@@ -168,8 +135,7 @@ final class KeyHistory implements KeyTree.Counted {
      *
      * @return this if nothing is removed, null if nothing remains
      */
-    @Nullable
-    KeyHistory compacted(long revision) {
+    final @Nullable KeyHistory compacted(long revision) {
         int first = indexAt(revision);
         if (first < 0) {
             return this;
@@ -180,34 +146,201 @@ final class KeyHistory implements KeyTree.Counted {
         if (first == 0) {
             return this;
         }
-        if (first > olderCount) {
-            return null;
-        }
-        Change newest = changeAt(olderCount);
-        if (first == olderCount) {
-            return new KeyHistory(newest, lease, null, 0);
-        }
-        Change base = changeAt(first);
-        long[] kept = new long[BASE_WORDS + ENTRY_WORDS * (olderCount - first)];
-        kept[0] = base.createRevision;
-        kept[1] = base.version;
-        System.arraycopy(words(), BASE_WORDS + ENTRY_WORDS * first, kept, BASE_WORDS, kept.length - BASE_WORDS);
-        return new KeyHistory(newest, lease, kept, olderCount - first);
+        return first == size() ? null : from(first);
     }
 
-    private long mainOf(int index) {
-        return index == olderCount ? main : words()[BASE_WORDS + ENTRY_WORDS * index];
-    }
+    /** The usual form: the older changes are in an array. */
+    static final class Listed extends KeyHistory {
+        /** The array starts with the create revision and version of its first change; later ones are derived. */
+        private static final int BASE_WORDS = 2;
 
-    private int subOf(int index) {
-        return index == olderCount ? sub : (int) (words()[BASE_WORDS + ENTRY_WORDS * index + 1] >>> 1);
-    }
+        private static final int ENTRY_WORDS = 2;
+        private static final int OBJECT_BYTES = 56;
+        private static final int ARRAY_HEADER_BYTES = 16;
+        private static final int ENTRY_OF_LEASE_BYTES = 16;
 
-    private long[] words() {
-        long[] words = older;
-        if (words == null) {
-            throw new AssertionError("a history with older changes has an array for them");
+        private final int olderCount;
+        private final long createRevision;
+        private final long version;
+        private final long lease;
+        private final long @Nullable [] older;
+
+        private Listed(Change newest, long lease, long @Nullable [] older, int olderCount) {
+            super(newest.main, newest.sub);
+            this.createRevision = newest.createRevision;
+            this.version = newest.version;
+            this.lease = lease;
+            this.older = older;
+            this.olderCount = olderCount;
         }
-        return words;
+
+        private Listed append(Change next, long nextLease) {
+            int start = BASE_WORDS + ENTRY_WORDS * olderCount;
+            long[] words = older;
+            if (words == null) {
+                words = new long[start + ENTRY_WORDS];
+                words[0] = createRevision;
+                words[1] = version;
+            } else if (start == words.length) {
+                words = Arrays.copyOf(words, 2 * start);
+            }
+            Invariant.check(words[start] == 0, "a history has at most one successor", words[start], main());
+            words[start] = main();
+            words[start + 1] = ((long) sub() << 1) | (isDeleted() ? 1 : 0);
+            return new Listed(next, nextLease, words, olderCount + 1);
+        }
+
+        @Override
+        int size() {
+            return olderCount + 1;
+        }
+
+        @Override
+        Change changeAt(int index) {
+            if (index == olderCount) {
+                return new Change(main(), sub(), createRevision, version);
+            }
+            if (isDeleteAt(index)) {
+                return new Change(mainOf(index), subOf(index), 0, 0);
+            }
+            int first = index;
+            while (first > 0 && !isDeleteAt(first - 1)) {
+                first--;
+            }
+            // Only the oldest generation can have lost its first changes to a compaction.
+            boolean isOldest = first == 0;
+            long created = isOldest ? words()[0] : mainOf(first);
+            long firstVersion = isOldest ? words()[1] : 1;
+            return new Change(mainOf(index), subOf(index), created, firstVersion + index - first);
+        }
+
+        @Override
+        boolean isDeleteAt(int index) {
+            return index == olderCount ? isDeleted() : (words()[BASE_WORDS + ENTRY_WORDS * index + 1] & 1) == 1;
+        }
+
+        @Override
+        long mainOf(int index) {
+            return index == olderCount ? main() : words()[BASE_WORDS + ENTRY_WORDS * index];
+        }
+
+        @Override
+        int subOf(int index) {
+            return index == olderCount ? sub() : (int) (words()[BASE_WORDS + ENTRY_WORDS * index + 1] >>> 1);
+        }
+
+        private long[] words() {
+            return Objects.requireNonNull(older, "a history with older changes has an array for them");
+        }
+
+        @Override
+        long createRevision() {
+            return createRevision;
+        }
+
+        @Override
+        long version() {
+            return version;
+        }
+
+        @Override
+        long lease() {
+            return lease;
+        }
+
+        @Override
+        long heapBytes() {
+            long arrayBytes = older == null ? 0 : ARRAY_HEADER_BYTES + (long) Long.BYTES * older.length;
+            return OBJECT_BYTES + arrayBytes + (lease == 0 ? 0 : ENTRY_OF_LEASE_BYTES);
+        }
+
+        @Override
+        Listed listed() {
+            return this;
+        }
+
+        @Override
+        Listed from(int first) {
+            Change newest = changeAt(olderCount);
+            if (first == olderCount) {
+                return new Listed(newest, lease, null, 0);
+            }
+            Change base = changeAt(first);
+            long[] kept = new long[BASE_WORDS + ENTRY_WORDS * (olderCount - first)];
+            kept[0] = base.createRevision;
+            kept[1] = base.version;
+            System.arraycopy(words(), BASE_WORDS + ENTRY_WORDS * first, kept, BASE_WORDS, kept.length - BASE_WORDS);
+            return new Listed(newest, lease, kept, olderCount - first);
+        }
+    }
+
+    /**
+     * A delete after the history that earlier views still read. It shares that object, so that deleting all keys at
+     * once needs only a quarter more memory than the keys take.
+     */
+    private static final class Deleted extends KeyHistory {
+        private final Listed before;
+
+        Deleted(long main, int sub, Listed before) {
+            super(main, sub);
+            this.before = before;
+        }
+
+        @Override
+        int size() {
+            return before.size() + 1;
+        }
+
+        @Override
+        Change changeAt(int index) {
+            return index == before.size() ? new Change(main(), sub(), 0, 0) : before.changeAt(index);
+        }
+
+        @Override
+        boolean isDeleteAt(int index) {
+            return index == before.size() || before.isDeleteAt(index);
+        }
+
+        @Override
+        long mainOf(int index) {
+            return index == before.size() ? main() : before.mainOf(index);
+        }
+
+        @Override
+        int subOf(int index) {
+            return index == before.size() ? sub() : before.subOf(index);
+        }
+
+        @Override
+        long createRevision() {
+            return 0;
+        }
+
+        @Override
+        long version() {
+            return 0;
+        }
+
+        @Override
+        long lease() {
+            return 0;
+        }
+
+        @Override
+        long heapBytes() {
+            return before.heapBytes();
+        }
+
+        @Override
+        Listed listed() {
+            return before.append(changeAt(before.size()), 0);
+        }
+
+        @Override
+        KeyHistory from(int first) {
+            return first == before.size()
+                    ? startingWith(changeAt(first), 0)
+                    : new Deleted(main(), sub(), before.from(first));
+        }
     }
 }

@@ -30,6 +30,11 @@ final class KeyNumbers {
         return keys;
     }
 
+    /** Frees the hash table. Afterwards only {@link #keys} may be called. */
+    void finish() {
+        slots = new long[0];
+    }
+
     /** A new key gets the next number. */
     int numberOf(byte[] key) {
         int hash = hashFunction.applyAsInt(key) * SPREAD;

@@ -68,15 +68,12 @@ record KeyReader(KeyTree<KeyHistory> tree, StorageBackend backend, long revision
             return new Result.Range(List.of(), false, count(query.keys(), at));
         }
         long limit = query.limit() > 0 ? query.limit() : Long.MAX_VALUE;
-        boolean canStopAtLimit =
-                query.sort().equals(Sort.BY_KEY) && query.bounds().equals(RevisionBounds.NONE);
         // One key above the limit shows whether there are more.
-        long countMax = canStopAtLimit ? Math.min(limit, budget.excessiveKeyCount()) + 1 : Long.MAX_VALUE;
-        List<LiveKey> found = findLiveKeys(query.keys(), at, countMax);
-        long count = found.size() < countMax ? found.size() : count(query.keys(), at);
-        if (!canStopAtLimit) {
-            found.removeIf(key -> !isWithin(query.bounds(), key.change));
-        }
+        boolean needsAllValues = query.sort().target() == Sort.Target.VALUE;
+        long countMax = Math.min(needsAllValues ? Long.MAX_VALUE : limit, budget.excessiveKeyCount()) + 1;
+        List<LiveKey> found = findLiveKeys(query, at, countMax);
+        boolean hasAll = found.size() < countMax && query.bounds().equals(RevisionBounds.NONE);
+        long count = hasAll ? found.size() : count(query.keys(), at);
         boolean hasMore = found.size() > limit;
         return new Result.Range(project(query, found, at, limit, budget), hasMore, count);
     }
@@ -134,9 +131,6 @@ record KeyReader(KeyTree<KeyHistory> tree, StorageBackend backend, long revision
             List<MvccKeyValue> first = all.subList(0, (int) Math.min(limit, all.size()));
             return isKeysOnly ? first.stream().map(KeyReader::withoutValue).toList() : List.copyOf(first);
         }
-        if (!query.sort().equals(Sort.BY_KEY)) {
-            found.sort(withDirection(comparator(query.sort().target()), query.sort()));
-        }
         return readAll(found.subList(0, (int) Math.min(limit, found.size())), isKeysOnly, at, budget);
     }
 
@@ -185,31 +179,41 @@ record KeyReader(KeyTree<KeyHistory> tree, StorageBackend backend, long revision
         return (min == 0 || value >= min) && (max == 0 || value <= max);
     }
 
-    /** At most {@code countMax} existing keys of a range, ascending. */
-    private List<LiveKey> findLiveKeys(KeyRange range, long at, long countMax) {
+    /** The first {@code countMax} keys that the query selects, in its order; by key if that is the order of values. */
+    private List<LiveKey> findLiveKeys(RangeQuery query, long at, long countMax) {
+        boolean isInKeyOrder = query.sort().equals(Sort.BY_KEY) || query.sort().target() == Sort.Target.VALUE;
         List<LiveKey> found = new ArrayList<>();
-        visit(range, (key, history) -> {
+        visit(query.keys(), (key, history) -> {
             int index = history.indexAt(at);
             if (index >= 0 && !history.isDeleteAt(index)) {
-                found.add(new LiveKey(key, history.changeAt(index)));
+                KeyHistory.Change change = history.changeAt(index);
+                if (isWithin(query.bounds(), change)) {
+                    found.add(new LiveKey(key, change));
+                }
             }
-            return found.size() < countMax;
+            if (!isInKeyOrder && found.size() / 2 >= countMax) {
+                keepFirst(found, query.sort(), countMax);
+            }
+            return !isInKeyOrder || found.size() < countMax;
         });
+        if (!isInKeyOrder) {
+            keepFirst(found, query.sort(), countMax);
+        }
         return found;
     }
 
+    /** The sort is stable, so equal keys stay in key order, however often it is repeated. */
+    private static void keepFirst(List<LiveKey> found, Sort sort, long countMax) {
+        found.sort(withDirection(comparator(sort.target()), sort));
+        found.subList((int) Math.min(countMax, found.size()), found.size()).clear();
+    }
+
     private long count(KeyRange range, long at) {
-        if (at == revision && !range.isSingleKey()) {
-            int end = range.isOpenEnded() ? tree.countedSize() : tree.countedBefore(range.end());
-            return Math.max(0, end - tree.countedBefore(range.key()));
+        if (range.isSingleKey()) {
+            KeyHistory history = tree.get(range.key());
+            return history != null && history.wasCountedAt(at) ? 1 : 0;
         }
-        long[] count = {0};
-        visit(range, (key, history) -> {
-            int index = history.indexAt(at);
-            count[0] += index >= 0 && !history.isDeleteAt(index) ? 1 : 0;
-            return true;
-        });
-        return count[0];
+        return tree.count(range.key(), range.isOpenEnded() ? null : range.end(), at);
     }
 
     private void visit(KeyRange range, KeyVisitor visitor) {

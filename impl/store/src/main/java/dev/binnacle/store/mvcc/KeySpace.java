@@ -38,6 +38,7 @@ public final class KeySpace {
     private final Alarms alarms;
     private final AuthStore auth;
     private final long responseSizeBytesMax;
+    private final long hashedSizeBytesMax;
     private List<View.HashKv> compactionHashes = List.of();
     private long appliedIndex;
     private long appliedTerm;
@@ -52,6 +53,7 @@ public final class KeySpace {
         this.membership = new ClusterMembership(backend, config.learnersMax());
         this.alarms = new Alarms(backend);
         this.responseSizeBytesMax = config.responseSizeBytesMax();
+        this.hashedSizeBytesMax = config.hashedSizeBytesMax();
         this.auth = new AuthStore(backend);
         this.appliedIndex = backend.appliedIndex();
         this.appliedTerm = backend.appliedTerm();
@@ -131,7 +133,7 @@ public final class KeySpace {
     }
 
     /**
-     * Removes compacted records from the backend: visits about {@code recordsMax} records in revision order. Has no
+     * Removes compacted records from the backend: visits up to {@code recordsMax} records in revision order. Has no
      * effect if no compaction is in progress.
      *
      * @return whether the compaction is still in progress
@@ -150,6 +152,11 @@ public final class KeySpace {
         // Marks the last entry again, so that the removals become durable without another log entry.
         backend.markApplied(appliedIndex, appliedTerm);
         return compaction != null;
+    }
+
+    /** The memory that the index of the keys and the leases take, approximately. */
+    public long heapBytes() {
+        return state.heapBytes();
     }
 
     /** Records that compactions have removed since this object was created. */
@@ -184,9 +191,10 @@ public final class KeySpace {
         }
         // Only the newest requested compaction is kept: it includes the earlier ones.
         if (compaction == null) {
-            compaction = new RevisionCompaction(state, revision, state.compactRevision, true);
+            boolean isHashed = backend.size().usedBytes() <= hashedSizeBytesMax;
+            compaction = new RevisionCompaction(state, revision, state.compactRevision, isHashed);
         } else {
-            nextCompaction = new RevisionCompaction(state, revision, state.compactRevision, false);
+            nextCompaction = new RevisionCompaction(state, revision, compaction.revision(), false);
         }
         state.compactRevision = revision;
         backend.put(Table.META, KeyReader.SCHEDULED_COMPACT, EtcdRecordCodec.revisionKey(revision, 0, false));

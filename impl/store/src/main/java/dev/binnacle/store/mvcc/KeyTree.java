@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * writes between two copies therefore copies each modified node once.
  *
  * <p>Every node stores the number of {@link Counted} values below it, so that the number of existing keys in a range is
- * computed with two searches.
+ * computed with two searches. It also stores when that number last changed, so that a count at an earlier revision
+ * looks only into the nodes where keys were created or deleted since.
  *
  * <p>One thread writes. A copy that is not written to is thread-safe.
  */
@@ -24,9 +25,18 @@ final class KeyTree<V extends KeyTree.Counted> {
      */
     private static final int WIDTH_MERGE = WIDTH_MAX / 4;
 
-    /** A value that {@link #countedBefore} includes if {@code isCounted}. */
+    /** A value that {@link #count} includes if {@code isCounted}. */
     interface Counted {
         boolean isCounted();
+
+        /** A revision from which on {@link #wasCountedAt} equals {@link #isCounted}. */
+        default long unchangedSince() {
+            return 0;
+        }
+
+        default boolean wasCountedAt(long revision) {
+            return isCounted();
+        }
     }
 
     /** Receives each entry; returns whether to continue. */
@@ -69,7 +79,7 @@ final class KeyTree<V extends KeyTree.Counted> {
             node.count = Math.min(WIDTH_MAX, keys.length - first);
             System.arraycopy(keys, first, node.keys, 0, node.count);
             System.arraycopy(contents, first, node.slots, 0, node.count);
-            node.counted = countedBelow(node);
+            summarize(node);
             level.add(node);
         }
         return level;
@@ -100,20 +110,32 @@ final class KeyTree<V extends KeyTree.Counted> {
         return slot < 0 ? null : valueAt(node, slot);
     }
 
-    /** Number of counted values whose keys are below {@code key}. */
-    int countedBefore(byte[] key) {
-        int counted = 0;
-        Node node = root;
-        while (!node.isLeaf) {
-            int index = node.childIndex(key);
-            for (int before = 0; before < index; before++) {
-                counted += node.child(before).counted;
-            }
-            node = node.child(index);
+    /**
+     * Number of values that were counted at {@code revision}, with keys from {@code from} on and below {@code end}.
+     *
+     * @param end null for no bound
+     */
+    int count(byte[] from, byte @Nullable [] end, long revision) {
+        return count(root, from, end, revision);
+    }
+
+    /** A bound is null if all keys of the node are within it. */
+    private int count(Node node, byte @Nullable [] from, byte @Nullable [] end, long revision) {
+        if (from == null && end == null && node.unchangedSince <= revision) {
+            return node.counted;
         }
-        int slot = node.find(key);
-        for (int before = 0; before < (slot < 0 ? ~slot : slot); before++) {
-            counted += weight(valueAt(node, before));
+        int counted = 0;
+        if (node.isLeaf) {
+            int endSlot = end == null ? node.count : node.firstSlotFrom(end);
+            for (int slot = from == null ? 0 : node.firstSlotFrom(from); slot < endSlot; slot++) {
+                counted += valueAt(node, slot).wasCountedAt(revision) ? 1 : 0;
+            }
+            return counted;
+        }
+        int first = from == null ? 0 : node.childIndex(from);
+        int last = end == null ? node.count - 1 : node.childIndex(end);
+        for (int index = first; index <= last; index++) {
+            counted += count(node.child(index), index == first ? from : null, index == last ? end : null, revision);
         }
         return counted;
     }
@@ -129,7 +151,7 @@ final class KeyTree<V extends KeyTree.Counted> {
         if (root.count > WIDTH_MAX) {
             Node grown = new Node(edit, false, WIDTH_MAX + 1);
             grown.insert(0, root.keys[0], root);
-            grown.counted = root.counted;
+            summarize(grown);
             split(grown, 0, key);
             root = grown;
         }
@@ -152,8 +174,7 @@ final class KeyTree<V extends KeyTree.Counted> {
 
     private boolean visitFrom(Node node, byte @Nullable [] from, Visitor<V> visitor) {
         if (node.isLeaf) {
-            int found = from == null ? 0 : node.find(from);
-            for (int slot = found < 0 ? ~found : found; slot < node.count; slot++) {
+            for (int slot = from == null ? 0 : node.firstSlotFrom(from); slot < node.count; slot++) {
                 if (!visitor.visit(node.keys[slot], valueAt(node, slot))) {
                     return false;
                 }
@@ -189,6 +210,7 @@ final class KeyTree<V extends KeyTree.Counted> {
             }
         }
         node.counted += change;
+        node.unchangedSince = Math.max(node.unchangedSince, value.unchangedSince());
         return change;
     }
 
@@ -227,8 +249,8 @@ final class KeyTree<V extends KeyTree.Counted> {
         Arrays.fill(left.keys, at, left.count, null);
         Arrays.fill(left.slots, at, left.count, null);
         left.count = at;
-        right.counted = countedBelow(right);
-        left.counted -= right.counted;
+        summarize(left);
+        summarize(right);
         parent.insert(index + 1, right.keys[0], right);
     }
 
@@ -251,6 +273,7 @@ final class KeyTree<V extends KeyTree.Counted> {
         }
         left.count += right.count;
         left.counted += right.counted;
+        left.unchangedSince = Math.max(left.unchangedSince, right.unchangedSince);
         parent.removeAt(leftIndex + 1);
     }
 
@@ -264,12 +287,14 @@ final class KeyTree<V extends KeyTree.Counted> {
         return node.edit == edit ? node : new Node(edit, node);
     }
 
-    private int countedBelow(Node node) {
-        int counted = 0;
+    private void summarize(Node node) {
+        node.counted = 0;
+        node.unchangedSince = 0;
         for (int index = 0; index < node.count; index++) {
-            counted += node.isLeaf ? weight(valueAt(node, index)) : node.child(index).counted;
+            long since = node.isLeaf ? valueAt(node, index).unchangedSince() : node.child(index).unchangedSince;
+            node.counted += node.isLeaf ? weight(valueAt(node, index)) : node.child(index).counted;
+            node.unchangedSince = Math.max(node.unchangedSince, since);
         }
-        return counted;
     }
 
     private static int weight(Counted value) {
@@ -290,6 +315,7 @@ final class KeyTree<V extends KeyTree.Counted> {
         final boolean isLeaf;
         int count;
         int counted;
+        long unchangedSince; // at least that of every value below
         byte[][] keys;
         Object[] slots;
 
@@ -307,6 +333,7 @@ final class KeyTree<V extends KeyTree.Counted> {
             this.isLeaf = original.isLeaf;
             this.count = original.count;
             this.counted = original.counted;
+            this.unchangedSince = original.unchangedSince;
             this.keys = Arrays.copyOf(original.keys, capacity);
             this.slots = Arrays.copyOf(original.slots, capacity);
         }
@@ -347,6 +374,11 @@ final class KeyTree<V extends KeyTree.Counted> {
                 }
             }
             return ~low;
+        }
+
+        int firstSlotFrom(byte[] key) {
+            int slot = find(key);
+            return slot < 0 ? ~slot : slot;
         }
 
         void insert(int slot, byte[] key, Object content) {

@@ -8,6 +8,7 @@ import dev.binnacle.store.storage.StorageBackend;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * from the records at each start.
  */
 final class ReplicatedLeases {
+    /** Its objects here, and its deadline on the leader. */
+    private static final int LEASE_HEAP_BYTES = 450;
+
     private final StorageBackend backend;
     private final KeyTree<Lease> leases;
 
@@ -57,12 +61,21 @@ final class ReplicatedLeases {
         return new ReplicatedLeases(backend, leases.copy());
     }
 
+    long heapBytes() {
+        return (long) LEASE_HEAP_BYTES * leases.countedSize();
+    }
+
     boolean exists(long leaseId) {
         return find(leaseId) != null;
     }
 
     void grant(long leaseId, long ttlSeconds) {
         store(new Lease(leaseId, ttlSeconds, 0, new KeyTree<>()));
+    }
+
+    /** Detaches all keys at once, which is quicker than moving each. */
+    void forgetKeys(long leaseId) {
+        replaceKeys(Objects.requireNonNull(find(leaseId)), new KeyTree<>());
     }
 
     /** Removes a lease. The caller deletes its keys. */
@@ -90,7 +103,7 @@ final class ReplicatedLeases {
             return;
         }
         Lease from = find(fromLeaseId);
-        if (from != null) {
+        if (from != null && !from.keys.isEmpty()) {
             KeyTree<KeyMarker> remaining = from.keys.copy();
             remaining.remove(key);
             replaceKeys(from, remaining);

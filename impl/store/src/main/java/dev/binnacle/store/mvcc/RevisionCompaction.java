@@ -1,36 +1,45 @@
 package dev.binnacle.store.mvcc;
 
-import dev.binnacle.store.Invariant;
+import dev.binnacle.store.MvccKeyValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes the records that a compaction supersedes: visits all records through its revision in order, in several steps.
- * The first visit to a key removes its superseded changes from the index; records that the index no longer contains are
- * then removed from the backend. After a crash, the compaction starts again from the first record.
+ * Removes the records that a compaction supersedes, in several steps. Only a key that has changed since the previous
+ * compaction has any, so it visits the records from there through its own revision, without their values.
+ *
+ * <p>The first visit to a key removes its superseded changes from the index, and the one record that the previous
+ * compaction has kept. A visited record is removed if the index no longer contains it. So the records of a key go oldest
+ * first, and after a crash the compaction can start again.
  */
 final class RevisionCompaction {
     private final KeySpaceState state;
     private final long revision;
     private final long compactRevision;
     private final @Nullable KeyHash hash;
-    private long nextMain;
+    private final long firstMain;
+    private RecordPosition next;
     private long removedCount;
 
+    private record RecordPosition(long main, int sub) {}
+
+    private record VisitedRecord(RecordPosition position, byte[] key) {}
+
     /**
-     * @param compactRevision the compact revision before this compaction
-     * @param isHashed whether to compute etcd's compaction hash; false if an earlier attempt has already removed
-     *     records
+     * @param finishedRevision of the last compaction that is finished when this one starts
+     * @param isHashed whether to compute etcd's compaction hash, for which it reads all records with their values; false
+     *     if an earlier attempt has already removed records
      */
-    RevisionCompaction(KeySpaceState state, long revision, long compactRevision, boolean isHashed) {
+    RevisionCompaction(KeySpaceState state, long revision, long finishedRevision, boolean isHashed) {
         this.state = state;
         this.revision = revision;
-        this.compactRevision = compactRevision;
-        this.hash = isHashed ? new KeyHash(state.tree, revision, compactRevision) : null;
+        this.compactRevision = finishedRevision;
+        this.hash = isHashed ? new KeyHash(state.tree, revision, finishedRevision) : null;
+        this.firstMain = isHashed ? 0 : Math.max(0, finishedRevision);
+        this.next = new RecordPosition(firstMain, 0);
     }
-
-    private record RecordPosition(long main, int sub) {}
 
     long revision() {
         return revision;
@@ -45,43 +54,48 @@ final class RevisionCompaction {
         return hash == null ? null : new View.HashKv(hash.value(), compactRevision, revision, null);
     }
 
-    /** Visits about {@code recordsMax} records, always whole revisions; returns whether more remain. */
+    /** Visits at most {@code recordsMax} records, and at least one; returns whether more remain. */
     boolean removeSuperseded(int recordsMax) {
-        List<RecordPosition> superseded = new ArrayList<>();
-        long[] lastMain = {nextMain - 1};
-        int[] visited = {0};
-        boolean[] isLimitReached = {false};
-        state.backend.scan(nextMain, revision, (main, sub, record) -> {
-            if (main != lastMain[0] && visited[0] >= recordsMax) {
-                isLimitReached[0] = true;
-                return false;
-            }
-            lastMain[0] = main;
-            visited[0]++;
-            KeyHistory history = record.key().length == 0 ? null : state.tree.get(record.key());
-            if (hash != null) {
-                hash.add(main, sub, record, history);
-            }
-            KeyHistory kept = history == null ? null : trim(record.key(), history);
-            if (kept == null || !kept.contains(main, sub)) {
-                superseded.add(new RecordPosition(main, sub));
-            }
-            return true;
+        List<VisitedRecord> records = new ArrayList<>();
+        int countMax = Math.max(1, recordsMax);
+        state.backend.scanKeys(next.main, next.sub, revision, (main, sub, key, createRevision, version, lease) -> {
+            records.add(new VisitedRecord(new RecordPosition(main, sub), key));
+            return records.size() <= countMax;
         });
-        superseded.forEach(position -> state.backend.remove(position.main, position.sub));
-        removedCount += superseded.size();
-        Invariant.check(lastMain[0] <= revision, "a compaction does not exceed its revision", lastMain[0], revision);
-        nextMain = lastMain[0] + 1;
-        return isLimitReached[0];
+        boolean hasMore = records.size() > countMax;
+        if (hasMore) {
+            next = records.remove(countMax).position;
+        }
+        records.forEach(record -> visit(record.position.main, record.position.sub, record.key));
+        return hasMore;
+    }
+
+    private void visit(long main, int sub, byte[] key) {
+        KeyHistory history = key.length == 0 ? null : state.tree.get(key);
+        if (hash != null) {
+            MvccKeyValue record = Objects.requireNonNull(state.backend.read(main, sub), "a visited record exists");
+            hash.add(main, sub, record, history);
+        }
+        KeyHistory kept = history == null ? null : trim(key, history);
+        if (kept == null || !kept.contains(main, sub)) {
+            remove(main, sub);
+        }
     }
 
     private @Nullable KeyHistory trim(byte[] key, KeyHistory history) {
         KeyHistory kept = history.compacted(revision);
-        if (kept == null) {
-            state.tree.remove(key);
-        } else if (kept != history) {
-            state.tree.put(key, kept);
+        if (kept != history) {
+            state.setHistory(key, history, kept);
+            int droppedCount = history.size() - (kept == null ? 0 : kept.size());
+            for (int index = 0; index < droppedCount && history.mainOf(index) < firstMain; index++) {
+                remove(history.mainOf(index), history.subOf(index));
+            }
         }
         return kept;
+    }
+
+    private void remove(long main, int sub) {
+        state.backend.remove(main, sub);
+        removedCount++;
     }
 }

@@ -5,11 +5,19 @@ package dev.binnacle.store.mvcc;
  *
  * @param learnersMax maximum number of learners (etcd {@code --max-learners}); must be identical on all members
  * @param responseSizeBytesMax memory for the keys and values of one response
+ * @param hashedSizeBytesMax size of the store up to which a compaction reads all values for etcd's compaction hash
  */
-public record StoreConfig(int learnersMax, long responseSizeBytesMax) {
+public record StoreConfig(int learnersMax, long responseSizeBytesMax, long hashedSizeBytesMax) {
+    /** A store of this size is hashed in a fraction of a second. */
+    public static final long SMALL_STORE_BYTES = 16L << 20;
+
     public static final StoreConfig DEFAULT = new StoreConfig(1);
 
     public StoreConfig(int learnersMax) {
         this(learnersMax, Long.MAX_VALUE);
+    }
+
+    public StoreConfig(int learnersMax, long responseSizeBytesMax) {
+        this(learnersMax, responseSizeBytesMax, SMALL_STORE_BYTES);
     }
 }

@@ -1,6 +1,7 @@
 package dev.binnacle.store.mvcc;
 
 import dev.binnacle.store.Event;
+import dev.binnacle.store.EventList;
 import dev.binnacle.store.Invariant;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.Result;
@@ -23,12 +24,13 @@ final class WriteTxn {
     private final KeySpaceState state;
     private final ResponseBudget budget;
     private final long main;
-    private final List<Event> events = new ArrayList<>(1);
+    private final EventList events;
 
     WriteTxn(KeySpaceState state, ResponseBudget budget) {
         this.budget = budget;
         this.state = state;
         this.main = state.revision + 1;
+        this.events = new EventList(main, sub -> state.backend.read(main, sub));
     }
 
     List<Event> events() {
@@ -58,10 +60,11 @@ final class WriteTxn {
             return new Result.Refused(StoreError.LEASE_NOT_FOUND);
         }
         List<byte[]> leaseKeys = state.leases.keys(leaseId);
-        state.leases.remove(leaseId);
+        state.leases.forgetKeys(leaseId);
         for (byte[] key : leaseKeys) {
             delete(key);
         }
+        state.leases.remove(leaseId); // last, because a backend can write an entry in parts while it only appends
         return new Result.Done();
     }
 
@@ -124,9 +127,11 @@ final class WriteTxn {
         KeyHistory after = before == null
                 ? KeyHistory.startingWith(new KeyHistory.Change(main, sub, main, 1), lease)
                 : before.put(main, sub, lease);
-        state.tree.put(put.key(), after);
+        state.setHistory(put.key(), before, after);
         state.leases.move(put.key(), leaseBefore, lease);
-        append(false, new MvccKeyValue(put.key(), after.createRevision(), main, after.version(), value, lease));
+        MvccKeyValue kv = new MvccKeyValue(put.key(), after.createRevision(), main, after.version(), value, lease);
+        append(kv);
+        events.addPut(kv, put.ignoresValue());
         return new Result.Put(put.wantsPrevious() && previous != null && budget.add(previous) ? previous : null);
     }
 
@@ -153,19 +158,19 @@ final class WriteTxn {
 
     private void delete(byte[] key) {
         KeyHistory before = Objects.requireNonNull(state.tree.get(key));
-        state.tree.put(key, before.delete(main, events.size()));
+        state.setHistory(key, before, before.delete(main, events.size()));
         state.leases.move(key, before.lease(), 0);
-        append(true, new MvccKeyValue(key, 0, main, 0, NO_VALUE, 0));
+        append(new MvccKeyValue(key, 0, main, 0, NO_VALUE, 0));
+        events.addDelete(key);
     }
 
-    private void append(boolean isDelete, MvccKeyValue kv) {
+    private void append(MvccKeyValue kv) {
         Invariant.check(
                 state.revision == (events.isEmpty() ? main - 1 : main),
                 "a command creates at most one revision",
                 state.revision,
                 main);
         state.backend.append(main, events.size(), kv);
-        events.add(new Event(isDelete, kv));
         state.revision = main;
     }
 }

@@ -47,11 +47,17 @@ public interface StorageBackend {
      * As {@link #scan}, without the values; used to rebuild the index at the start, and by compactions.
      */
     default void scanKeys(long fromMain, long throughMain, KeyVisitor visitor) {
+        scanKeys(fromMain, 0, throughMain, visitor);
+    }
+
+    /** As above, from (fromMain, fromSub) on. */
+    default void scanKeys(long fromMain, int fromSub, long throughMain, KeyVisitor visitor) {
         scan(
                 fromMain,
                 throughMain,
-                (main, sub, record) -> visitor.visit(
-                        main, sub, record.key(), record.createRevision(), record.version(), record.lease()));
+                (main, sub, record) -> (main == fromMain && sub < fromSub)
+                        || visitor.visit(
+                                main, sub, record.key(), record.createRevision(), record.version(), record.lease()));
     }
 
     byte @Nullable [] get(Table table, byte[] key);

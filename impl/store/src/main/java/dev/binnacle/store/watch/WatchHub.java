@@ -35,6 +35,9 @@ public final class WatchHub {
      */
     static final int BYTES_PER_SLICE_MAX = 512 << 10;
 
+    /** The objects that an event becomes while its response is sent. */
+    private static final int MESSAGE_BYTES_PER_EVENT = 400;
+
     private static final byte[] NO_VALUE = {};
 
     private final WatcherIndex index = new WatcherIndex();
@@ -44,10 +47,10 @@ public final class WatchHub {
 
     private final List<Watcher> watchersWithBatch = new ArrayList<>();
 
-    /** Watchers to cancel, with the revision whose previous values are too large. One delete can have all values of the store. */
+    /** Watchers to cancel, with the revision whose events are too large. One delete can have all keys and values. */
     private final Map<Watcher, Long> oversized = new LinkedHashMap<>();
 
-    private long previousBytes; // read for the current batches
+    private long heldBytes; // by the current batches
     private long published;
 
     /** @param view the newest state */
@@ -250,13 +253,11 @@ public final class WatchHub {
     private void cancelOversized() {
         oversized.forEach((watcher, revision) -> watcher.stream.cancelOversized(watcher, revision));
         oversized.clear();
-        previousBytes = 0;
+        heldBytes = 0;
     }
 
     private void addToBatch(Watcher watcher, LazyWatchedEvent watchedEvent, long revision) {
-        if (previousBytes > watchedEvent.view.responseSizeBytesMax()
-                && watcher.options.wantsPrevious()
-                && watcher.batchBytes() > BYTES_PER_SLICE_MAX) {
+        if (heldBytes > watchedEvent.view.responseSizeBytesMax() && watcher.batchBytes() > BYTES_PER_SLICE_MAX) {
             oversized.putIfAbsent(watcher, revision);
             return;
         }
@@ -267,6 +268,7 @@ public final class WatchHub {
         if (!watcher.hasBatch()) {
             watchersWithBatch.add(watcher);
         }
+        heldBytes += Long.BYTES;
         watcher.addToBatch(watchedEvent.forWatcher(watcher));
     }
 
@@ -286,12 +288,13 @@ public final class WatchHub {
             if (watcher.options.wantsPrevious() && !event.isCreate()) {
                 if (withPrevious == null) {
                     withPrevious = new WatchedEvent(event, previous());
-                    previousBytes += withPrevious.sizeBytes();
+                    heldBytes += withPrevious.sizeBytes() + MESSAGE_BYTES_PER_EVENT;
                 }
                 return withPrevious;
             }
             if (withoutPrevious == null) {
                 withoutPrevious = new WatchedEvent(event, null);
+                heldBytes += withoutPrevious.sizeBytes() + MESSAGE_BYTES_PER_EVENT;
             }
             return withoutPrevious;
         }

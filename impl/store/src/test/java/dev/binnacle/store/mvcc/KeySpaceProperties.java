@@ -94,8 +94,9 @@ class KeySpaceProperties {
     }
 
     @Property(tries = 600)
-    void the_key_space_matches_its_model(@ForAll("steps") List<Step> steps) {
-        StoreUnderTest subject = new StoreUnderTest();
+    void the_key_space_matches_its_model(@ForAll("steps") List<Step> steps, @ForAll boolean isHashed) {
+        // A compaction without a hash visits only the records since the previous one.
+        StoreUnderTest subject = new StoreUnderTest(new StoreConfig(1, Long.MAX_VALUE, isHashed ? Long.MAX_VALUE : -1));
         steps.forEach(step -> step.run(subject));
         subject.checkEverything();
     }
@@ -117,7 +118,8 @@ class KeySpaceProperties {
     /** A store, its model, and copies of the model after each log entry to which a crash can reset the store. */
     private static final class StoreUnderTest {
         final MemoryBackend backend = new MemoryBackend();
-        KeySpace store = KeySpace.open(backend, StoreConfig.DEFAULT);
+        private final StoreConfig config;
+        KeySpace store;
         private ModelStore model = new ModelStore();
         private final TreeMap<Long, ModelStore> modelsByIndex = new TreeMap<>();
         /** Earlier views with copies of the model at that time: views must not change. */
@@ -125,7 +127,9 @@ class KeySpaceProperties {
 
         private final List<ModelStore> oldModels = new ArrayList<>();
 
-        StoreUnderTest() {
+        StoreUnderTest(StoreConfig config) {
+            this.config = config;
+            store = KeySpace.open(backend, config);
             modelsByIndex.put(0L, model.copy());
         }
 
@@ -199,7 +203,7 @@ class KeySpaceProperties {
         void crash(int lost) {
             long index = Math.max(backend.flushedIndex(), store.appliedIndex() - lost);
             backend.crash(index);
-            store = KeySpace.open(backend, StoreConfig.DEFAULT);
+            store = KeySpace.open(backend, config);
             assertThat(store.appliedIndex()).isEqualTo(index);
             model = modelsByIndex.floorEntry(index).getValue().copy();
             modelsByIndex.tailMap(index, false).clear();

@@ -21,6 +21,17 @@ class KeyTreeProperties {
         public boolean isCounted() {
             return number % 3 != 0;
         }
+
+        /** Few values have changed, so that a node with a wrong summary is not hidden by its neighbours. */
+        @Override
+        public long unchangedSince() {
+            return number == 1 || number == 3 ? 1 : 0;
+        }
+
+        @Override
+        public boolean wasCountedAt(long revision) {
+            return isCounted() == (revision >= unchangedSince());
+        }
     }
 
     @Property(tries = 60)
@@ -80,10 +91,13 @@ class KeyTreeProperties {
         List<Value> seen = new ArrayList<>();
         tree.visitFrom(bytes(from), (key, value) -> seen.add(value));
         assertThat(seen).isEqualTo(List.copyOf(model.tailMap(from).values()));
-        assertThat(tree.countedBefore(bytes(from))).isEqualTo((int)
+        assertThat(tree.count(new byte[0], bytes(from), 1)).isEqualTo((int)
                 model.headMap(from).values().stream().filter(Value::isCounted).count());
         assertThat(tree.countedSize()).isEqualTo((int)
                 model.values().stream().filter(Value::isCounted).count());
+        assertThat(tree.count(bytes(from), null, 0)).isEqualTo((int) model.tailMap(from).values().stream()
+                .filter(value -> value.wasCountedAt(0))
+                .count());
         assertThat(tree.isEmpty()).isEqualTo(model.isEmpty());
         for (int key = 0; key < keys; key++) {
             assertThat(tree.get(bytes(key))).isEqualTo(model.get(key));

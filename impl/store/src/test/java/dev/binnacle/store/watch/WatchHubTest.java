@@ -249,6 +249,19 @@ class WatchHubTest {
     }
 
     @Test
+    void a_watch_is_cancelled_if_the_events_of_one_delete_exceed_the_limit_of_a_response() {
+        for (int key = 0; key < 20_000; key++) {
+            put("key" + key, "v");
+        }
+        request(new WatchRequest.Create(1, KeyRange.all(), 0, NO_OPTIONS));
+        responses.clear();
+
+        apply(new TxnOp.DeleteRange(KeyRange.all(), false));
+
+        assertThat(responses).containsExactly(new WatchResponse.Canceled(1, 20_002, 20_003));
+    }
+
+    @Test
     void a_closed_stream_receives_no_events() {
         watch(0, "a", 0, NO_OPTIONS);
         stream.close();

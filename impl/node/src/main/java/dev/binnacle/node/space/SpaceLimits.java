@@ -1,0 +1,203 @@
+package dev.binnacle.node.space;
+
+import dev.binnacle.node.storage.DiskSpace;
+import dev.binnacle.node.storage.StoreObserver;
+import dev.binnacle.store.Alarm;
+import dev.binnacle.store.StoreResponse;
+import dev.binnacle.store.command.Command;
+import dev.binnacle.store.mvcc.View;
+import dev.binnacle.store.storage.StorageBackend.Size;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides which writes this member proposes, from the {@link Fullness} of quota, heap and disk.
+ *
+ * <p>While it refuses writes, the member reports the alarm NOSPACE, but does not replicate it. A replicated alarm makes
+ * the state machine refuse every put, also in earlier releases, and that would stop Kubernetes' compactor for good.
+ * Members with the same flags need no agreement either, because they measure the same contents. Only a heap that is
+ * exhausted by the writes of other members' clients raises the replicated alarm.
+ */
+public final class SpaceLimits implements StoreObserver {
+    private static final Logger LOG = LoggerFactory.getLogger(SpaceLimits.class);
+    private static final long IDLE_INTERVAL_NS = 1_000_000_000L;
+    private static final long BUSY_DISK_INTERVAL_NS = 20_000_000L;
+    private static final long WARNING_INTERVAL_NS = 60_000_000_000L;
+    private static final long SMALL_WRITE_BYTES = 2048;
+
+    /** To return space, the database rewrites some of its files, but not more than this at once. */
+    private static final long REWRITE_BYTES_MAX = 192L << 20;
+
+    private final Alarm alarm;
+    private final long quotaBytes;
+    private final long heapBytesMax;
+    private final Gauges gauges;
+    private final Consumer<Command> proposer;
+
+    // written by the store thread, read by any
+    private volatile Fullness fullness = Fullness.ROOMY;
+    private volatile Fullness ofDisk = Fullness.ROOMY;
+    private volatile long spareDiskBytes;
+
+    // owned by the store thread
+    private Fullness ofQuota = Fullness.ROOMY;
+    private Fullness ofHeap = Fullness.ROOMY;
+    private boolean endsAlarm; // not one that an operator has raised
+    private boolean hasJustStarted;
+    private long nextRunNs;
+    private long diskMeasuredNs;
+    private long warnedNs;
+
+    /** What is measured. Called on the store thread, and {@link #size} on any. */
+    public interface Gauges {
+        long nowNs();
+
+        Size size();
+
+        /** The memory of the index of the keys and of the leases. */
+        long heapBytes();
+
+        DiskSpace diskSpace();
+
+        /** Whether the other members are a quorum with ample disk space, so that this one may stop at a full disk. */
+        boolean othersHaveDiskSpace();
+    }
+
+    /**
+     * @param quotaBytes 0 or less for none
+     * @param heapBytesMax for {@link Gauges#heapBytes}
+     */
+    public SpaceLimits(long memberId, long quotaBytes, long heapBytesMax, Gauges gauges, Consumer<Command> proposer) {
+        this.alarm = new Alarm(memberId, Alarm.Kind.NOSPACE);
+        this.quotaBytes = quotaBytes > 0 ? quotaBytes : Long.MAX_VALUE;
+        this.heapBytesMax = heapBytesMax;
+        this.gauges = gauges;
+        this.proposer = proposer;
+    }
+
+    // ---- any thread
+
+    /** Whether a write that adds {@code costBytes} may be proposed. */
+    public boolean hasRoomFor(long costBytes) {
+        return costBytes == 0 || (!fullness.isAtLeast(Fullness.FULL) && costBytes < quotaBytes);
+    }
+
+    /** The same for puts that replace values by ones that are not larger. */
+    public boolean hasRoomToOverwrite(long costBytes) {
+        return !fullness.isAtLeast(costBytes <= SMALL_WRITE_BYTES ? Fullness.EXHAUSTED : Fullness.OVERFULL);
+    }
+
+    public boolean hasAmpleDiskSpace() {
+        return ofDisk == Fullness.ROOMY;
+    }
+
+    /** The replicated alarms, and this member's NOSPACE while it refuses writes. */
+    public List<Alarm> alarms(View view) {
+        if (!fullness.isAtLeast(Fullness.FULL) || view.alarms().contains(alarm)) {
+            return view.alarms();
+        }
+        List<Alarm> alarms = new ArrayList<>(view.alarms());
+        alarms.add(alarm);
+        return alarms;
+    }
+
+    /** The quota, or else the size to which the disk lets the database grow. Alerts compare the size with this. */
+    public long quotaBytes() {
+        return quotaBytes < Long.MAX_VALUE ? quotaBytes : gauges.size().totalBytes() + Math.max(0, spareDiskBytes);
+    }
+
+    // ---- the store thread
+
+    @Override
+    public void started(long nowNs) {
+        nextRunNs = nowNs;
+        warnedNs = nowNs - WARNING_INTERVAL_NS;
+        diskMeasuredNs = nowNs - BUSY_DISK_INTERVAL_NS;
+    }
+
+    /** A member publishes its name at each start, before it serves clients. An alarm from before that is its own. */
+    @Override
+    public void applied(Command command, StoreResponse response) {
+        if (command instanceof Command.PublishMember publish) {
+            hasJustStarted |= publish.memberId() == alarm.memberId();
+        } else if (command instanceof Command.AlarmChange change
+                && change.alarm().equals(alarm)) {
+            endsAlarm &= change.isRaised();
+        }
+    }
+
+    @Override
+    public void published(View view, long appliedTerm) {
+        endsAlarm |= hasJustStarted && view.alarms().contains(alarm);
+        hasJustStarted = false;
+        measure(gauges.nowNs(), view);
+    }
+
+    @Override
+    public void runPeriodic(long nowNs, View view) {
+        measure(nowNs, view);
+        boolean isRaised = view.alarms().contains(alarm);
+        if (ofHeap == Fullness.EXHAUSTED && !isRaised) {
+            endsAlarm = true;
+            proposer.accept(new Command.AlarmChange(true, alarm));
+        } else if (endsAlarm && isRaised && !ofHeap.isAtLeast(Fullness.OVERFULL)) {
+            proposer.accept(new Command.AlarmChange(false, alarm));
+        }
+        nextRunNs = nowNs + IDLE_INTERVAL_NS;
+    }
+
+    @Override
+    public long nextRunNs(long nowNs) {
+        return nextRunNs;
+    }
+
+    private void measure(long nowNs, View view) {
+        Size size = gauges.size();
+        if (nowNs - diskMeasuredNs >= BUSY_DISK_INTERVAL_NS) {
+            diskMeasuredNs = nowNs;
+            DiskSpace disk = gauges.diskSpace();
+            long reserveBytes = disk.reserveBytes() + Math.min(size.fileBytes(), REWRITE_BYTES_MAX);
+            spareDiskBytes = disk.freeBytes() - reserveBytes;
+            ofDisk = ofDisk.ofDisk(disk.freeBytes(), reserveBytes);
+        }
+        // Small overwrites go on above any quota: the disk limits them.
+        ofQuota = ofQuota.ofUse(size.usedBytes(), quotaBytes).min(Fullness.OVERFULL);
+        ofHeap = ofHeap.ofUse(gauges.heapBytes(), heapBytesMax);
+        boolean countsDisk = ofDisk != Fullness.ROOMY && !gauges.othersHaveDiskSpace();
+        Fullness before = fullness;
+        fullness = ofQuota.max(ofHeap).max(countsDisk ? ofDisk : ofDisk.min(Fullness.NEARLY_FULL));
+        boolean isFull = fullness.isAtLeast(Fullness.FULL);
+        if (before.isAtLeast(Fullness.FULL) && !isFull) {
+            LOG.info("the store has room again; the alarm NOSPACE has ended");
+        } else if (isFull != before.isAtLeast(Fullness.FULL)
+                || (fullness != Fullness.ROOMY && nowNs - warnedNs >= WARNING_INTERVAL_NS)) {
+            warnedNs = nowNs;
+            warn(isFull, size, view);
+        }
+    }
+
+    private void warn(boolean isFull, Size size, View view) {
+        String limit;
+        if (ofQuota == fullness) {
+            limit = "the store uses %,d of the %,d bytes of --quota-backend-bytes. Raise that"
+                    .formatted(size.usedBytes(), quotaBytes);
+        } else if (ofHeap == fullness) {
+            limit =
+                    "keys and leases take %,d of the %,d bytes that the heap has for them. Raise -Xmx in BINNACLE_JAVA_OPTS"
+                            .formatted(gauges.heapBytes(), heapBytesMax);
+        } else {
+            limit = "the disk of the data dir or the log is nearly full. Free space on it";
+        }
+        LOG.atWarn()
+                .addKeyValue("growing-prefix", GrowingPrefix.of(view))
+                .addKeyValue("current-size-bytes", size.usedBytes())
+                .addKeyValue("quota-size-bytes", quotaBytes())
+                .log((isFull
+                                ? "database space exceeded; alarm NOSPACE refuses writes that grow the store: "
+                                : "the store will soon refuse writes that grow it: ")
+                        + limit + ", or delete keys and compact old revisions");
+    }
+}
