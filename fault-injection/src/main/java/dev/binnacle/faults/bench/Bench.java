@@ -52,7 +52,7 @@ final class Bench {
         List<BenchCluster> clusters = new ArrayList<>();
         try {
             for (BenchSystem system : systems) {
-                clusters.add(BenchCluster.start(system, BenchPlan.MEMBER_COUNT, data.resolve(system.name())));
+                clusters.add(BenchCluster.start(system, BenchPlan.MEMBER_COUNT, false, data.resolve(system.name())));
             }
             for (BenchCluster cluster : clusters) {
                 warmUp(cluster);
@@ -102,7 +102,8 @@ final class Bench {
 
     private void measureOnNewCluster(Experiment experiment, BenchSystem system, int round)
             throws IOException, InterruptedException {
-        try (BenchCluster cluster = BenchCluster.start(system, experiment.memberCount(), data.resolve(system.name()))) {
+        try (BenchCluster cluster = BenchCluster.start(
+                system, experiment.memberCount(), experiment.usesTls(), data.resolve(system.name()))) {
             measure(experiment, cluster, round);
         }
     }

@@ -1,10 +1,13 @@
 package dev.binnacle.faults.bench;
 
+import dev.binnacle.faults.api.ClusterGrpc;
 import dev.binnacle.faults.api.CompactionRequest;
+import dev.binnacle.faults.api.MemberAddRequest;
 import dev.binnacle.faults.api.PutRequest;
 import dev.binnacle.faults.api.StatusResponse;
 import dev.binnacle.local.Directories;
 import dev.binnacle.local.FreePort;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,10 +21,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The members of one system on this machine. */
 final class BenchCluster implements AutoCloseable {
     private static final long TIMEOUT_NS = 300_000_000_000L;
+    private static final long JOIN_TIMEOUT_NS = TimeUnit.HOURS.toNanos(1);
     private static final long RETRY_INTERVAL_MS = 5;
     private static final long CALL_TIMEOUT_MS = 2_000;
     private static final PutRequest WRITE =
@@ -38,11 +44,12 @@ final class BenchCluster implements AutoCloseable {
     }
 
     /** Starts the members concurrently and returns after the first successful write. */
-    static BenchCluster start(BenchSystem system, int memberCount, Path directory) throws IOException {
+    static BenchCluster start(BenchSystem system, int memberCount, boolean usesTls, Path directory) throws IOException {
         Files.createDirectories(directory);
         BenchCluster cluster = new BenchCluster(system, directory);
         try {
-            List<BenchMember.MemberAddress> addresses = addresses(system.name(), memberCount);
+            List<BenchMember.MemberAddress> addresses =
+                    addresses(system.name(), memberCount, usesTls ? BenchTls.createIn(directory) : null);
             long startedNs = System.nanoTime();
             for (BenchMember.MemberAddress address : addresses) {
                 cluster.members.add(BenchMember.start(system, address, addresses, directory));
@@ -55,11 +62,12 @@ final class BenchCluster implements AutoCloseable {
         }
     }
 
-    private static List<BenchMember.MemberAddress> addresses(String name, int memberCount) throws IOException {
+    private static List<BenchMember.MemberAddress> addresses(String name, int memberCount, @Nullable BenchTls tls)
+            throws IOException {
         List<BenchMember.MemberAddress> addresses = new ArrayList<>();
         for (int number = 1; number <= memberCount; number++) {
             addresses.add(
-                    new BenchMember.MemberAddress(name.charAt(0) + "" + number, FreePort.next(), FreePort.next()));
+                    new BenchMember.MemberAddress(name.charAt(0) + "" + number, FreePort.next(), FreePort.next(), tls));
         }
         return addresses;
     }
@@ -71,6 +79,51 @@ final class BenchCluster implements AutoCloseable {
     /** From the start of the processes to the first successful write. */
     double startMs() {
         return startMs;
+    }
+
+    List<BenchMember> members() {
+        return List.copyOf(members);
+    }
+
+    /** The size of all files of the members. */
+    long diskBytes() {
+        return sizeBytes(directory.toFile());
+    }
+
+    /** Files that vanish meanwhile count as empty. */
+    private static long sizeBytes(File file) {
+        File[] entries = file.listFiles();
+        return entries == null
+                ? file.length()
+                : Stream.of(entries).mapToLong(BenchCluster::sizeBytes).sum();
+    }
+
+    /** Adds a learner to a cluster of one member, and writes until the learner has caught up. */
+    void addLearnerWhileWriting() throws IOException {
+        BenchMember leader = leader();
+        var address = new BenchMember.MemberAddress(
+                "learner", FreePort.next(), FreePort.next(), leader.address().tls());
+        var unused = ClusterGrpc.newBlockingStub(leader.channel())
+                .memberAdd(MemberAddRequest.newBuilder()
+                        .addPeerURLs(address.peerUrl())
+                        .setIsLearner(true)
+                        .build());
+        BenchMember learner = BenchMember.start(
+                system, address, List.of(leader.address(), address), directory, "--initial-cluster-state=existing");
+        members.add(learner);
+        long endNs = System.nanoTime() + JOIN_TIMEOUT_NS;
+        while (System.nanoTime() < endNs) {
+            requireAlive(learner);
+            long revision = leader.keyValueStub().put(WRITE).getHeader().getRevision();
+            pause();
+            learner.channel().resetConnectBackoff();
+            if (learner.status()
+                    .filter(status -> status.getHeader().getRevision() >= revision)
+                    .isPresent()) {
+                return;
+            }
+        }
+        throw new IOException("the learner of " + system.name() + " did not catch up; see " + directory);
     }
 
     List<Long> pids() {

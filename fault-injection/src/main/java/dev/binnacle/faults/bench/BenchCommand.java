@@ -47,7 +47,7 @@ import picocli.CommandLine.Option;
         exitCodeOnExecutionException = ExitCodes.ERROR,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./binnacle bench                                 the standard cases, about 35 minutes",
+            "  ./binnacle bench                                 the standard cases, about 50 minutes",
             "  ./binnacle bench --quick                         the most important cases, about 4 minutes",
             "  ./binnacle bench --etcd /opt/etcd-3.7/etcd       with another etcd than /usr/bin/etcd",
             "  ./binnacle bench --cases 'put-.*' --rounds 3",
@@ -73,6 +73,9 @@ public final class BenchCommand extends Subcommand {
             names = "--growth",
             description = "also other numbers of keys, watchers and leases, and other sizes of values")
     private boolean includesGrowth;
+
+    @Option(names = "--long", description = "as --growth, and also 30 minutes of load and 10 million objects of 3.2 kB")
+    private boolean includesLong;
 
     @Option(names = "--alone", description = "measure Binnacle only")
     private boolean isBinnacleOnly;
@@ -158,8 +161,7 @@ public final class BenchCommand extends Subcommand {
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException("--cases: " + e.getDescription() + " in " + cases);
         }
-        BenchPlan.Scope scope =
-                includesGrowth ? BenchPlan.Scope.GROWTH : isQuick ? BenchPlan.Scope.QUICK : BenchPlan.Scope.STANDARD;
+        BenchPlan.Scope scope = scope();
         List<BenchCase> selectedCases = BenchPlan.casesOf(scope).stream()
                 .filter(benchCase -> namePattern.matcher(benchCase.name()).matches())
                 .toList();
@@ -169,6 +171,13 @@ public final class BenchCommand extends Subcommand {
         }
         double measurementSeconds = seconds == null ? (isQuick ? 2 : 3) : seconds;
         return new BenchPlan(selectedCases, rounds, measurementSeconds);
+    }
+
+    private BenchPlan.Scope scope() {
+        if (includesLong || includesGrowth) {
+            return includesLong ? BenchPlan.Scope.LONG : BenchPlan.Scope.GROWTH;
+        }
+        return isQuick ? BenchPlan.Scope.QUICK : BenchPlan.Scope.STANDARD;
     }
 
     private static RunEnvironment setup(List<BenchSystem> benchSystems, Path checkout) {

@@ -55,7 +55,7 @@ final class BenchEnvironment {
         environment.put("kernel", System.getProperty("os.name") + " " + System.getProperty("os.version"));
         environment.put("cpu", processorName());
         environment.put("cores", Integer.toString(Runtime.getRuntime().availableProcessors()));
-        environment.put("load", "all connections to the leader, on this machine");
+        environment.put("load", "from this machine, to the leader; Kubernetes' traffic to all members");
         return environment;
     }
 

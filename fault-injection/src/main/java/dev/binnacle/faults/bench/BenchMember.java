@@ -19,21 +19,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** A member process with a client. */
 final class BenchMember implements AutoCloseable {
     private static final long CALL_TIMEOUT_S = 900;
     private static final long STOP_TIMEOUT_S = 60;
-    /** Enough for ten million keys. */
-    private static final long QUOTA_BYTES = 8L << 30;
+    /** Enough for ten million objects. */
+    private static final long QUOTA_BYTES = 64L << 30;
     /** The name and the ports of a member. */
-    record MemberAddress(String name, int clientPort, int peerPort) {
+    record MemberAddress(
+            String name,
+            int clientPort,
+            int peerPort,
+            @Nullable BenchTls tls) {
+        private String url(int port) {
+            return (tls == null ? "http" : "https") + "://127.0.0.1:" + port;
+        }
+
         String clientUrl() {
-            return "http://127.0.0.1:" + clientPort;
+            return url(clientPort);
         }
 
         String peerUrl() {
-            return "http://127.0.0.1:" + peerPort;
+            return url(peerPort);
         }
 
         MemberSpec specIn(Path directory) {
@@ -45,23 +54,27 @@ final class BenchMember implements AutoCloseable {
     private final ManagedProcess process;
     private final ManagedChannel channel;
 
-    private BenchMember(MemberAddress address, ManagedProcess process) {
+    private BenchMember(MemberAddress address, ManagedProcess process) throws IOException {
         this.address = address;
         this.process = process;
-        this.channel = NettyChannelBuilder.forAddress("127.0.0.1", address.clientPort())
-                .usePlaintext()
+        NettyChannelBuilder builder = NettyChannelBuilder.forAddress("127.0.0.1", address.clientPort());
+        this.channel = (address.tls == null ? builder.usePlaintext() : builder.sslContext(address.tls.clientContext()))
+                .maxInboundMessageSize(Integer.MAX_VALUE)
                 .disableRetry()
                 .directExecutor()
                 .build();
     }
 
     /** Starts the process without waiting until it serves requests. */
-    static BenchMember start(BenchSystem system, MemberAddress address, List<MemberAddress> cluster, Path directory)
+    static BenchMember start(
+            BenchSystem system, MemberAddress address, List<MemberAddress> cluster, Path directory, String... flags)
             throws IOException {
         List<String> command = new ArrayList<>(system.command());
         command.addAll(address.specIn(directory)
                 .flags(cluster.stream().map(each -> each.specIn(directory)).toList()));
         command.add("--quota-backend-bytes=" + QUOTA_BYTES);
+        command.addAll(address.tls == null ? List.of() : address.tls.memberFlags());
+        command.addAll(List.of(flags));
         Path log = directory.resolve(address.name() + ".log");
         return new BenchMember(address, ManagedProcess.start(command, Map.of(), log));
     }

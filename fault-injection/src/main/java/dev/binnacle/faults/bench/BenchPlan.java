@@ -20,7 +20,9 @@ record BenchPlan(List<BenchCase> cases, int rounds, double seconds) {
     enum Scope {
         QUICK,
         STANDARD,
-        GROWTH
+        GROWTH,
+        /** Those that take half an hour or tens of gigabytes for one round. */
+        LONG
     }
 
     BenchPlan {
@@ -38,7 +40,7 @@ record BenchPlan(List<BenchCase> cases, int rounds, double seconds) {
 
     /** The experiments that measure the cases of this plan. */
     List<Experiment> experiments() {
-        return experimentsOf(Scope.GROWTH).stream()
+        return experimentsOf(Scope.LONG).stream()
                 .filter(each -> !Collections.disjoint(each.cases(), cases))
                 .toList();
     }
@@ -52,6 +54,7 @@ record BenchPlan(List<BenchCase> cases, int rounds, double seconds) {
         experiments.add(LifecycleExperiments.startAndFailover());
         if (scope != Scope.QUICK) {
             experiments.addAll(List.of(
+                    KubernetesTraffic.updates(),
                     LifecycleExperiments.idle(),
                     LifecycleExperiments.firstRequests(),
                     RequestExperiments.putOnBusyCores(),
@@ -65,7 +68,11 @@ record BenchPlan(List<BenchCase> cases, int rounds, double seconds) {
                         .forEach(rate -> experiments.add(RequestExperiments.openLoop(operation, rate)));
             }
         }
-        if (scope == Scope.GROWTH) {
+        if (scope == Scope.LONG) {
+            experiments.addAll(List.of(KubernetesTraffic.soak(), LargeStoreExperiments.objects(10_000_000)));
+        }
+        if (scope.compareTo(Scope.GROWTH) >= 0) {
+            Stream.of(10_000, 1_000_000).map(LargeStoreExperiments::objects).forEach(experiments::add);
             Stream.of(10_000, 100_000, 10_000_000).map(SizeExperiments::keys).forEach(experiments::add);
             Stream.of(1, 100).map(SizeExperiments::watchers).forEach(experiments::add);
             Stream.of(1_000, 10_000, 100_000).map(SizeExperiments::leases).forEach(experiments::add);

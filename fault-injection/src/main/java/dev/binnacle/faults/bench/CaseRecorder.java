@@ -42,6 +42,10 @@ final class CaseRecorder {
         this.runTimeNs = runTimeNs;
     }
 
+    long measureNs() {
+        return (long) (plan.seconds() * 1e9);
+    }
+
     List<Measurement> measurements() {
         return measurements;
     }
@@ -56,7 +60,7 @@ final class CaseRecorder {
      * @param payloadBytes keys and values that one request writes; 0 to leave out the bytes written to the disk
      */
     void recordLoad(BenchCase benchCase, int payloadBytes, Load load) throws IOException, InterruptedException {
-        long measureNs = (long) (plan.seconds() * 1e9);
+        long measureNs = measureNs();
         long fromNs = runTimeNs.getAsLong();
         ResourceUsage before = ResourceUsage.of(cluster.pids());
         long clientCpuBeforeNs = ResourceUsage.ownCpuNs();

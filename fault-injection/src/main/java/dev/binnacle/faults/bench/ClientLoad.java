@@ -7,6 +7,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
@@ -46,6 +47,23 @@ final class ClientLoad {
         };
     }
 
+    /** Starts operations at a fixed rate, with the clients in turn. Latency counts from the time at which one is due. */
+    static CaseRecorder.Load paced(int clientCount, int perSecond, RequestSender requests) {
+        return (warmUpNs, measureNs) -> {
+            ClientLoad load = new ClientLoad(requests, number -> true, warmUpNs);
+            long intervalNs = TimeUnit.SECONDS.toNanos(1) / perSecond;
+            CompletableFuture<?>[] ends = new CompletableFuture<?>[(int) ((warmUpNs + measureNs) / intervalNs)];
+            for (int number = 0; number < ends.length; number++) {
+                long dueNs = load.fromNs - warmUpNs + number * intervalNs;
+                while (dueNs - System.nanoTime() > 0) {
+                    LockSupport.parkNanos(dueNs - System.nanoTime());
+                }
+                ends[number] = requests.send(number % clientCount, number).thenRun(() -> load.record(dueNs));
+            }
+            return load.await(ends);
+        };
+    }
+
     /** Runs the operations with the numbers below {@code count}. */
     static LoadResult runCounted(int clientCount, long count, RequestSender requests)
             throws IOException, InterruptedException {
@@ -82,6 +100,18 @@ final class ClientLoad {
             ends[client] = new CompletableFuture<>();
             sendNext(client, ends[client]);
         }
+        return await(ends);
+    }
+
+    private void record(long startNs) {
+        long nowNs = System.nanoTime();
+        completedCount.incrementAndGet();
+        if (nowNs - fromNs >= 0) {
+            latenciesUs.recordValue(Math.min(LoadDriver.LATENCY_MAX_US, (nowNs - startNs) / 1000));
+        }
+    }
+
+    private LoadResult await(CompletableFuture<?>[] ends) throws IOException, InterruptedException {
         try {
             CompletableFuture.allOf(ends).get(TIMEOUT_MINUTES, TimeUnit.MINUTES);
         } catch (ExecutionException | TimeoutException e) {
@@ -100,11 +130,7 @@ final class ClientLoad {
         long startNs = System.nanoTime();
         var unused = requests.send(client, number)
                 .thenRun(() -> {
-                    long nowNs = System.nanoTime();
-                    completedCount.incrementAndGet();
-                    if (nowNs - fromNs >= 0) {
-                        latenciesUs.recordValue(Math.min(LoadDriver.LATENCY_MAX_US, (nowNs - startNs) / 1000));
-                    }
+                    record(startNs);
                     sendNext(client, end);
                 })
                 .exceptionally(failure -> {

@@ -1,0 +1,69 @@
+package dev.binnacle.faults.bench;
+
+import io.grpc.netty.GrpcSslContexts;
+import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+
+/** One self-signed certificate with which all members and clients of a cluster prove themselves to each other. */
+record BenchTls(Path certificate, Path key) {
+    private static final String NAME = "bench";
+    private static final String PASSWORD = "temporary";
+
+    static BenchTls createIn(Path directory) throws IOException {
+        Path store = directory.resolve("bench.p12");
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair"));
+        command.addAll(List.of("-keystore", store.toString(), "-storepass", PASSWORD, "-alias", NAME));
+        command.addAll(List.of("-keyalg", "RSA", "-keysize", "2048", "-dname", "CN=" + NAME, "-startdate", "-1d"));
+        command.addAll(List.of("-ext", "san=ip:127.0.0.1", "-ext", "eku=serverAuth,clientAuth"));
+        Process keytool = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (keytool.onExit().join().exitValue() != 0) {
+            throw new IOException("keytool cannot create a certificate: " + output.strip());
+        }
+        try {
+            KeyStore keys = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
+            byte[] key = keys.getKey(NAME, PASSWORD.toCharArray()).getEncoded();
+            return new BenchTls(
+                    writePem(
+                            directory.resolve("bench.crt"),
+                            "CERTIFICATE",
+                            keys.getCertificate(NAME).getEncoded()),
+                    writePem(directory.resolve("bench.key"), "PRIVATE KEY", key));
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot read " + store, e);
+        }
+    }
+
+    private static Path writePem(Path file, String type, byte[] contents) throws IOException {
+        String base64 = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(contents);
+        return Files.writeString(file, "-----BEGIN " + type + "-----\n" + base64 + "\n-----END " + type + "-----\n");
+    }
+
+    List<String> memberFlags() {
+        List<String> flags = new ArrayList<>();
+        for (String port : List.of("--", "--peer-")) {
+            flags.addAll(List.of(
+                    port + "cert-file=" + certificate,
+                    port + "key-file=" + key,
+                    port + "trusted-ca-file=" + certificate,
+                    port + "client-cert-auth"));
+        }
+        return flags;
+    }
+
+    SslContext clientContext() throws IOException {
+        return GrpcSslContexts.forClient()
+                .keyManager(certificate.toFile(), key.toFile())
+                .trustManager(certificate.toFile())
+                .build();
+    }
+}
