@@ -3,6 +3,7 @@ package dev.binnacle.backend;
 import dev.binnacle.backend.RocksFiles.Family;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -78,11 +79,14 @@ final class FileCheck {
 
     /** Reads RocksDB's list of its files. The first attempt can fail because RocksDB is just replacing the list. */
     private void checkManifest() {
-        if (!isManifestReadable() && !isManifestReadable()) {
-            // Opening one more file also fails if the process has too many; this call then reports that instead.
-            requireReadableDirectory();
-            throw files.damaged("its file CURRENT or MANIFEST cannot be read", null);
+        for (int attempt = 0; attempt < 2; attempt++) {
+            if (isManifestReadable()) {
+                return;
+            }
         }
+        // Opening one more file also fails if the process has too many; this call then reports that instead.
+        requireReadableDirectory();
+        throw files.damaged("its file CURRENT or MANIFEST cannot be read", null);
     }
 
     /** The binding drops the error of this call, and returns what was read before it. */
@@ -97,8 +101,8 @@ final class FileCheck {
     }
 
     private void requireReadableDirectory() {
-        try {
-            Files.newDirectoryStream(files.directory()).close();
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(files.directory())) {
+            var unused = entries.iterator().hasNext();
         } catch (NoSuchFileException e) {
             throw files.damaged("its directory is missing", e);
         } catch (IOException e) {

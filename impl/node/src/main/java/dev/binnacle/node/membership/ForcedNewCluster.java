@@ -58,7 +58,7 @@ public final class ForcedNewCluster {
         keepEntries();
         if (!membership.contains(serverId)) {
             throw new StartException("--force-new-cluster: this member was removed from its cluster; restore a new one"
-                    + " from its database file instead (binnacle restore DATA_DIR/member/kv/data.mdb)");
+                    + " from its database instead (binnacle restore DATA_DIR/member/kv)");
         }
         List<Long> others =
                 membership.all().stream().filter(other -> other != serverId).toList();
