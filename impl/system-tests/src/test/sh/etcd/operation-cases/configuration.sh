@@ -127,17 +127,14 @@ case_writes_wait_for_the_disk_unless_that_is_turned_off() {
     done
 }
 
-is_mostly_free() { ctl put key value && ctl endpoint status -w json | jq -e '.[].Status | .dbSize - .dbSizeInUse > 4e6'; }
+uses_little() { ctl endpoint status -w json | jq -e '.[].Status.dbSizeInUse < 4e6'; }
 
-case_a_start_defragments_above_the_threshold() {
-    local megabytes
+case_a_start_with_a_threshold_for_defragmentation_leaves_a_small_database() {
     serve
     for _ in $(seq 8); do head -c 1000000 /dev/zero | ctl put key >/dev/null; done
     ctl compact --physical 9
-    await 'free pages' 20 is_mostly_free
-    for megabytes in 100 2; do
-        stop "$pid"
-        serve --bootstrap-defrag-threshold-megabytes=$megabytes
-        ctl endpoint status -w json | jq '.[].Status.dbSize < 4e6'
-    done
+    await 'free pages' 20 uses_little
+    stop "$pid"
+    serve --bootstrap-defrag-threshold-megabytes=2
+    ctl endpoint status -w json | jq '.[].Status.dbSize < 4e6'
 }

@@ -15,8 +15,8 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /**
- * A closed loop of operations through a general gRPC client, for what {@link LoadDriver} cannot send: requests that depend on
- * responses, streams, and large values. The first failed operation ends the load with an exception.
+ * A closed loop of operations through a general gRPC client, for what {@link LoadDriver} cannot send: requests that
+ * depend on responses, streams, and large values. The first failed operation ends the load with an exception.
  */
 final class ClientLoad {
     private static final long TIMEOUT_MINUTES = 30;
@@ -47,7 +47,9 @@ final class ClientLoad {
         };
     }
 
-    /** Starts operations at a fixed rate, with the clients in turn. Latency counts from the time at which one is due. */
+    /**
+     * Starts operations at a fixed rate, with the clients in turn. Latency counts from the time at which one is due.
+     */
     static CaseRecorder.Load paced(int clientCount, int perSecond, RequestSender requests) {
         return (warmUpNs, measureNs) -> {
             ClientLoad load = new ClientLoad(requests, number -> true, warmUpNs);

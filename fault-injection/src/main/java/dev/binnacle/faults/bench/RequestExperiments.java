@@ -100,7 +100,9 @@ final class RequestExperiments {
         });
     }
 
-    /** Reads a key and writes it on the condition that it is unchanged, as etcd's software transactional memory does. */
+    /**
+     * Reads a key and writes it on the condition that it is unchanged, as etcd's software transactional memory does.
+     */
     static Experiment readModifyWrite() {
         BenchCase benchCase = new BenchCase("stm", "stm", new ClosedLoop(1, CLIENT_COUNT), BenchPlan.VALUE_BYTES);
         return new Experiment(List.of(benchCase), Experiment.WARM_CLUSTER, (cluster, recorder) -> {

@@ -35,7 +35,9 @@ final class SizeExperiments {
 
     private SizeExperiments() {}
 
-    /** One member with many keys: writes them, reads them in pages, restarts twice, and compacts after their deletion. */
+    /**
+     * One member with many keys: writes them, reads them in pages, restarts twice, and compacts after their deletion.
+     */
     static Experiment keys(int count) {
         BenchCase fill = Experiment.caseWithoutLoad("fill-" + count, "fill");
         BenchCase list = Experiment.caseWithoutLoad("list-" + count, "list");

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A copy that is encoded from a {@link ReadSnapshot} while it is read, so that it needs no disk space of its own. While
- * it is open, removed records keep their space. {@link OpenCopies} therefore closes a copy that is no longer read; later
- * reads then fail. Thread-safe.
+ * it is open, removed records keep their space. {@link OpenCopies} therefore closes a copy that is no longer read;
+ * later reads then fail. Thread-safe.
  */
 final class EncodedCopy extends CopyStream {
     private final ReadSnapshot state;

@@ -144,7 +144,8 @@ final class GroupCommit {
     }
 
     /**
-     * Runs {@code action} on the commit thread when the log entries through the last one, and no later ones, are committed, and durable if {@code needsFlush}.
+     * Runs {@code action} on the commit thread when the log entries through the last one, and no later ones, are
+     * committed, and durable if {@code needsFlush}.
      */
     <T> CompletableFuture<T> request(boolean needsFlush, Callable<T> action) {
         Request<T> request = new Request<>(writeBuffer.lastBoundary(), needsFlush, action, new CompletableFuture<>());

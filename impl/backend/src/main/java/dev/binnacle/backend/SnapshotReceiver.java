@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  */
 public interface SnapshotReceiver extends AutoCloseable {
     /**
-     * Stores a chunk. Offset 0 starts a new snapshot and discards any other; a chunk that does not continue the received
-     * bytes is ignored. Returns the number of bytes received so far, which is the offset of the next chunk.
+     * Stores a chunk. Offset 0 starts a new snapshot and discards any other; a chunk that does not continue the
+     * received bytes is ignored. Returns the number of bytes received so far, which is the offset of the next chunk.
      *
      * @throws SnapshotException if the snapshot is damaged
      * @throws IOException if the disk has not enough space or fails. After any exception, all received bytes are

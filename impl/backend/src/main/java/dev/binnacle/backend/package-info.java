@@ -1,5 +1,6 @@
 /**
- * Stores the key space in RocksDB: buffered writes, group commits, care of the files, and export to etcd's database format.
+ * Stores the key space in RocksDB: buffered writes, group commits, care of the files, and export to etcd's database
+ * format.
  */
 @NullMarked
 package dev.binnacle.backend;

@@ -57,7 +57,9 @@ public final class BackendFixtures {
         return bytes == null ? null : new String(bytes, ISO_8859_1);
     }
 
-    /** Applies log entry {@code index}. Its contents depend only on the index, so the expected state can be computed. */
+    /**
+     * Applies log entry {@code index}. Its contents depend only on the index, so the expected state can be computed.
+     */
     static void applyEntry(StorageBackend backend, long index) {
         for (int sub = 0; sub <= index % 4; sub++) {
             backend.append(index, sub, record(index, sub, (int) (index % 7 * 700)));
@@ -74,7 +76,8 @@ public final class BackendFixtures {
     /** The {@link #contentsOf} a backend after {@link #applyEntry} through {@code index}. */
     static List<String> contentsAfter(long index) {
         ModelBackend model = new ModelBackend();
-        for (long each = 1; each <= index; each++) {
+        // Earlier entries have left nothing.
+        for (long each = Math.max(1, index - 2 * KEPT_ENTRY_COUNT); each <= index; each++) {
             applyEntry(model, each);
         }
         return contentsOf(model);

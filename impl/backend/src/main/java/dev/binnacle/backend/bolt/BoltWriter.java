@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a bbolt file as a stream: bucket by bucket, and each tree from its leaves to its root. Memory contains only one
- * page for each height of a tree.
+ * Writes a bbolt file as a stream: bucket by bucket, and each tree from its leaves to its root. Memory contains only
+ * one page for each height of a tree.
  *
  * <p>A bbolt file begins with the position of its root, which is known only at its end. So the same contents must be
  * passed twice: first to a writer that only {@linkplain #BoltWriter() measures} them, then to one that writes them.

@@ -12,8 +12,8 @@ import java.nio.file.StandardOpenOption;
 
 /**
  * Reads the named trees of an LMDB file that no process has open. LMDB itself maps a file into memory and trusts it, so
- * that a damaged or truncated file crashes the process. Here, any inconsistency causes a {@link DamagedFileException} that
- * describes it.
+ * that a damaged or truncated file crashes the process. Here, any inconsistency causes a {@link DamagedFileException}
+ * that describes it.
  *
  * <p>Little-endian. Pages 0 and 1 are the meta pages; the one of the later transaction is used.
  *

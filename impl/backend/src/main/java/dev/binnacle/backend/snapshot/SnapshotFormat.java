@@ -49,7 +49,9 @@ final class SnapshotFormat {
         return bytes.putInt(checksum(bytes.array(), bytes.position())).array();
     }
 
-    /** Reads the header from {@code bytes}; returns null and reads nothing if {@code bytes} does not contain all of it. */
+    /**
+     * Reads the header from {@code bytes}; returns null and reads nothing if {@code bytes} does not contain all of it.
+     */
     static @Nullable SnapshotHeader decode(ByteBuffer bytes) throws SnapshotException {
         if (bytes.remaining() < FIXED_SIZE_BYTES) {
             return null;

@@ -10,8 +10,9 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One keep-alive stream. etcd's clients renew all their leases on one stream, so its requests run concurrently and share the leader's round trips.
- * Responses are sent in the order of the requests. No request is read while the client reads no responses. Owned by the event loop.
+ * One keep-alive stream. etcd's clients renew all their leases on one stream, so its requests run concurrently and
+ * share the leader's round trips. Responses are sent in the order of the requests. No request is read while the client
+ * reads no responses. Owned by the event loop.
  */
 final class KeepAliveStream implements StreamingCall.RequestListener<LeaseKeepAliveRequest> {
     static final int PENDING_COUNT_MAX = 128;

@@ -23,14 +23,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the data of this member with that of the others: before it starts, and while it is the leader at intervals and
- * after compactions. Hashing reads all records, so it has a thread of its own.
+ * Compares the data of this member with that of the others: before it starts, and while it is the leader at intervals
+ * and after compactions. Hashing reads all records, so it has a thread of its own.
  */
 public final class CorruptionChecks implements StoreObserver, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CorruptionChecks.class);
@@ -186,8 +185,8 @@ public final class CorruptionChecks implements StoreObserver, AutoCloseable {
     private void startComparison(Supplier<CompletableFuture<Void>> comparison) {
         if (!isComparing) {
             isComparing = true;
-            var unused = CompletableFuture.supplyAsync(comparison, hasher)
-                    .thenCompose(Function.identity())
+            var unused = CompletableFuture.completedFuture(comparison)
+                    .thenComposeAsync(Supplier::get, hasher)
                     .whenComplete((done, failure) -> {
                         isComparing = false;
                         if (failure != null) {

@@ -111,7 +111,9 @@ public final class EtcdDatabase implements AutoCloseable {
         });
     }
 
-    /** Copies the keys with their history, leases, alarms, users, roles and compactions, but nothing about the cluster. */
+    /**
+     * Copies the keys with their history, leases, alarms, users, roles and compactions, but nothing about the cluster.
+     */
     public CopiedRecords copyTo(StorageBackend target) throws IOException {
         CopiedRecords copied = copyRecords(target);
         for (Table table : List.of(Table.LEASE, Table.ALARM, Table.AUTH, Table.AUTH_USERS, Table.AUTH_ROLES)) {

@@ -29,9 +29,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Takes over the data of etcd when a member starts on its data dir for the first time. The files of etcd are only read.
  *
- * <p>All of them are read and checked before anything is written. Then the new log and the new database are built beside
- * their places and renamed, the database last: a data dir without it is one of etcd. So after a crash or a failure the
- * next start begins again.
+ * <p>All of them are read and checked before anything is written. Then the new log and the new database are built
+ * beside their places and renamed, the database last: a data dir without it is one of etcd. So after a crash or a
+ * failure the next start begins again.
  */
 public final class EtcdMigration {
     private static final Logger LOG = LoggerFactory.getLogger(EtcdMigration.class);

@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A position in etcd's log and the members there. Files {@code *.snap} have it together with the keys of the v2 API, as a
- * tree in JSON; the data of the v3 API is in the database.
+ * A position in etcd's log and the members there. Files {@code *.snap} have it together with the keys of the v2 API, as
+ * a tree in JSON; the data of the v3 API is in the database.
  *
  * @param isFromDatabase whether the position is that of the database, because no file is usable
  * @param v2Keys keys and directories that clients have created with the v2 API

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The open files of etcd's write-ahead log, in order. The last one is locked like etcd does it, so that neither etcd nor
- * another migration uses the data at the same time. Nothing is written to the files.
+ * The open files of etcd's write-ahead log, in order. The last one is locked like etcd does it, so that neither etcd
+ * nor another migration uses the data at the same time. Nothing is written to the files.
  *
  * <p>All files stay open until {@link #close}, because Linux releases the lock of a process as soon as the process
  * closes the file anywhere.

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * record    length:7, padding:1 (little-endian; the highest bit is set if there is padding) | WalRecord | padding
  * </pre>
  *
- * A length of zero ends a file, because etcd fills new files with zeros. The last record of the last file may be torn: etcd
- * stopped while it wrote the record, so nothing in it was acknowledged, and the log ends before it. Every other
+ * A length of zero ends a file, because etcd fills new files with zeros. The last record of the last file may be torn:
+ * etcd stopped while it wrote the record, so nothing in it was acknowledged, and the log ends before it. Every other
  * invalid record is damage.
  */
 final class EtcdWalReader {

@@ -21,8 +21,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates etcd's log entry by entry. Every entry keeps its index and its term; one without an effect becomes an empty
- * entry. See the description of this package.
+ * Translates etcd's log entry by entry. Every entry keeps its index and its term; one without an effect becomes an
+ * empty entry. See the description of this package.
  */
 final class LogTranslator {
     private static final byte[] NO_PAYLOAD = {};

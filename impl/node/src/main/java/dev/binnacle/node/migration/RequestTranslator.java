@@ -31,8 +31,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Translates a request in etcd's log into a command with the same effect. Members that start with the same flags translate
- * a request in the same way.
+ * Translates a request in etcd's log into a command with the same effect. Members that start with the same flags
+ * translate a request in the same way.
  */
 final class RequestTranslator {
     /** Numbers of the requests that only read, of logins, and of a request for etcd's own tests. */
@@ -217,8 +217,8 @@ final class RequestTranslator {
     }
 
     /**
-     * The hash in the request, or that of its password. The salt is the same on all members, so that they store the same
-     * hash. A salt has to be unique, not secret.
+     * The hash in the request, or that of its password. The salt is the same on all members, so that they store the
+     * same hash. A salt has to be unique, not secret.
      */
     private byte[] hash(long index, String password, String hashedPassword) {
         if (password.isEmpty() || !hashedPassword.isEmpty()) {

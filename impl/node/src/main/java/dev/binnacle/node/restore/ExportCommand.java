@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "",
-            "In a cluster, members can stop at different revisions. If all were stopped, export each and use the newest.",
+            "Members can stop at different revisions. If all were stopped, export each and use the newest.",
             "",
             "Examples:",
             "  binnacle export backup.db --data-dir /var/lib/binnacle",

@@ -15,8 +15,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Fills a new database from a snapshot, or from the database file of a member: keys with their history, leases, alarms, users and roles. The
- * members are those of the new cluster.
+ * Fills a new database from a snapshot, or from the database file of a member: keys with their history, leases, alarms,
+ * users and roles. The members are those of the new cluster.
  *
  * <p>The state counts as applied at an index above all entries of a new log. So restored members start their log after
  * it, and a member that was started without the restored data receives a snapshot from them.

@@ -185,9 +185,8 @@ public final class SpaceLimits implements StoreObserver {
             limit = "the store uses %,d of the %,d bytes of --quota-backend-bytes. Raise that"
                     .formatted(size.usedBytes(), quotaBytes);
         } else if (ofHeap == fullness) {
-            limit =
-                    "keys and leases take %,d of the %,d bytes that the heap has for them. Raise -Xmx in BINNACLE_JAVA_OPTS"
-                            .formatted(gauges.heapBytes(), heapBytesMax);
+            limit = "keys and leases take %,d of their %,d bytes of heap. Raise -Xmx in BINNACLE_JAVA_OPTS"
+                    .formatted(gauges.heapBytes(), heapBytesMax);
         } else {
             limit = "the disk of the data dir or the log is nearly full. Free space on it";
         }

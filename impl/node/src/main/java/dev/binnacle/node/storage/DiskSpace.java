@@ -13,7 +13,9 @@ public record DiskSpace(long sizeBytes, long freeBytes) {
         return new DiskSpace(file.getTotalSpace(), file.getUsableSpace());
     }
 
-    /** What must stay free, so that log and database can take the writes that are under way and those that make room. */
+    /**
+     * What must stay free, so that log and database can take the writes that are under way and those that make room.
+     */
     public long reserveBytes() {
         return Math.min(RESERVE_BYTES_MAX, sizeBytes / RESERVE_FRACTION);
     }

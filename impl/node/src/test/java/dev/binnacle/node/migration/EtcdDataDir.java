@@ -17,7 +17,9 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** A recorded data dir of a killed member of etcd. The script {@code record} beside the files shows what it contains. */
+/**
+ * A recorded data dir of a killed member of etcd. The script {@code record} beside the files shows what it contains.
+ */
 final class EtcdDataDir {
     private final Path directory;
     private final Properties expected = new Properties();

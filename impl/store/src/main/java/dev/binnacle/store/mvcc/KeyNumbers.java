@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 
-/** Numbers distinct keys in the order of their arrival. A hash table without an object for each key, because a start loads millions of them. */
+/**
+ * Numbers distinct keys in the order of their arrival. A hash table without an object for each key, because a start
+ * loads millions of them.
+ */
 final class KeyNumbers {
     /** Keys with more collisions go to a tree, so that no choice of keys makes the table slow. */
     private static final int PROBES_MAX = 32;

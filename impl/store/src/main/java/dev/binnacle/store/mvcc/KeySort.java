@@ -6,8 +6,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Sorts many keys with a radix sort, most significant byte first. The next seven bytes of each key are copied into a number, so that most passes
- * follow no reference.
+ * Sorts many keys with a radix sort, most significant byte first. The next seven bytes of each key are copied into a
+ * number, so that most passes follow no reference.
  */
 final class KeySort {
     private static final int WORD_BYTES = 7;

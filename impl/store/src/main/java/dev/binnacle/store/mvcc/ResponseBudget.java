@@ -5,8 +5,8 @@ import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreError;
 
 /**
- * Counts the memory that the keys and values of one response take. Once it is exceeded, nothing more is read for the response, but all writes of its
- * command still take effect. So members with different limits have the same state.
+ * Counts the memory that the keys and values of one response take. Once it is exceeded, nothing more is read for the
+ * response, but all writes of its command still take effect. So members with different limits have the same state.
  */
 final class ResponseBudget {
     private long remainingBytes;

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * compaction has any, so it visits the records from there through its own revision, without their values.
  *
  * <p>The first visit to a key removes its superseded changes from the index, and the one record that the previous
- * compaction has kept. A visited record is removed if the index no longer contains it. So the records of a key go oldest
- * first, and after a crash the compaction can start again.
+ * compaction has kept. A visited record is removed if the index no longer contains it. So the records of a key go
+ * oldest first, and after a crash the compaction can start again.
  */
 final class RevisionCompaction {
     private final KeySpaceState state;
@@ -29,8 +29,8 @@ final class RevisionCompaction {
 
     /**
      * @param finishedRevision of the last compaction that is finished when this one starts
-     * @param isHashed whether to compute etcd's compaction hash, for which it reads all records with their values; false
-     *     if an earlier attempt has already removed records
+     * @param isHashed whether to compute etcd's compaction hash, for which it reads all records with their values;
+     *     false if an earlier attempt has already removed records
      */
     RevisionCompaction(KeySpaceState state, long revision, long finishedRevision, boolean isHashed) {
         this.state = state;

@@ -1,8 +1,8 @@
 package dev.binnacle.store.request;
 
 /**
- * Why a member did not complete a request. The gRPC server maps each constant to etcd's status code and text. Members send
- * each other the names of the constants, so a constant must not be renamed.
+ * Why a member did not complete a request. The gRPC server maps each constant to etcd's status code and text. Members
+ * send each other the names of the constants, so a constant must not be renamed.
  */
 public enum RequestFailure {
     NO_LEADER,

@@ -130,7 +130,9 @@ final class StreamState implements WatchHub.Stream {
         respond(new WatchResponse.Canceled(watcher.watchId, 0, compactRevision));
     }
 
-    /** Cancels a watcher for whose events of {@code revision} there is no memory. Clients recover as from a compaction. */
+    /**
+     * Cancels a watcher for whose events of {@code revision} there is no memory. Clients recover as from a compaction.
+     */
     void cancelOversized(Watcher watcher, long revision) {
         remove(watcher);
         respond(new WatchResponse.Canceled(watcher.watchId, revision, revision + 1));
