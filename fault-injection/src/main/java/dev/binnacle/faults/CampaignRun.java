@@ -246,7 +246,7 @@ final class CampaignRun {
     private List<ValidatorResult> checkMinorityFaults(List<String> firstMembers, Nemesis finished) {
         List<ValidatorResult> results = new ArrayList<>();
         if (workloads.contains(probe)) {
-            var checks = new MinorityFaultChecks(firstMembers, finished.faultRecords(), probe.writes());
+            var checks = new MinorityFaultChecks(firstMembers, finished.faultRecords(), probe.served());
             results.add(checks.availability(waitMsMax()));
             results.add(checks.leases(probe.endedLeases()));
         }

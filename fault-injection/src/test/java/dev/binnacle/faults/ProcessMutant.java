@@ -344,7 +344,8 @@ enum ProcessMutant {
                     "node/storage/StorageOpener",
                     "if (backend.appliedIndex() < recovered.snapshot().index()) {",
                     "if (backend.appliedIndex() < 0) {"),
-            new DetectionScenario(3, "run 14s", "workloads register", "at 12s wipe database follower for 200ms")),
+            new DetectionScenario(3, "run 14s", "workloads register", "at 12s wipe database follower for 200ms")
+                    .withFlags("--snapshot-count=50")),
     HANGING_LEADER_KEEPS_LEADING(
             "a leader whose disk hangs does not hand over",
             new SourceEdit(
@@ -427,10 +428,10 @@ enum ProcessMutant {
         static DetectionScenario losingTheOnlyCopy(String damage) {
             return new DetectionScenario(
                     4,
-                    "run 20s",
+                    "run 30s",
                     "workloads register set",
-                    "at 1s kill n3 for 5s",
-                    "at 5s kill n1 for 12s",
+                    "at 1s kill n3 for 13s",
+                    "at 5s kill n1 for 23s",
                     "at 5s " + damage + " n2 for 1s");
         }
 

@@ -6,21 +6,23 @@ import dev.binnacle.faults.nemesis.ScheduledFault;
 import dev.binnacle.faults.nemesis.SelfHealing;
 import dev.binnacle.faults.workload.ServiceProbe;
 import dev.binnacle.faults.workload.ServiceProbe.EndedLease;
-import dev.binnacle.faults.workload.ServiceProbe.ServedWrite;
+import dev.binnacle.faults.workload.ServiceProbe.RequestKind;
+import dev.binnacle.faults.workload.ServiceProbe.ServedRequest;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Checks what the clients of the other members get while a minority has a fault. A fault is judged only if it hits a
- * cluster with its first members, each of which has served a write since the previous fault, and only until the next
+ * cluster with its first members, each of which has served a request since the previous fault, and only until the next
  * fault begins.
  */
 public final class MinorityFaultChecks {
-    /** The other members serve writes again within this many election timeouts. */
+    /** The other members serve again within this many election timeouts. */
     public static final int ELECTION_TIMEOUTS_MAX = 3;
 
     /** Connections that a fault has impaired may need this long after its end to work again. */
@@ -43,14 +45,14 @@ public final class MinorityFaultChecks {
     }
 
     private final List<String> members;
-    private final List<ServedWrite> writes;
+    private final List<ServedRequest> served;
     private final List<JudgedFault> judged = new ArrayList<>();
 
     /** @param faultRecords in the order of their start */
-    public MinorityFaultChecks(List<String> members, List<FaultRecord> faultRecords, List<ServedWrite> writes) {
+    public MinorityFaultChecks(List<String> members, List<FaultRecord> faultRecords, List<ServedRequest> served) {
         this.members = members;
-        this.writes = writes.stream()
-                .sorted(Comparator.comparingLong(ServedWrite::returnNs))
+        this.served = served.stream()
+                .sorted(Comparator.comparingLong(ServedRequest::returnNs))
                 .toList();
         // A change of the membership that was given up halfway counts too.
         List<FaultRecord> faults = faultRecords.stream()
@@ -96,10 +98,10 @@ public final class MinorityFaultChecks {
         List<String> others =
                 members.stream().filter(member -> !isTarget(member, fault)).toList();
         boolean wasWhole = members.stream()
-                .allMatch(member -> writes.stream()
-                        .anyMatch(write -> write.member().equals(member)
-                                && write.callNs() >= quietSinceNs
-                                && write.returnNs() <= fault.injectedNs()));
+                .allMatch(member -> served.stream()
+                        .anyMatch(request -> request.member().equals(member)
+                                && request.callNs() >= quietSinceNs
+                                && request.returnNs() <= fault.injectedNs()));
         boolean isMinority = 2 * others.size() > members.size() && others.size() < members.size();
         if (FaultKinds.affectsOnlyItsTargets(fault.affected().fault()) && isMinority && wasWhole) {
             judged.add(new JudgedFault(fault, others, quietSinceNs, nextFaultNs));
@@ -114,34 +116,37 @@ public final class MinorityFaultChecks {
                         .allMatch(target -> List.of(target.split(">", -1)).contains(member));
     }
 
-    /** Checks that no other member goes without a successful write for longer than {@code waitMsMax}. */
+    /** Checks that no other member goes without a write, or without a renewal of a lease, for longer than {@code waitMsMax}. */
     public ValidatorResult availability(long waitMsMax) {
         List<String> violations = new ArrayList<>();
         long longestMs = 0;
         for (JudgedFault each : judged) {
             for (String member : each.others()) {
-                long waitMs = longestWaitMs(member, each);
-                longestMs = Math.max(longestMs, waitMs);
-                if (waitMs > waitMsMax) {
-                    violations.add(member + " served no write for " + waitMs + " ms during '"
-                            + each.fault().scheduled() + "'; the limit is " + waitMsMax + " ms.");
+                for (RequestKind kind : RequestKind.values()) {
+                    long waitMs = longestWaitMs(member, kind, each);
+                    longestMs = Math.max(longestMs, waitMs);
+                    if (waitMs > waitMsMax) {
+                        violations.add(member + " served no " + kind.name().toLowerCase(Locale.ROOT) + " for " + waitMs
+                                + " ms during '" + each.fault().scheduled() + "'; the limit is " + waitMsMax + " ms.");
+                    }
                 }
             }
         }
-        String summary = "During a fault of a minority, the other members served writes again within " + longestMs
+        String summary = "During a fault of a minority, the other members served again within " + longestMs
                 + " ms; the limit is " + waitMsMax + " ms.";
         return resultOf("availability-during-faults", summary, violations);
     }
 
-    private long longestWaitMs(String member, JudgedFault fault) {
+    private long longestWaitMs(String member, RequestKind kind, JudgedFault fault) {
         long servedNs = fault.startNs();
         long longestNs = 0;
-        for (ServedWrite write : writes) {
-            if (write.member().equals(member)
-                    && write.callNs() >= fault.startNs()
-                    && write.returnNs() <= fault.endNs()) {
-                longestNs = Math.max(longestNs, write.returnNs() - servedNs);
-                servedNs = write.returnNs();
+        for (ServedRequest request : served) {
+            if (request.member().equals(member)
+                    && request.kind() == kind
+                    && request.callNs() >= fault.startNs()
+                    && request.returnNs() <= fault.endNs()) {
+                longestNs = Math.max(longestNs, request.returnNs() - servedNs);
+                servedNs = request.returnNs();
             }
         }
         return TimeUnit.NANOSECONDS.toMillis(Math.max(longestNs, fault.endNs() - servedNs));

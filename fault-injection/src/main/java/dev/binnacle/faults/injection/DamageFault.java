@@ -64,13 +64,19 @@ final class DamageFault implements Fault {
         return Verification.verified(String.join("; ", descriptions));
     }
 
-    /** Some operators keep the flags of a member's first start for ever, and others update them. */
+    /**
+     * Some operators keep the flags of a member's first start for ever, and others update them. A member that is told to
+     * join an existing cluster ends if it reaches nobody, so it keeps its flags while others are down.
+     */
     @Override
     public void heal(FaultContext context) throws IOException {
-        boolean keepsFlags = context.random().nextBoolean();
+        CampaignCluster cluster = context.cluster();
+        boolean areOthersUp =
+                cluster.members().stream().allMatch(each -> affected.contains(each) || cluster.isRunning(each));
+        boolean keepsFlags = context.random().nextBoolean() || !areOthersUp;
         for (String member : affected) {
-            if (context.cluster().members().contains(member)) {
-                context.cluster().restart(member, keepsFlags);
+            if (cluster.members().contains(member)) {
+                cluster.restart(member, keepsFlags);
             }
         }
     }

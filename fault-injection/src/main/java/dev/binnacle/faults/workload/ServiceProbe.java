@@ -22,8 +22,13 @@ public final class ServiceProbe implements Workload {
     private static final long INTERVAL_MS = 250;
     private static final long NO_LEASE = 0;
 
-    /** A write that succeeded. */
-    public record ServedWrite(String member, long callNs, long returnNs) {}
+    public enum RequestKind {
+        WRITE,
+        RENEWAL
+    }
+
+    /** A request that a member has answered. */
+    public record ServedRequest(String member, RequestKind kind, long callNs, long returnNs) {}
 
     /**
      * A lease that ended although its renewals were requested all the time.
@@ -34,7 +39,7 @@ public final class ServiceProbe implements Workload {
     public record EndedLease(long lease, long renewedNs, long endedNs) {}
 
     // All guarded by this.
-    private final List<ServedWrite> writes = new ArrayList<>();
+    private final List<ServedRequest> served = new ArrayList<>();
     private final List<EndedLease> endedLeases = new ArrayList<>();
     private final Map<String, Long> nextStartNs = new HashMap<>(); // by member
     private long lease = NO_LEASE;
@@ -56,8 +61,8 @@ public final class ServiceProbe implements Workload {
         return (int) (RecordedClient.TIMEOUT_MS / INTERVAL_MS) * memberCount;
     }
 
-    public synchronized List<ServedWrite> writes() {
-        return List.copyOf(writes);
+    public synchronized List<ServedRequest> served() {
+        return List.copyOf(served);
     }
 
     public synchronized List<EndedLease> endedLeases() {
@@ -78,7 +83,7 @@ public final class ServiceProbe implements Workload {
         String value = "p" + client.client() + "-" + callNs;
         if (client.call(EtcdRequest.single(new EtcdRequest.Put("probe/" + member, value, 0)))
                 .isOk()) {
-            onServed(new ServedWrite(member, callNs, clock.nowNs()));
+            onServed(new ServedRequest(member, RequestKind.WRITE, callNs, clock.nowNs()));
             grantIfNeeded(client);
         }
     }
@@ -93,8 +98,8 @@ public final class ServiceProbe implements Workload {
         return lease;
     }
 
-    private synchronized void onServed(ServedWrite write) {
-        writes.add(write);
+    private synchronized void onServed(ServedRequest request) {
+        served.add(request);
     }
 
     private void grantIfNeeded(RecordedClient client) {
@@ -115,11 +120,13 @@ public final class ServiceProbe implements Workload {
 
     private void startRenewal(RecordedClient client, long renewed, long callNs) {
         RunClock clock = client.clock();
+        String member = client.member();
         StreamObserver<LeaseKeepAliveRequest> requests = client.connection()
                 .leaseStreamStub(RecordedClient.TIMEOUT_MS)
                 .leaseKeepAlive(new StreamObserver<>() {
                     @Override
                     public void onNext(LeaseKeepAliveResponse response) {
+                        onServed(new ServedRequest(member, RequestKind.RENEWAL, callNs, clock.nowNs()));
                         onAnswer(renewed, response.getTTL() > 0, callNs, clock.nowNs());
                     }
 

@@ -6,7 +6,8 @@ import dev.binnacle.faults.nemesis.FaultRecord;
 import dev.binnacle.faults.nemesis.ScheduledFault;
 import dev.binnacle.faults.nemesis.SelfHealing;
 import dev.binnacle.faults.workload.ServiceProbe.EndedLease;
-import dev.binnacle.faults.workload.ServiceProbe.ServedWrite;
+import dev.binnacle.faults.workload.ServiceProbe.RequestKind;
+import dev.binnacle.faults.workload.ServiceProbe.ServedRequest;
 import dev.binnacle.reports.run.RunVerdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,13 +32,15 @@ class MinorityFaultChecksTest {
                 new FaultRecord.Verifications(null, null));
     }
 
-    /** Every member serves a write each second, but {@code silent} serves none between the two times. */
+    /** Every member serves a write and a renewal each second, but {@code silent} serves none between the two times. */
     private static MinorityFaultChecks checks(String silent, long fromSecond, long toSecond, FaultRecord... faults) {
-        List<ServedWrite> writes = new ArrayList<>();
+        List<ServedRequest> writes = new ArrayList<>();
         for (long second = 0; second < 30; second++) {
             for (String member : MEMBERS) {
                 if (!member.equals(silent) || second <= fromSecond || second >= toSecond) {
-                    writes.add(new ServedWrite(member, second * SECOND_NS, second * SECOND_NS));
+                    for (RequestKind kind : RequestKind.values()) {
+                        writes.add(new ServedRequest(member, kind, second * SECOND_NS, second * SECOND_NS));
+                    }
                 }
             }
         }
@@ -53,6 +56,21 @@ class MinorityFaultChecksTest {
         assertThat(verdictOf(checks("n2", 10, 13, HANG))).isEqualTo(RunVerdict.VALID);
         assertThat(checks("n2", 10, 14, HANG).availability(WAIT_MS_MAX).summary())
                 .isEqualTo("n2 served no write for 4000 ms during 'at 10s freeze-disk for 10s'; the limit is 3000 ms.");
+    }
+
+    @Test
+    void writes_do_not_make_up_for_renewals() {
+        List<ServedRequest> writes = new ArrayList<>();
+        for (long ns = 0; ns < 30 * SECOND_NS; ns += SECOND_NS) {
+            for (String member : MEMBERS) {
+                writes.add(new ServedRequest(member, RequestKind.WRITE, ns, ns));
+            }
+        }
+
+        assertThat(new MinorityFaultChecks(MEMBERS, List.of(HANG), writes)
+                        .availability(WAIT_MS_MAX)
+                        .summary())
+                .startsWith("n2 served no renewal for 10000 ms");
     }
 
     @Test
