@@ -2,11 +2,10 @@ package dev.binnacle.faults;
 
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.cli.Subcommand;
+import dev.binnacle.faults.host.Checkout;
 import dev.binnacle.faults.injection.FaultParser;
 import dev.binnacle.faults.workload.Workloads;
 import java.io.IOException;
-import java.net.URISyntaxException;
-import java.nio.file.Path;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import picocli.CommandLine;
@@ -67,7 +66,7 @@ public final class CampaignCommand extends Subcommand {
             return ExitCodes.SUCCESS;
         }
         try {
-            return new Campaign(options, checkout(), out()).execute();
+            return new Campaign(options, Checkout.root(), out()).execute();
         } catch (IllegalArgumentException e) {
             throw usageError(String.valueOf(e.getMessage())); // such as too many nodes
         }
@@ -75,19 +74,5 @@ public final class CampaignCommand extends Subcommand {
 
     CampaignOptions options() {
         return options;
-    }
-
-    /** This class is in {@code CHECKOUT/fault-injection/target/...}. */
-    private static Path checkout() {
-        try {
-            Path code = Path.of(CampaignCommand.class
-                    .getProtectionDomain()
-                    .getCodeSource()
-                    .getLocation()
-                    .toURI());
-            return code.resolve("../../..").normalize();
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

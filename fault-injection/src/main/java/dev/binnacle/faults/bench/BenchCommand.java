@@ -2,6 +2,7 @@ package dev.binnacle.faults.bench;
 
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.cli.Subcommand;
+import dev.binnacle.faults.host.Checkout;
 import dev.binnacle.reports.compare.BenchComparison;
 import dev.binnacle.reports.compare.MedianTable;
 import dev.binnacle.reports.json.MalformedFileException;
@@ -119,7 +120,7 @@ public final class BenchCommand extends Subcommand {
 
     private int measure(BenchPlan plan, @Nullable RunDirectory acceptedRun)
             throws IOException, MalformedFileException, InterruptedException {
-        Path checkout = BenchEnvironment.checkout();
+        Path checkout = Checkout.root();
         List<BenchSystem> benchSystems = new ArrayList<>(
                 List.of(launcher == null ? BenchSystem.checkout(checkout) : BenchSystem.launcher(launcher)));
         if (!isBinnacleOnly) {

@@ -2,7 +2,6 @@ package dev.binnacle.faults.bench;
 
 import dev.binnacle.cli.Main;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,26 +11,6 @@ import java.util.Map;
 /** The machine and the build that are measured. */
 final class BenchEnvironment {
     private BenchEnvironment() {}
-
-    /** The root directory of the checkout that contains this class: the one with {@code mvnw}. */
-    static Path checkout() throws IOException {
-        Path start;
-        try {
-            start = Path.of(BenchEnvironment.class
-                    .getProtectionDomain()
-                    .getCodeSource()
-                    .getLocation()
-                    .toURI());
-        } catch (URISyntaxException e) {
-            throw new IOException("cannot find the directory of the command's classes", e);
-        }
-        for (Path directory = start.toAbsolutePath(); directory != null; directory = directory.getParent()) {
-            if (Files.exists(directory.resolve("mvnw"))) {
-                return directory;
-            }
-        }
-        throw new IOException("no checkout contains " + start + ": run ./binnacle bench");
-    }
 
     /** The command line as typed, as far as the operating system provides it. */
     static String commandLine(String command) {
