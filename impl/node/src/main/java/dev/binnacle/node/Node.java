@@ -157,7 +157,7 @@ final class Node {
                 new MemberCondition(storage.identity(), storage.dataDir().generation(), this::members);
         this.admission = new PeerAdmission(
                 storage.dataDir(),
-                environment.files(),
+                environment.files()::writeRecord,
                 config.urls().initialAdvertisePeer().get(0),
                 this::members,
                 this::onFailure);
@@ -285,7 +285,7 @@ final class Node {
         LeaderLeases leases = new LeaderLeases(
                 clock,
                 config.timing().electionMs(),
-                callback -> LeaseRequests.passRenewalPath(consensus, store, callback),
+                callback -> LeaseRequests.passRenewalPath(condition, consensus, store, callback),
                 (term, revoke) -> consensus.proposeOnceInTerm(
                         term, store.view().authState().asRoot(revoke)));
         store.addObserver(leases);

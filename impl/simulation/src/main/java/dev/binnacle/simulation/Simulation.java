@@ -16,6 +16,7 @@ import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.simulation.scenario.SimulationScenario;
 import dev.binnacle.store.ClusterMember;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,7 @@ public final class Simulation {
     /** Twenty times the number of events of the busiest runs. */
     private static final int EVENT_COUNT_MAX = 5_000_000;
 
-    private static final int SEEDS_PER_PROOF_CHECK = 8;
+    private static final int SEEDS_PER_PROOF_CHECK = 16;
     private static final int PROBE_MS = 200;
     private static final Pattern MEMBER_ID = Pattern.compile("-?\\d{12,}");
 
@@ -60,9 +61,8 @@ public final class Simulation {
         SimulationRandom random = new SimulationRandom(scenario.seed());
         var network = new SimulatedNetwork(
                 events, random.nextLong(), scenario.config().network());
-        Consumer<String> trace = traceLines == null ? null : line -> traceLines.accept(withMachineNumbers(line));
         this.cluster = new SimulatedCluster(
-                scenario, new SimulationContext(events, network, state, timeline, trace), random.split());
+                scenario, new SimulationContext(events, network, state, timeline, traceLines), random.split());
     }
 
     /** Member ids have 19 digits, which nobody can tell apart. */
@@ -104,8 +104,12 @@ public final class Simulation {
         List<ScenarioAction> actions = generated.actions().stream()
                 .filter(action -> !action.type().losesData())
                 .toList();
-        return new Simulation(generated.withActions(actions), CheckedInvariants.NONE, new Timeline(false), traceLines)
-                .run();
+        List<String> lines = new ArrayList<>();
+        var simulation =
+                new Simulation(generated.withActions(actions), CheckedInvariants.NONE, new Timeline(false), lines::add);
+        SimulationResult result = simulation.run();
+        lines.stream().map(simulation::withMachineNumbers).forEach(traceLines);
+        return result;
     }
 
     private SimulationResult run() {

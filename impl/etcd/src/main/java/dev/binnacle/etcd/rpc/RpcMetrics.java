@@ -10,6 +10,7 @@ import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,6 +24,8 @@ public final class RpcMetrics {
     private static final String[] METHOD_LABELS = {"grpc_type", "grpc_service", "grpc_method"};
     private static final Duration SLOW_CALL_DEFAULT = Duration.ofMillis(300);
     private static final Pattern WORD_END = Pattern.compile("_?([A-Z])([A-Z]*)");
+    private static final List<String> CODE_LABELS =
+            Arrays.stream(Status.Code.values()).map(RpcMetrics::camelCase).toList();
 
     private final Counter started;
     private final Counter handled;
@@ -81,8 +84,8 @@ public final class RpcMetrics {
         String type = typeLabel(method.getType());
         String service = String.valueOf(method.getServiceName());
         String name = String.valueOf(method.getBareMethodName());
-        CounterDataPoint[] handledByCode = Arrays.stream(Status.Code.values())
-                .map(code -> handled.labelValues(type, service, name, camelCase(code)))
+        CounterDataPoint[] handledByCode = CODE_LABELS.stream()
+                .map(code -> handled.labelValues(type, service, name, code))
                 .toArray(CounterDataPoint[]::new);
         return new MethodMetrics(
                 started.labelValues(type, service, name),

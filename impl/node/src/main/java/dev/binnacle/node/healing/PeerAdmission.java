@@ -4,7 +4,6 @@ import dev.binnacle.node.membership.DataLostException;
 import dev.binnacle.node.membership.ReconfigurationRules;
 import dev.binnacle.node.storage.DataDirRecord;
 import dev.binnacle.node.storage.DataDirRecord.KnownDataDir;
-import dev.binnacle.node.storage.MemberFiles;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.transport.PeerUrl;
 import java.io.IOException;
@@ -25,7 +24,7 @@ public final class PeerAdmission {
     private static final Logger LOG = LoggerFactory.getLogger(PeerAdmission.class);
     private static final KnownDataDir UNKNOWN = new KnownDataDir(0, 0);
 
-    private final MemberFiles files;
+    private final RecordWriter writer;
     private final URI ownUrl;
     private final Supplier<List<ClusterMember>> members;
     private final Consumer<DataLostException> onLoss;
@@ -33,15 +32,20 @@ public final class PeerAdmission {
     private volatile DataDirRecord record;
     private volatile boolean isLost;
 
+    /** Replaces the record on disk, atomically and durably. */
+    public interface RecordWriter {
+        void write(byte[] bytes) throws IOException;
+    }
+
     /** @param members as this member has applied them */
     public PeerAdmission(
             DataDirRecord record,
-            MemberFiles files,
+            RecordWriter writer,
             URI ownUrl,
             Supplier<List<ClusterMember>> members,
             Consumer<DataLostException> onLoss) {
         this.record = record;
-        this.files = files;
+        this.writer = writer;
         this.ownUrl = ownUrl;
         this.members = members;
         this.onLoss = onLoss;
@@ -137,7 +141,7 @@ public final class PeerAdmission {
     private synchronized boolean store(UnaryOperator<DataDirRecord> change) {
         DataDirRecord next = change.apply(record);
         try {
-            files.writeRecord(next.encode());
+            writer.write(next.encode());
             record = next;
             return true;
         } catch (IOException e) {

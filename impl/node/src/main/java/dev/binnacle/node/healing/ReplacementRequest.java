@@ -36,7 +36,7 @@ public final class ReplacementRequest {
     private static final Logger LOG = LoggerFactory.getLogger(ReplacementRequest.class);
     private static final Duration RETRY = Duration.ofMillis(250);
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
-    private static final long FIRST_REPORT_NS = 3_000_000_000L;
+    private static final long FIRST_REPORT_NS = 5_000_000_000L;
     private static final long REPORT_INTERVAL_NS = 30_000_000_000L;
     private static final String NO_MAJORITY = "it waits for a majority of the other members with their data";
 

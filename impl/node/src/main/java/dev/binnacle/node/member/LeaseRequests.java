@@ -88,7 +88,12 @@ public final class LeaseRequests {
     }
 
     /** Goes the way of a renewal without renewing anything; see {@link LeaderLeases.RenewalPath}. */
-    public static void passRenewalPath(ConsensusClient consensus, StoreAgent store, Consumer<Boolean> callback) {
+    public static void passRenewalPath(
+            MemberCondition condition, ConsensusClient consensus, StoreAgent store, Consumer<Boolean> callback) {
+        if (condition.isDiskHanging()) { // it refuses keep-alive streams, and all other members may do so too
+            callback.accept(false);
+            return;
+        }
         consensus.read((view, failure) -> {
             if (failure != null || !store.tryExecute(agent -> callback.accept(true))) {
                 callback.accept(false);

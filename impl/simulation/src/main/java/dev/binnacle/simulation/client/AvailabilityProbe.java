@@ -1,6 +1,7 @@
 package dev.binnacle.simulation.client;
 
 import dev.binnacle.checker.etcd.EtcdRequest;
+import dev.binnacle.raft.RoleName;
 import dev.binnacle.simulation.invariant.InvariantChecker;
 import dev.binnacle.simulation.machine.Caller;
 import dev.binnacle.simulation.machine.EventQueue;
@@ -9,52 +10,49 @@ import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
- * Liveness during faults. While a majority of the voters is healthy and connected, and nothing has changed for {@value
- * #ELECTION_TIMEOUTS_TO_RECOVER} election timeouts, each of them answers a write and a read within one more (Available).
- * As long as there is such a majority, a lease that is renewed through it does not end (LeaseRenewed), and the watch of
- * a client that requires a leader is not refused for the lack of one after a single fault (WatchKept).
+ * Liveness during faults. While a majority of the voters is healthy and connected, and nothing has changed for
+ * {@value #ELECTION_TIMEOUTS_TO_RECOVER} election timeouts, each of them answers a write and a read within one more
+ * (Available). If the disk of the leader then hangs, it stops leading within {@value #ELECTION_TIMEOUTS_TO_HAND_OVER}
+ * election timeouts of the next write (LeaderHandsOver).
  */
 final class AvailabilityProbe {
     static final int ELECTION_TIMEOUTS_TO_RECOVER = 5;
 
+    private static final int ELECTION_TIMEOUTS_TO_HAND_OVER = 2;
     private static final int INTERVAL_MS = 250;
-    private static final long HELD_LEASE = 999_999;
 
     private final EventQueue events;
     private final InvariantChecker invariants;
     private final KeyValueClient keys;
-    private final LeaseClient leases;
-    private final Supplier<List<Machine>> healthyMajority;
+    private final HeldLease lease;
+    private final Majorities majorities;
     private final long electionMs;
     private List<Machine> healthy = List.of();
     private long changedMs;
-    private boolean isLeaseRequested;
-    private boolean isLeaseHeld;
     private boolean isStopped;
     private int roundCount;
 
-    /** @param healthyMajority empty while there is none */
     AvailabilityProbe(
             EventQueue events,
             InvariantChecker invariants,
             KeyValueClient keys,
             LeaseClient leases,
-            Supplier<List<Machine>> healthyMajority,
+            Majorities majorities,
             long electionMs) {
         this.events = events;
         this.invariants = invariants;
         this.keys = keys;
-        this.leases = leases;
-        this.healthyMajority = healthyMajority;
+        this.lease = new HeldLease(invariants, leases, majorities);
+        this.majorities = majorities;
         this.electionMs = electionMs;
     }
 
     /** A fault begins or ends, or an operator changes the cluster. */
     void onDisturbance() {
         changedMs = events.nowMs();
+        lease.onDisturbance();
     }
 
     void stop() {
@@ -66,19 +64,15 @@ final class AvailabilityProbe {
         if (isStopped) {
             return;
         }
-        List<Machine> now = healthyMajority.get();
+        List<Machine> now = majorities.healthy();
         if (now.isEmpty() || !healthy.containsAll(now)) {
             onDisturbance();
         }
         healthy = now;
-        isLeaseHeld &= !healthy.isEmpty();
-        if (isLeaseHeld && leases.hasEnded(HELD_LEASE)) {
-            invariants.reportViolation(
-                    "LeaseRenewed", "a lease has ended although it was renewed through a healthy majority");
-        }
+        lease.renew();
         if (!healthy.isEmpty()) {
             Machine machine = healthy.get(roundCount++ % healthy.size());
-            holdLease(machine);
+
             probe(machine, "a write", onEnd -> keys.put(machine, Caller.ROOT, "probe", 0, onEnd));
             probe(
                     machine,
@@ -92,14 +86,26 @@ final class AvailabilityProbe {
         events.schedule(INTERVAL_MS, this::run);
     }
 
-    private void holdLease(Machine machine) {
-        if (isLeaseRequested) {
-            leases.keepAlive(machine, HELD_LEASE);
-        } else {
-            isLeaseRequested = true;
-            long requestedMs = events.nowMs();
-            leases.grant(machine, HELD_LEASE, 2, status -> isLeaseHeld = status.isOk() && changedMs <= requestedMs);
+    /** Runs before {@link #onDisturbance}. */
+    void beforeDiskHangs(Machine machine) {
+        if (!isSettled() || !isLeader(machine)) {
+            return;
         }
+        long hangsFromMs = events.nowMs();
+        long limitMs = INTERVAL_MS + ELECTION_TIMEOUTS_TO_HAND_OVER * electionMs;
+        events.schedule(limitMs, () -> {
+            if (changedMs == hangsFromMs && machine.isDiskHanging() && isLeader(machine)) {
+                invariants.reportViolation(
+                        "LeaderHandsOver",
+                        "m" + machine.number() + " still leads " + limitMs + " ms after its disk began to hang");
+            }
+        });
+    }
+
+    private static boolean isLeader(Machine machine) {
+        return machine.raftStatus()
+                .filter(status -> status.role() == RoleName.LEADER)
+                .isPresent();
     }
 
     private void probe(Machine machine, String what, Consumer<Consumer<Status>> call) {
@@ -116,7 +122,7 @@ final class AvailabilityProbe {
             if (isDue
                     && !isAnswered
                     && changedMs < sentMs
-                    && healthyMajority.get().contains(machine)) {
+                    && majorities.healthy().contains(machine)) {
                 invariants.reportViolation(
                         "Available",
                         what + " that m" + machine.number() + " got at " + sentMs + " ms "

@@ -9,6 +9,7 @@ import dev.binnacle.etcd.api.LeaseRevokeRequest;
 import dev.binnacle.etcd.api.LeaseTimeToLiveRequest;
 import dev.binnacle.simulation.invariant.InvariantChecker;
 import dev.binnacle.simulation.machine.Caller;
+import dev.binnacle.simulation.machine.ClientCall;
 import dev.binnacle.simulation.machine.EventQueue;
 import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.machine.ReplicatedState;
@@ -26,6 +27,7 @@ import java.util.function.Consumer;
  */
 final class LeaseClient {
     private static final long RELEASED = -1;
+    private static final int OPENING_MS = 5;
 
     private final KeyValueClient keys;
     private final EventQueue events;
@@ -86,19 +88,28 @@ final class LeaseClient {
                 status -> {});
     }
 
+    /** The request follows the opening of the stream, so a member that refuses the stream does not get it. */
     void keepAlive(Machine machine, long lease) {
+        if (!machine.acceptsCalls()) {
+            return;
+        }
         long invokedMs = events.nowMs();
         boolean hadEnded = hasEnded(lease);
-        Calls.asRoot(
+        ClientCall<LeaseKeepAliveRequest> stream = Calls.stream(
                 machine,
                 LeaseGrpc.getLeaseKeepAliveMethod(),
-                LeaseKeepAliveRequest.newBuilder().setID(lease).build(),
-                (response, status) -> {
-                    if (response != null && response.getTTL() > 0) {
+                Caller.ROOT,
+                response -> {
+                    if (response.getTTL() > 0) {
                         requireNotEnded(lease, hadEnded, "renews");
                         guarantee(lease, invokedMs, response.getTTL());
                     }
-                });
+                },
+                status -> {});
+        events.schedule(OPENING_MS, () -> {
+            stream.send(LeaseKeepAliveRequest.newBuilder().setID(lease).build());
+            stream.halfClose();
+        });
     }
 
     void timeToLive(Machine machine, long lease) {

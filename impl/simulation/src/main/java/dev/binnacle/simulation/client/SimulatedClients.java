@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 
 /** All clients of a run. */
 public final class SimulatedClients {
@@ -28,7 +27,7 @@ public final class SimulatedClients {
     private final EventQueue events;
     private final ReplicatedState state;
     private final SimulationRandom random;
-    private final Supplier<List<Machine>> healthyMajority;
+    private final Majorities majorities;
     private final ClientHistory history = new ClientHistory();
     private final KeyValueClient keys;
     private final LeaseClient leases;
@@ -38,16 +37,12 @@ public final class SimulatedClients {
     private final AvailabilityProbe probe;
     private final List<WatchClient> watches = new ArrayList<>();
 
-    /** @param healthyMajority the voters that must serve; empty while nothing is promised */
     public SimulatedClients(
-            SimulationScenario scenario,
-            SimulationContext context,
-            SimulationRandom random,
-            Supplier<List<Machine>> healthyMajority) {
+            SimulationScenario scenario, SimulationContext context, SimulationRandom random, Majorities majorities) {
         this.events = context.events();
         this.state = context.state();
         this.random = random;
-        this.healthyMajority = healthyMajority;
+        this.majorities = majorities;
         this.keys = new KeyValueClient(history, state);
         this.leases = new LeaseClient(keys, events, state, !scenario.has(ActionType.JUMP_CLOCK));
         this.locks = new LockClient(leases, events, state);
@@ -58,8 +53,9 @@ public final class SimulatedClients {
                 state.invariants(),
                 keys,
                 leases,
-                healthyMajority,
+                majorities,
                 scenario.config().electionMs());
+        state.onLeaderLoss(probe::onDisturbance);
         if (scenario.config().promisesAvailability()) {
             events.schedule(0, probe::run);
         }
@@ -130,18 +126,23 @@ public final class SimulatedClients {
         probe.onDisturbance();
     }
 
+    public void beforeDiskHangs(Machine machine) {
+        probe.beforeDiskHangs(machine);
+    }
+
     /** The watches of a member that goes away move to the others, as those of Kubernetes' API server do. */
     public void beforeMemberLeaves() {
         for (int i = 1; i <= RECONNECT_COUNT && probe.isSettled(); i++) {
             events.schedule(
                     (long) i * i * RECONNECT_MS / 4,
-                    () -> healthyMajority.get().stream().findFirst().ifPresent(this::reconnectWatch));
+                    () -> majorities.healthy().stream().findFirst().ifPresent(this::reconnectWatch));
         }
     }
 
+    /** WatchKept: after a single fault, a watch that requires a leader is not refused for the lack of one. */
     private void reconnectWatch(Machine machine) {
         WatchClient watch = watch(machine, new Caller("root", "", true), KeyValueClient.key(0), 0, status -> {
-            if (Calls.says(status, "no leader") && healthyMajority.get().contains(machine)) {
+            if (Calls.says(status, "no leader") && majorities.healthy().contains(machine)) {
                 state.invariants()
                         .reportViolation(
                                 "WatchKept",

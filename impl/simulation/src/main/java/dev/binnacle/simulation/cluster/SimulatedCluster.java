@@ -1,6 +1,7 @@
 package dev.binnacle.simulation.cluster;
 
 import dev.binnacle.raft.RoleName;
+import dev.binnacle.simulation.client.Majorities;
 import dev.binnacle.simulation.client.SimulatedClients;
 import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.machine.SimulationContext;
@@ -18,11 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** All machines of a run, including those of removed members, and the actions on them. */
-public final class SimulatedCluster {
+public final class SimulatedCluster implements Majorities {
     private static final int MEMBER_COUNT_MAX = 7;
 
     private final SimulationConfig config;
@@ -37,7 +39,7 @@ public final class SimulatedCluster {
         this.config = scenario.config();
         this.context = context;
         this.random = random;
-        this.clients = new SimulatedClients(scenario, context, random.split(), this::healthyMajority);
+        this.clients = new SimulatedClients(scenario, context, random.split(), this);
     }
 
     /** Starts the initial voters. */
@@ -82,14 +84,24 @@ public final class SimulatedCluster {
                         machine.raftStatus().orElseThrow().hardState().term()));
     }
 
-    /** The healthy voters if they are a majority, and each other machine is either connected to all of them or to none. */
-    private List<Machine> healthyMajority() {
+    @Override
+    public List<Machine> healthy() {
+        return majority(machine -> machine.isRunning() && !machine.isDiskHanging());
+    }
+
+    @Override
+    public List<Machine> running() {
+        return majority(Machine::isRunning);
+    }
+
+    /** These voters if they are a majority, and each other machine is connected to all of them or to none. */
+    private List<Machine> majority(Predicate<Machine> isHealthy) {
         Map<Machine, ClusterMember> members = members();
         List<Machine> voters = members.keySet().stream()
                 .filter(machine -> !Objects.requireNonNull(members.get(machine)).isLearner())
                 .toList();
         List<Machine> healthy = voters.stream()
-                .filter(machine -> machine.isHealthy() && cutCount(machine) < 2 * (machines.size() - 1L))
+                .filter(machine -> isHealthy.test(machine) && cutCount(machine) < 2 * (machines.size() - 1L))
                 .toList();
         long isolatedCount = machines.stream()
                 .filter(machine -> cutCount(machine) == 2 * (machines.size() - 1L))
@@ -123,6 +135,8 @@ public final class SimulatedCluster {
                         action::text);
         if (type == ActionType.CRASH || type == ActionType.STOP) {
             clients.beforeMemberLeaves();
+        } else if (type == ActionType.HANG_DISK) {
+            target.ifPresent(clients::beforeDiskHangs);
         }
         if (type.disturbsClients()) {
             clients.onDisturbance();

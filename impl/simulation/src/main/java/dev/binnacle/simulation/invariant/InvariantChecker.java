@@ -53,9 +53,6 @@ public final class InvariantChecker {
     private long nowMs;
     private Membership membershipBefore = Membership.EMPTY; // at the start of the current step
 
-    /**
-     * @param leaseListener called for each lease when the cluster ends it
-     */
     public InvariantChecker(LongFunction<? extends @Nullable MemberView> members, CheckedInvariants checked) {
 
         this.members = members;

@@ -354,11 +354,10 @@ public final class Machine {
         context.state().compare(dataDir.server(), Objects.requireNonNull(view));
     }
 
-    /** Whether the member serves, and no fault of this machine hinders it or is about to. */
-    public boolean isHealthy() {
+    /** Whether the member serves, and no fault of this machine hinders it or is about to, but for a hanging disk. */
+    public boolean isRunning() {
         return acceptsCalls()
                 && !isPaused()
-                && !isDiskHanging()
                 && !hasDiskFault
                 && !hasLostData()
                 && outputsUntilCrash + forcesUntilCrash == 0
@@ -387,7 +386,7 @@ public final class Machine {
         return context.events().nowMs() < pausedUntilMs;
     }
 
-    boolean isDiskHanging() {
+    public boolean isDiskHanging() {
         return context.events().nowMs() < hangingUntilMs;
     }
 

@@ -33,6 +33,7 @@ final class ModelledLog {
     private final SimulatedFiles files = new SimulatedFiles();
     private final List<UnaryOperator<LogContents>> unconfirmed = new ArrayList<>();
     private LogContents confirmed = EMPTY;
+    private LogContents beforeReset = EMPTY;
 
     SimulatedFiles files() {
         return files;
@@ -40,6 +41,11 @@ final class ModelledLog {
 
     LogContents confirmed() {
         return confirmed;
+    }
+
+    /** The contents that the newest snapshot from a leader has replaced. */
+    LogContents beforeReset() {
+        return beforeReset;
     }
 
     Optional<WalIdentity> identity() {
@@ -131,7 +137,10 @@ final class ModelledLog {
         @Override
         public void resetTo(SnapshotMeta snapshot) {
             requireUsable();
-            unconfirmed.add(contents -> contents.resetTo(snapshot));
+            unconfirmed.add(contents -> {
+                beforeReset = contents;
+                return contents.resetTo(snapshot);
+            });
             makeDurable(() -> log.resetTo(snapshot));
         }
 

@@ -5,6 +5,7 @@ import dev.binnacle.raft.Input;
 import dev.binnacle.raft.Output;
 import dev.binnacle.raft.RaftConfig;
 import dev.binnacle.raft.RaftStatus;
+import dev.binnacle.raft.RoleName;
 import dev.binnacle.raft.core.RaftCore;
 import dev.binnacle.raft.trace.TracedConsensus;
 import dev.binnacle.simulation.invariant.InvariantChecker;
@@ -27,8 +28,7 @@ final class ObservedServer implements MemberView {
     private boolean isForgetful;
     private @Nullable Consensus core;
     private ReferenceLog referenceLog;
-    /** While a snapshot is restored, the log before it: for the model, disk and core take the snapshot in one step. */
-    private @Nullable LogContents beforeRestore;
+    private long restoringIndex; // 0 unless a snapshot is being restored
 
     ObservedServer(SimulationContext context, ModelledLog log) {
         this.context = context;
@@ -39,7 +39,7 @@ final class ObservedServer implements MemberView {
 
     Consensus start(SimulatedProcess process, RaftConfig config, RecoveredLog recovered, long appliedIndex) {
         id = config.memberId();
-        beforeRestore = null;
+        restoringIndex = 0;
         referenceLog = new ReferenceLog(recovered.snapshot(), recovered.entries());
         Consumer<String> lines = context.traceLines();
         Consensus started = lines == null
@@ -68,8 +68,11 @@ final class ObservedServer implements MemberView {
     }
 
     void onDown() {
-        beforeRestore = null;
+        restoringIndex = 0;
         if (core != null) {
+            if (core.status().role() == RoleName.LEADER) {
+                context.state().onLeaderDown();
+            }
             core = null;
             invariants.onCrash(this);
         }
@@ -91,9 +94,9 @@ final class ObservedServer implements MemberView {
             invariants.onReadRequested(readKey(read.readId()));
         } else if (input instanceof Input.SnapshotRestored restored) {
             referenceLog = new ReferenceLog(restored.meta(), List.of());
-            beforeRestore = null;
+            restoringIndex = 0;
         } else if (input instanceof Input.SnapshotRestoreFailed) {
-            beforeRestore = null;
+            restoringIndex = 0;
         }
         invariants.beforeStep(this);
         running.step(input, output -> {
@@ -129,8 +132,8 @@ final class ObservedServer implements MemberView {
             invariants.onTransition(this, transition);
         } else if (output instanceof Output.MembershipChanged changed) {
             invariants.onMembershipChanged(this, changed);
-        } else if (output instanceof Output.RestoreSnapshot) {
-            beforeRestore = log.confirmed();
+        } else if (output instanceof Output.RestoreSnapshot restore) {
+            restoringIndex = restore.meta().index();
         } else if (output instanceof Output.LogLost lost) {
             throw new InvariantViolation(
                     "NoFalseAlarm",
@@ -154,13 +157,12 @@ final class ObservedServer implements MemberView {
         return referenceLog;
     }
 
+    /** For the model, disk and core take a snapshot in one step, so until the core has it the former log counts. */
     @Override
     public LogContents durableLog() {
         LogContents confirmed = log.confirmed();
-        return beforeRestore != null
-                        && confirmed.base().index() > referenceLog.baseIndex()
-                        && confirmed.entries().isEmpty()
-                ? beforeRestore.with(confirmed.hardState())
+        return restoringIndex > referenceLog.baseIndex() && confirmed.base().index() == restoringIndex
+                ? log.beforeReset().with(confirmed.hardState())
                 : confirmed;
     }
 }

@@ -39,6 +39,7 @@ public final class ReplicatedState {
     private final SortedMap<String, MvccKeyValue> keys = new TreeMap<>();
     private final SortedSet<Long> compactions = new TreeSet<>();
     private LongConsumer leaseListener = lease -> {};
+    private Runnable leaderListener = () -> {};
     private List<ClusterMember> members = List.of();
     private long membersIndex;
     private long appliedIndex;
@@ -84,6 +85,15 @@ public final class ReplicatedState {
 
     public void onLeaseEnd(LongConsumer listener) {
         leaseListener = listener;
+    }
+
+    /** The listener runs when a leader stops, for whatever reason. */
+    public void onLeaderLoss(Runnable listener) {
+        leaderListener = listener;
+    }
+
+    void onLeaderDown() {
+        leaderListener.run();
     }
 
     /** Returns false if the id of the server belongs to another data dir. */

@@ -95,7 +95,7 @@ final class SimulatedBackend implements DurableBackend {
     public void delete(Table table, byte[] key) {
         contents.delete(table, key);
         addToDigest(key, key);
-        if (table == Table.LEASE) {
+        if (table == Table.LEASE && key.length == Long.BYTES) {
             endedLeases.add(ByteBuffer.wrap(key).getLong());
         }
     }

@@ -12,6 +12,9 @@ public final class ScenarioGenerator {
     /** A small number of keys, so that requests conflict. */
     public static final int KEY_COUNT = 5;
 
+    /** The argument with which {@link ActionType#MAINTAIN} lists the members. */
+    private static final int LIST_MEMBERS = 4;
+
     private final SimulationRandom random;
     private final int voterCount;
     private final int endMs;
@@ -120,6 +123,7 @@ public final class ScenarioGenerator {
                 ActionType.PAUSE,
                 ActionType.ISOLATE,
                 ActionType.HANG_DISK,
+                ActionType.HANG_DISK,
                 ActionType.WIPE,
                 ActionType.WIPE);
         for (int atMs = random.between(intervalMs * 3 / 4, intervalMs);
@@ -128,6 +132,12 @@ public final class ScenarioGenerator {
             ActionType type = random.pick(types);
             if (type == ActionType.WIPE) {
                 loseData(atMs);
+            } else if (type == ActionType.HANG_DISK
+                    && random.nextBoolean(0.3)) { // as on storage that the machines share
+                for (int member = 1; member <= voterCount; member++) {
+                    add(atMs, type, member, intervalMs * 5 / 4);
+                }
+                atMs += intervalMs;
             } else {
                 add(atMs, type, leaderOrAnyMember(), random.between(intervalMs / 2, intervalMs * 9 / 10));
             }
@@ -213,6 +223,9 @@ public final class ScenarioGenerator {
         } else if (choice < 7 && memberCount < voterCount + SimulationConfig.JOINER_COUNT_MAX) {
             memberCount++;
             add(atMs, random.nextBoolean(0.7) ? ActionType.ADD_LEARNER : ActionType.ADD_VOTER, leaderOrAnyMember());
+            for (int member = 1; member <= voterCount; member++) {
+                add(atMs + 50 * member, ActionType.MAINTAIN, member, LIST_MEMBERS);
+            }
         } else {
             add(
                     atMs,
