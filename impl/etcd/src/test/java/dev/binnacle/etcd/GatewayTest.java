@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class GatewayTest {
     private static final Pattern MOD_REVISION = Pattern.compile("\"mod_revision\":\"([0-9]+)\"");
 
-    private final TestServer server = new TestServer();
+    private TestServer server = new TestServer();
     private final HttpClient client = HttpClient.newHttpClient();
 
     @AfterEach
@@ -164,7 +164,8 @@ class GatewayTest {
 
     @Test
     void a_client_may_require_a_leader() throws Exception {
-        server.member.leaderId = 0;
+        server.close();
+        server = TestServer.withoutLeader();
 
         assertThat(post("/v3/kv/range", "{\"key\":\"Zm9v\"}", "Grpc-Metadata-hasleader", "true"))
                 .isEqualTo("503 {\"code\":14,\"message\":\"etcdserver: no leader\"}");

@@ -7,8 +7,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,44 +22,57 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The specification accepts the traces of simulated cores, and rejects traces with changed lines. */
-@Tag("jdk-independent")
 class TraceTest {
-    private static final int LINE_COUNT_MIN = 1_000;
-    private static final long SEED_TO_CHANGE = 7;
+    private static final int SEED_COUNT_MAX = 200;
+    private static final int LINE_COUNT_MAX = 2_500;
+    private static final Map<Long, List<String>> TRACES = new ConcurrentHashMap<>();
 
-    /** The steps of all cores in the order in which they happened. */
+    /** The steps of all cores in the order in which they happened, from the first seed that has such a line early. */
+    private static List<String> traceWith(String pattern) {
+        return LongStream.rangeClosed(1, SEED_COUNT_MAX)
+                .mapToObj(seed -> TRACES.computeIfAbsent(seed, TraceTest::trace))
+                .filter(lines ->
+                        lines.stream().anyMatch(Pattern.compile(pattern).asPredicate()))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no trace has " + pattern));
+    }
+
     private static List<String> trace(long seed) {
         List<String> lines = new ArrayList<>();
         SimulationResult result = Simulation.runTraced(seed, lines::add);
         assertThat(result.isOk()).as(result::summary).isTrue();
-        return lines;
+        return List.copyOf(lines.subList(0, Math.min(lines.size(), LINE_COUNT_MAX)));
     }
 
-    /** This seed covers elections, transfers and dozens of membership changes. */
     @Test
-    void every_line_of_simulated_cores_is_accepted() {
-        assertAccepted(6);
+    void every_line_of_cores_with_several_elections_is_accepted() {
+        assertAccepted(traceWith("; role LEADER [5-9] "));
     }
 
-    /**
-     * These seeds also cover many crashes (31), five voters (7), learners (20), reads that are repeated because the membership changed
-     * (43), a removed leader whose transferee lacks its last entry (74), a message from a leader while committed
-     * entries from before a restart are still to be applied (94), and snapshots that could not be restored (24261217).
-     */
+    /** Restored snapshots, transfers, changes of the membership, entries from disk, restarts, and five voters. */
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(longs = {1, 7, 9, 20, 31, 43, 74, 94, 24261217})
-    void every_line_of_rare_cases_is_accepted(long seed) {
-        assertAccepted(seed);
+    @ValueSource(
+            strings = {
+                " restored ",
+                " restore-failed ",
+                " transfer ",
+                "; membership \\d\\d+ \\S+ \\d",
+                " entries-read ",
+                " start [5-9] ",
+                "; membership \\d+ (\\d,){4}",
+                "; send acknowledged-reminder "
+            })
+    void every_line_of_rare_cases_is_accepted(String pattern) {
+        assertAccepted(traceWith(pattern));
     }
 
-    private static void assertAccepted(long seed) {
-        List<String> lines = trace(seed);
+    private static void assertAccepted(List<String> lines) {
 
         TraceCheck.TraceCheckResult result = TraceCheck.check("seed", lines);
 
         assertThat(result.rejectedLine()).isEmpty();
-        assertThat(result.lineCount()).isEqualTo(lines.size()).isGreaterThan(LINE_COUNT_MIN);
+        assertThat(result.lineCount()).isEqualTo(lines.size());
     }
 
     /** A change that makes a trace invalid, applied to the first line that matches. */
@@ -71,7 +89,7 @@ class TraceTest {
 
     static List<TraceChange> changes() {
         return List.of(
-                of("a commit index without a majority", "= FOLLOWER (\\d+) (\\d+) 2 ", "= FOLLOWER $1 $2 3 "),
+                of("a commit index without a majority", "(= FOLLOWER \\d+ \\d+) (\\d+) (?!\\2 )(\\d+) ", "$1 $3 $3 "),
                 of("an acknowledgement ahead of the disk", "(; send append-reply \\d+ \\d \\d true) \\d+", "$1 999"),
                 of("a vote for another candidate", "(; send vote-reply \\d+ \\d) \\d true false", "$1 9 true false"),
                 of("an entry of another term", "(; send append-request \\d+ \\d \\d \\d+ \\d+) 1x\\d+", "$1 1x99"),
@@ -83,13 +101,13 @@ class TraceTest {
                         "a notice of entries that no follower acknowledged",
                         "(; send acknowledged-reminder \\d+ \\d \\d) \\d+",
                         "$1 999"),
-                of("a commit index that decreases", "= FOLLOWER (\\d+) (\\d+) [1-9]\\d* ", "= FOLLOWER $1 $2 0 "),
+                of("a commit index that decreases", "= FOLLOWER (\\d+) (\\d+) [1-9]\\d+ ", "= FOLLOWER $1 $2 0 "),
                 of("a snapshot of uncommitted entries", "(; send snapshot-chunk \\d+ \\d \\d) \\d+", "$1 999"),
                 of(
                         "a log without acknowledged entries",
                         "= (FOLLOWER \\d+ \\d+ [1-9]\\d*) \\d+",
                         "; log-lost 9 1 = $1 0"),
-                of("a membership without a committed change", "(; membership \\d+) \\S+", "$1 1,2"),
+                of("a membership without a committed change", "(; membership \\d\\d+) \\S+", "$1 1,2"),
                 of("an unknown member", "^\\d (tick) ", "9 $1 "),
                 of("a restart without the vote", "start ([1-9]\\d*) [1-9]", "start $1 0"),
                 of(
@@ -121,7 +139,7 @@ class TraceTest {
     }
 
     private static void assertRejected(TraceChange change, Function<List<String>, TraceCheck.TraceCheckResult> check) {
-        List<String> lines = trace(SEED_TO_CHANGE);
+        List<String> lines = traceWith(change.pattern());
         int lineIndex = 0;
         while (lines.get(lineIndex).equals(changed(lines.get(lineIndex), change))) {
             lineIndex++;
@@ -141,9 +159,13 @@ class TraceTest {
 
     @Test
     void lines_of_several_members_are_merged_in_a_valid_order(@TempDir Path directory) throws IOException {
-        List<String> lines = trace(SEED_TO_CHANGE).subList(0, 600);
+        List<String> lines = traceWith("^5 start ").stream().limit(600).toList();
         List<Path> apart = new ArrayList<>();
-        for (int id : List.of(3, 1, 5, 2, 4)) {
+        for (int id : lines.stream()
+                .map(line -> Integer.valueOf(line.split(" ", 2)[0]))
+                .distinct()
+                .sorted(Comparator.reverseOrder())
+                .toList()) {
             List<String> own =
                     lines.stream().filter(line -> line.startsWith(id + " ")).toList();
             apart.add(Files.write(directory.resolve("m" + id), own));

@@ -217,20 +217,16 @@ class MaintenanceServiceTest {
 
     @Test
     void a_client_may_require_a_leader() {
-        server.member.leaderId = 0;
+        var read =
+                TestServer.rangeRequest("k").toBuilder().setSerializable(true).build();
+        var requiresLeader = MetadataUtils.newAttachHeadersInterceptor(TestServer.hasLeader());
 
-        assertThat(errorOf(() -> server.kv()
-                        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(TestServer.hasLeader()))
-                        .range(TestServer.rangeRequest("k").toBuilder()
-                                .setSerializable(true)
-                                .build())))
-                .isEqualTo("UNAVAILABLE: etcdserver: no leader");
-        assertThat(server.kv()
-                        .range(TestServer.rangeRequest("k").toBuilder()
-                                .setSerializable(true)
-                                .build())
-                        .getCount())
-                .isZero();
+        try (TestServer leaderless = TestServer.withoutLeader()) {
+            assertThat(errorOf(() ->
+                            leaderless.kv().withInterceptors(requiresLeader).range(read)))
+                    .isEqualTo("UNAVAILABLE: etcdserver: no leader");
+            assertThat(leaderless.kv().range(read).getCount()).isZero();
+        }
     }
 
     @Test

@@ -87,7 +87,7 @@ class EtcdMigrationTest {
         assertThat(etcd.files()).containsAllEntriesOf(before);
         assertThat(directory.resolve("member").toFile().list())
                 .containsExactlyInAnyOrderElementsOf(
-                        List.of("kv", "migrated-from-etcd", "snap", "snap-before-move", "wal"));
+                        List.of("data-dir", "kv", "migrated-from-etcd", "snap", "snap-before-move", "wal"));
         assertThat(directory.resolve("member/snap")).isRegularFile();
     }
 }

@@ -13,6 +13,7 @@ import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.Output;
 import dev.binnacle.raft.RoleName;
+import dev.binnacle.raft.ServerIds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,6 +148,23 @@ class MembershipPaperTest {
         leader.propose("y");
 
         assertThat(leader.applied).containsExactly("x", "y");
+    }
+
+    /** Not in the thesis: a member that has lost its data returns as another server. */
+    @Test
+    void a_replaced_server_no_longer_counts_and_its_successor_is_a_learner() {
+        TestCluster cluster = TestCluster.of(3);
+        TestNode leader = cluster.elect(1);
+
+        leader.step(new Input.ChangeProposed(Messages.change(ConfigurationChange.Kind.REPLACE, 3)));
+        cluster.deliverAll();
+        cluster.isolate(2);
+        leader.propose("x");
+        cluster.deliverAll();
+
+        assertThat(leader.status().membership())
+                .isEqualTo(new Membership(List.of(1L, 2L), List.of(ServerIds.of(3, 1))));
+        assertThat(leader.applied).isEmpty();
     }
 
     @Test

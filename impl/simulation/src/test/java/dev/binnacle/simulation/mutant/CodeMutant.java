@@ -1,5 +1,7 @@
 package dev.binnacle.simulation.mutant;
 
+import java.nio.file.Path;
+
 /**
  * A mutant: a bug made by changing the source of production code. The original text must occur in the file exactly
  * once, so that a mutant that no longer matches the code fails the build.
@@ -160,7 +162,7 @@ enum CodeMutant {
             "            if (recordMain != main || records >= recordsMax) {\n"),
     NEWEST_HASH_TAKEN_FROM_A_COMPACTION(
             "store/mvcc/StoreView",
-            "if (revision > 0\n                    && compactionHash.hashRevision() == revision) {",
+            "if (revision > 0 && compactionHash.hashRevision() == revision) {",
             "if (compactionHash.hashRevision() == revision) {"),
     // in the write-ahead log
     WRITES_NOT_FORCED("wal/log/SegmentedLog", "        segments.force();\n", "        segments.flush();\n"),
@@ -201,6 +203,7 @@ enum CodeMutant {
             "wal/log/LogReconciliation", " && recovered.termAt(appliedIndex) == state.appliedTerm()) {", ") {"),
     VIEW_SHARES_THE_TREE(
             "store/mvcc/KeySpace", "new KeyReader(state.tree.copy(), backend,", "new KeyReader(state.tree, backend,"),
+    // in the member and its services
     EMPTIED_MEMBER_VOTES(
             "node/healing/PeerAdmission",
             "if (actual.generation() != expected.generation()) {",
@@ -219,10 +222,8 @@ enum CodeMutant {
             "node/consensus/agent/DiskStallDetector", "return ++behindTicks % electionTicks == 0;", "return false;"),
     LEASES_EXPIRE_WHILE_NOT_SERVED(
             "node/background/LeaderLeases", "OVERDUE_NS = 200_000_000L;", "OVERDUE_NS = 200_000_000_000L;"),
-    LEASE_RENEWED_WITHOUT_QUORUM(
-            "node/member/LeaseRequests",
-            "runAsLeader(() -> callback.succeed(leases.renew(leaseId)), callback);",
-            "store.execute(agent -> callback.succeed(leases.renew(leaseId)));"),
+    LEASES_EXPIRE_WHILE_ALL_DISKS_HANG(
+            "node/member/LeaseRequests", "if (condition.isDiskHanging()) {", "if (condition == null) {"),
     LEASE_OF_NEW_GRANT_NEVER_RENEWED(
             "node/background/LeaderLeases",
             "long ttlSeconds = clock.renew(nowMs(), leaseId);",
@@ -246,8 +247,7 @@ enum CodeMutant {
             "store.backend().flushAsync();",
             "java.util.concurrent.CompletableFuture.completedFuture(0L);"),
     WATCHES_MISS_A_SNAPSHOT("node/storage/StoreAgent", "        hub.snapshotInstalled(view);\n", ""),
-    LEARNER_LIMIT_OF_EACH_MEMBER(
-            "node/Node", "new StoreConfig(Integer.MAX_VALUE,", "new StoreConfig(config.cluster().learnersMax(),"),
+    LEARNER_LIMIT_OF_EACH_MEMBER("node/Node", "  Integer.MAX_VALUE,", "  config.cluster().learnersMax(),"),
     REFUSED_PROPOSAL_STAYS_QUEUED(
             "node/consensus/ConsensusClient",
             "sequence != PendingProposals.FULL && !inbox.offerProposal(payload(sequence, command))",
@@ -291,6 +291,10 @@ enum CodeMutant {
     /** The fully qualified name of the changed class. */
     String className() {
         return "dev.binnacle." + file.replace('/', '.');
+    }
+
+    Path sourceFile() {
+        return Path.of("..", module(), "src", "main", "java", "dev", "binnacle", file + ".java");
     }
 
     String applyTo(String source) {

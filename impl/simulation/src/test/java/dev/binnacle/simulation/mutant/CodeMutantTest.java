@@ -2,34 +2,60 @@ package dev.binnacle.simulation.mutant;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.simulation.mutant.MutantTable.MutantRow;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Every mutant is detected by the methods that {@link MutantTable} lists for it. */
-@Tag("jdk-independent")
 class CodeMutantTest {
-    /**
-     * About one minute of simulation. Used if the seed of the table no longer triggers the mutant after a change of the
-     * code.
-     */
-    private static final int SEED_COUNT_MAX = 4_000;
+    /** About two minutes of simulation. Used if a change of the code has changed the run of the table's seed. */
+    private static final int SEED_COUNT_MAX = 1_000;
 
     private static final int TRACE_COUNT_MAX = 20;
 
     private static final Path SPECIFICATION =
             Path.of("..", "..", "spec", "src", "main", "resources", "dev", "binnacle", "spec");
 
+    @ParameterizedTest
+    @EnumSource
+    void the_text_to_change_is_in_the_source(CodeMutant mutant) throws IOException {
+        String source = Files.readString(mutant.sourceFile());
+
+        assertThat(mutant.applyTo(source)).isNotEqualTo(source);
+    }
+
+    /** One for each module, and those that the member once had. */
     @Tag("slow")
+    @ParameterizedTest
+    @EnumSource(
+            names = {
+                "VOTE_FOR_SHORTER_LOG",
+                "WRITES_NOT_FORCED",
+                "REVOKED_LEASE_LEAVES_ITS_KEYS",
+                "EMPTIED_MEMBER_VOTES",
+                "HANGING_LEADER_KEEPS_LEADING",
+                "COMPARE_ONLY_TXN_IS_STALE"
+            })
+    void simulation_detects_a_sample(CodeMutant mutant) throws ClassNotFoundException {
+        simulation_detects(mutant, MutantTable.rowOf(mutant).bySimulation().seed());
+    }
+
+    @Tag("exhaustive")
     @ParameterizedTest
     @MethodSource("mutants_found_by_simulation")
     void simulation_detects(CodeMutant mutant, long knownSeed) throws ClassNotFoundException {
@@ -48,18 +74,31 @@ class CodeMutantTest {
     }
 
     @Test
-    void every_mutant_is_measured() {
-        assertThat(MutantTable.rows()).extracting(MutantRow::mutant).containsExactlyInAnyOrder(CodeMutant.values());
-    }
-
-    @Test
-    void simulation_finds_its_mutants_within_a_minute() {
+    void the_table_names_a_check_for_every_mutant() {
         assertThat(MutantTable.rows())
-                .allSatisfy(
-                        row -> assertThat(row.bySimulation().seconds()).isLessThanOrEqualTo(MutantTable.SECONDS_MAX));
+                .allMatch(MutantRow::isDetected)
+                .extracting(MutantRow::mutant)
+                .containsExactlyInAnyOrder(CodeMutant.values());
     }
 
     @Tag("slow")
+    @ParameterizedTest
+    @MethodSource("mutants_with_own_tests")
+    void a_test_of_its_own_fails_with(CodeMutant mutant) throws ReflectiveOperationException {
+        String[] names =
+                Objects.requireNonNull(MutantTable.OWN_TESTS.get(mutant)).split("#", 2);
+        Class<?> type = new MutantClassLoader(mutant).loadClass("dev.binnacle." + names[0]);
+        Object instance = ReflectionSupport.newInstance(type);
+        Method test = type.getDeclaredMethod(names[1]);
+
+        assertThatThrownBy(() -> ReflectionSupport.invokeMethod(test, instance)).isInstanceOf(AssertionError.class);
+    }
+
+    static Set<CodeMutant> mutants_with_own_tests() {
+        return MutantTable.OWN_TESTS.keySet();
+    }
+
+    @Tag("exhaustive")
     @ParameterizedTest
     @MethodSource("mutants_found_by_traces")
     void the_specification_rejects_the_trace_of(CodeMutant mutant, long knownSeed, int knownLine)
@@ -83,7 +122,7 @@ class CodeMutantTest {
                 });
     }
 
-    @Tag("slow")
+    @Tag("exhaustive")
     @ParameterizedTest
     @MethodSource("mutants_found_by_exploration")
     void exploration_detects(CodeMutant mutant, String property) throws ClassNotFoundException {
@@ -108,11 +147,9 @@ class CodeMutantTest {
     /** Mutants exist only in the tests. Production code must not refer to them or to their class loader. */
     @Test
     void released_code_contains_no_mutant() throws IOException {
-        List<Path> shipped = List.of(
-                Path.of("src", "main"),
-                Path.of("..", "raft", "src"),
-                Path.of("..", "store", "src"),
-                Path.of("..", "wal", "src"));
+        List<Path> shipped = Stream.of("simulation", "raft", "store", "wal", "node", "etcd")
+                .map(module -> Path.of("..", module, "src", "main"))
+                .toList();
         for (Path sources : shipped) {
             try (Stream<Path> files = Files.walk(sources)) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -42,15 +42,18 @@ final class MutantClassLoader extends ClassLoader {
             "dev.binnacle.node.");
 
     private final Map<String, byte[]> mutated;
+    private final Path testClasses;
 
-    private MutantClassLoader(Map<String, byte[]> mutated) {
+    /** It also finds the tests of the mutant's module, which the build has compiled before. */
+    MutantClassLoader(CodeMutant mutant) {
         super(MutantClassLoader.class.getClassLoader());
-        this.mutated = mutated;
+        this.mutated = compile(mutant);
+        this.testClasses = Path.of("..", mutant.module(), "target", "test-classes");
     }
 
     /** The entry point of the simulation, linked to the changed class. */
     static Class<?> simulationWith(CodeMutant mutant) throws ClassNotFoundException {
-        return new MutantClassLoader(compile(mutant)).loadClass(SIMULATION + "Simulation");
+        return new MutantClassLoader(mutant).loadClass(SIMULATION + "Simulation");
     }
 
     @Override
@@ -71,19 +74,16 @@ final class MutantClassLoader extends ClassLoader {
     }
 
     private byte[] compiled(String name) throws ClassNotFoundException {
-        try (InputStream in = getResourceAsStream(name.replace('.', '/') + ".class")) {
-            if (in == null) {
-                throw new ClassNotFoundException(name);
-            }
-            return in.readAllBytes();
+        String file = name.replace('.', '/') + ".class";
+        try (InputStream in = getResourceAsStream(file)) {
+            return in == null ? Files.readAllBytes(testClasses.resolve(file)) : in.readAllBytes();
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new ClassNotFoundException(name, e);
         }
     }
 
     private static Map<String, byte[]> compile(CodeMutant mutant) {
-        Path file = Path.of(
-                "..", mutant.module(), "src", "main", "java", mutant.className().replace('.', '/') + ".java");
+        Path file = mutant.sourceFile();
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         Map<String, ByteArrayOutputStream> classes = new HashMap<>();
         try (StandardJavaFileManager standard = compiler.getStandardFileManager(null, null, null)) {

@@ -71,9 +71,20 @@ final class MutantTable {
             Map.entry(CodeMutant.COMMIT_BEFORE_ITS_ENTRIES, "commit-before-its-entries"),
             Map.entry(CodeMutant.VOTE_NOT_WRITTEN, "vote-not-persisted"));
 
+    /** For the mutants that no simulated cluster shows: a test that fails with them, as class and method. */
+    static final Map<CodeMutant, String> OWN_TESTS = Map.of(
+            CodeMutant.REMOVED_LEADER_LEAVES_AT_ONCE,
+                    "raft.core.MembershipPaperTest#a_removed_leader_keeps_leading_until_the_others_know_of_its_removal",
+            CodeMutant.NEWEST_HASH_TAKEN_FROM_A_COMPACTION,
+                    "store.mvcc.KeySpaceTest#the_hash_of_a_compaction_to_revision_0_is_not_that_of_the_newest",
+            CodeMutant.LEASE_RENEWED_BY_OLD_LEADERSHIP_PROOF,
+                    "store.lease.LeaseClockTest#a_leadership_check_of_an_earlier_epoch_does_not_count",
+            CodeMutant.LOG_AND_STATE_COMPARED_BY_INDEX_ONLY,
+                    "simulation.machine.ModelledLogTest#a_log_that_conflicts_with_the_state_restarts_after_it");
+
     private MutantTable() {}
 
-    /** A detection: the violated property, the number of clusters and seconds (median), and a seed that triggers it. */
+    /** A detection: the violated property, the number of clusters and seconds, and a seed that triggers it. */
     record Detection(String property, long clusterCount, double seconds, long seed) {
         static final Detection NEVER = new Detection(NONE, 0, 0, 0);
 
@@ -106,6 +117,13 @@ final class MutantTable {
     /** One row of the table. */
     record MutantRow(CodeMutant mutant, Detection bySimulation, TraceRejection byTrace, String exploredProperty) {
 
+        boolean isDetected() {
+            return bySimulation.isFound()
+                    || byTrace.isFound()
+                    || !exploredProperty.equals(NONE)
+                    || OWN_TESTS.containsKey(mutant);
+        }
+
         String line() {
             return String.join(
                     ",",
@@ -136,6 +154,10 @@ final class MutantTable {
 
     private static long number(String cell) {
         return cell.equals(NONE) ? 0 : Long.parseLong(cell);
+    }
+
+    static MutantRow rowOf(CodeMutant mutant) {
+        return rows().stream().filter(row -> row.mutant() == mutant).findFirst().orElseThrow();
     }
 
     static List<MutantRow> rows() {

@@ -100,6 +100,8 @@ class CommandCodecProperties {
                                 new Command.AddMember(new ClusterMember(id, name, peer, client, isLearner))),
                 ids.map(Command.RemoveMember::new),
                 ids.map(Command.PromoteMember::new),
+                Combinators.combine(ids, Arbitraries.integers().between(0, 0xFFFF))
+                        .as(Command.ReplaceDataDir::new),
                 Combinators.combine(ids, urls).as(Command.UpdateMember::new));
     }
 

@@ -271,6 +271,20 @@ class PeerTransportTest {
     }
 
     @Test
+    void both_members_introduce_themselves_and_no_message_passes_unless_the_receiver_admits_the_sender()
+            throws Exception {
+        bob.admitsOthers = false;
+        alice.setPeers(bob);
+
+        alice.transport.send(heartbeat(alice, bob, 1));
+
+        assertThat(TestPeer.next(bob.introductions)).isEqualTo(alice.id + " to " + bob.id);
+        assertThat(TestPeer.next(alice.introductions)).isEqualTo(bob.id + " to " + alice.id);
+        assertThat(TestPeer.next(alice.refusals)).isEqualTo(HandshakeRefusal.DATA_DIR);
+        assertThat(bob.messages).isEmpty();
+    }
+
+    @Test
     void a_removed_member_is_refused() throws Exception {
         bob.removed.add(alice.id);
         alice.setPeers(bob);

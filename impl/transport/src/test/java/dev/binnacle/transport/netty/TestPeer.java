@@ -12,6 +12,7 @@ import dev.binnacle.transport.TransportConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -39,6 +40,8 @@ final class TestPeer implements PeerHandler, AutoCloseable {
     final BlockingQueue<ReceivedRequest> requests = new LinkedBlockingQueue<>();
     final BlockingQueue<Long> unreachable = new LinkedBlockingQueue<>();
     final BlockingQueue<HandshakeRefusal> refusals = new LinkedBlockingQueue<>();
+    final BlockingQueue<String> introductions = new LinkedBlockingQueue<>();
+    volatile boolean admitsOthers = true;
     final Set<Long> removed = ConcurrentHashMap.newKeySet();
 
     private TestPeer(TransportConfig config) throws IOException {
@@ -117,5 +120,17 @@ final class TestPeer implements PeerHandler, AutoCloseable {
     @Override
     public void close() {
         transport.close();
+    }
+
+    @Override
+    public byte[] introductionFor(long memberId) {
+        return (id + " to " + memberId).getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public boolean admits(long memberId, byte[] introduction) {
+        boolean isAdmitted = admitsOthers;
+        introductions.add(new String(introduction, StandardCharsets.UTF_8));
+        return isAdmitted;
     }
 }
