@@ -65,7 +65,8 @@ choose_jvm_options() { # arguments of the member
     jvm_options='-XX:MaxRAMPercentage=50 -XX:+ExitOnOutOfMemoryError -XX:MetaspaceSize=96m'
     # With less inlining the compiler ends its work in a third of the time, and its code is about as fast.
     # Higher thresholds keep it from compiling what runs only at the start.
-    jvm_options="$jvm_options -XX:MaxInlineLevel=7 -XX:InlineSmallCode=500 -XX:FreqInlineSize=100 -XX:CompileThresholdScaling=2"
+    jvm_options="$jvm_options -XX:MaxInlineLevel=7 -XX:InlineSmallCode=500 -XX:FreqInlineSize=100"
+    jvm_options="$jvm_options -XX:CompileThresholdScaling=2"
     # In a virtual machine, the first use of small pages slows collections and the loading of the index.
     huge_pages=/sys/kernel/mm/transparent_hugepage/enabled
     small_heap=
@@ -95,7 +96,8 @@ choose_jvm_options() { # arguments of the member
     else
         # Requests in progress fit into the survivor spaces.
         jvm_options="$jvm_options -XX:+UseSerialGC -XX:SurvivorRatio=4"
-        heap_options='-Xms96m -XX:NewSize=48m -XX:MaxHeapFreeRatio=50 -XX:-ShrinkHeapInSteps -Dbinnacle.limitHeapGrowth=true'
+        heap_options='-Xms96m -XX:NewSize=48m -XX:MaxHeapFreeRatio=50 -XX:-ShrinkHeapInSteps'
+        heap_options="$heap_options -Dbinnacle.limitHeapGrowth=true"
     fi
     # What survives a second collection belongs to the store, and is not copied again.
     jvm_options="$jvm_options -XX:MaxTenuringThreshold=1"

@@ -8,8 +8,8 @@ import (
 	"encoding/asn1"
 )
 
-// The second column of each table is what etcd does: `accepted`, or it refuses. For a refusal, the column has words that
-// Binnacle's log must contain.
+// The second column of each table is what etcd does: `accepted`, or it refuses. For a refusal, the column has words
+// that Binnacle's log must contain.
 const accepted = ""
 
 const (
@@ -83,7 +83,8 @@ func chainCases() []clientCase {
 		{"a needless certificate and the root", accepted, append(leaf(ca), lapsed, ca)},
 		{"a missing intermediate", unknownAuthority, long[:2]},
 		{"an unknown authority", unknownAuthority, append(leaf(stranger), stranger)},
-		{"an authority with a trusted name and another key", "did not sign", leaf(authority(nil, named(ca.Subject.CommonName)))},
+		{"an authority with a trusted name and another key", "did not sign",
+			leaf(authority(nil, named(ca.Subject.CommonName)))},
 		{"a cross-signed authority", accepted, append(crossSigned, stranger, authority(ca, like(stranger)))},
 		{"a trusted intermediate without its root", accepted, leaf(trust(authority(stranger)))[:1]},
 		{"a trusted self-signed certificate", accepted, chain{trust(issue(nil))}},
@@ -132,8 +133,10 @@ func extensionCases() []clientCase {
 		{"a name that is not permitted", forbiddenName, leaf(domain, hosts("a.good.test", "notgood.test"))},
 		{"a common name that is not permitted", accepted, leaf(domain, named("bad.test"))},
 		{"an address beside permitted names", accepted, leaf(domain, hosts("10.0.0.1"))},
-		{"a domain of which only subdomains are permitted", forbiddenName, leaf(root(permits(".good.test")), hosts("good.test"))},
-		{"a name that an intermediate excludes", forbiddenName, leaf(authority(ca, excludes("bad.test")), hosts("a.bad.test"))},
+		{"a domain of which only subdomains are permitted", forbiddenName,
+			leaf(root(permits(".good.test")), hosts("good.test"))},
+		{"a name that an intermediate excludes", forbiddenName,
+			leaf(authority(ca, excludes("bad.test")), hosts("a.bad.test"))},
 		{"a wildcard for an excluded name", forbiddenName, leaf(root(excludes("secret.a.test")), hosts("*.a.test"))},
 		{"a permitted address", accepted, leaf(network, hosts("10.1.2.3"))},
 		{"an address that is not permitted", forbiddenName, leaf(network, hosts("11.1.2.3"))},
@@ -141,12 +144,14 @@ func extensionCases() []clientCase {
 		{"a permitted URI", accepted, leaf(root(permitsURIs("a.test")), uri("spiffe://a.test/etcd"))},
 		{"a URI that is not permitted", forbiddenName, leaf(root(permitsURIs("a.test")), uri("spiffe://b.test/etcd"))},
 		{"a permitted mail address", accepted, leaf(root(permitsEmails("a.test")), email("me@a.test"))},
-		{"a mail address that is not permitted", forbiddenName, leaf(root(permitsEmails("a.test")), email("me@b.test"))},
+		{"a mail address that is not permitted", forbiddenName,
+			leaf(root(permitsEmails("a.test")), email("me@b.test"))},
 		{"a required policy", accepted, leaf(strict, policy(1))},
 		{"another policy than the required one", "invalid policies", leaf(strict, policy(2))},
 		{"no policy where one is required", "invalid policies", leaf(strict)},
 		{"any policy where one is required", accepted, leaf(strict, anyPolicy)},
-		{"any policy where it is inhibited", "invalid policies", leaf(authority(ca, policy(1), requiresPolicy, inhibitsAny), anyPolicy)},
+		{"any policy where it is inhibited", "invalid policies",
+			leaf(authority(ca, policy(1), requiresPolicy, inhibitsAny), anyPolicy)},
 		{"a mapped policy", accepted, leaf(mapping, policy(2))},
 		{"a policy that was mapped to another", "invalid policies", leaf(mapping, policy(1))},
 	}
@@ -251,7 +256,8 @@ var pointerRecords = map[string][]string{
 	"6.1.0.127.in-addr.arpa.": {"a.b.peers.test."},
 	"7.1.0.127.in-addr.arpa.": {"only-reverse.test."},
 
-	"5.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.d.f.ip6.arpa.": {"six.clients.test.", "six.peers.test."},
+	"5.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.0.d.f.ip6.arpa.": {
+		"six.clients.test.", "six.peers.test."},
 }
 
 type addressCase struct {

@@ -211,23 +211,25 @@ func extension(id asn1.ObjectIdentifier, isCritical bool, value any) option {
 	}
 }
 
+func standard(extension int) asn1.ObjectIdentifier { return asn1.ObjectIdentifier{2, 5, 29, extension} }
+
 func unknownExtension(isCritical bool) option {
 	return extension(asn1.ObjectIdentifier{2, 999, 1}, isCritical, 1)
 }
 
 // Object identifiers below 2.999 are for examples.
 func policy(number int) option {
-	return extension(asn1.ObjectIdentifier{2, 5, 29, 32}, false, [][]asn1.ObjectIdentifier{{{2, 999, number}}})
+	return extension(standard(32), false, [][]asn1.ObjectIdentifier{{{2, 999, number}}})
 }
 
 func mapsPolicy(from, to int) option {
-	return extension(asn1.ObjectIdentifier{2, 5, 29, 33}, false, [][]asn1.ObjectIdentifier{{{2, 999, from}, {2, 999, to}}})
+	return extension(standard(33), false, [][]asn1.ObjectIdentifier{{{2, 999, from}, {2, 999, to}}})
 }
 
 var (
-	anyPolicy      = extension(asn1.ObjectIdentifier{2, 5, 29, 32}, false, [][]asn1.ObjectIdentifier{{{2, 5, 29, 32, 0}}})
-	inhibitsAny    = extension(asn1.ObjectIdentifier{2, 5, 29, 54}, true, 0)
-	requiresPolicy = extension(asn1.ObjectIdentifier{2, 5, 29, 36}, true, struct {
+	anyPolicy      = extension(standard(32), false, [][]asn1.ObjectIdentifier{{{2, 5, 29, 32, 0}}})
+	inhibitsAny    = extension(standard(54), true, 0)
+	requiresPolicy = extension(standard(36), true, struct {
 		Skip int `asn1:"tag:0"`
 	}{})
 )

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 )
@@ -49,7 +50,7 @@ func start(command []string, flags ...string) *member {
 		"--listen-peer-urls=https://0.0.0.0:2380", "--initial-advertise-peer-urls=https://127.0.0.1:2380",
 		"--listen-metrics-urls=http://127.0.0.1:2381", "--cert-file=own.crt", "--key-file=own.key",
 		"--peer-cert-file=own.crt", "--peer-key-file=own.key", "--peer-trusted-ca-file=ca.crt"}, flags...)
-	m := &member{exec.Command(command[0], append(command[1:len(command):len(command)], arguments...)...), folder + ".log"}
+	m := &member{exec.Command(command[0], slices.Concat(command[1:], arguments)...), folder + ".log"}
 	m.process.Env = append(os.Environ(), "SSL_CERT_FILE=system.crt")
 	m.process.Stderr = must(os.Create(m.logFile))
 	m.process.Stdout = m.process.Stderr
@@ -87,7 +88,9 @@ func setOwnCertificate(own chain) {
 func request(from, port string, presented chain, config *tls.Config) (outcome, tls.ConnectionState) {
 	config = config.Clone()
 	config.InsecureSkipVerify = true // the member is under test, not this client
-	config.GetClientCertificate = func(*tls.CertificateRequestInfo) (*tls.Certificate, error) { return presented.tls(), nil }
+	config.GetClientCertificate = func(*tls.CertificateRequestInfo) (*tls.Certificate, error) {
+		return presented.tls(), nil
+	}
 	host := "127.0.0.1"
 	if strings.Contains(from, ":") {
 		host = from

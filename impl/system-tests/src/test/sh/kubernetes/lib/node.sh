@@ -7,7 +7,8 @@ isolate_node() { # folder with Debian's programs
     local folder setting
     for folder in etc var/lib var/log usr/libexec; do
         mkdir -p "$work/upper/$folder" "$work/overlay/$folder"
-        mount -t overlay overlay -o "lowerdir=/$folder,upperdir=$work/upper/$folder,workdir=$work/overlay/$folder" "/$folder"
+        mount -t overlay overlay -o "lowerdir=/$folder,upperdir=$work/upper/$folder,workdir=$work/overlay/$folder" \
+            "/$folder"
     done
     mkdir -p "$work/kubelet" /var/lib/kubelet
     mount --bind "$work/kubelet" /var/lib/kubelet
@@ -19,7 +20,8 @@ isolate_node() { # folder with Debian's programs
     # The kubelet insists on these values. It reads them from copies.
     for setting in vm/overcommit_memory=1 vm/panic_on_oom=0 kernel/panic=10 kernel/panic_on_oops=1 \
         kernel/keys/root_maxkeys=1000000 kernel/keys/root_maxbytes=25000000; do
-        folder=$(mktemp -p "$work") && echo "${setting#*=}" >"$folder" && mount --bind "$folder" "/proc/sys/${setting%=*}"
+        folder=$(mktemp -p "$work") && echo "${setting#*=}" >"$folder" &&
+            mount --bind "$folder" "/proc/sys/${setting%=*}"
     done
     mount --make-rshared /
 
@@ -67,7 +69,9 @@ load_image() { # name, program, arguments...
     folder=$(mktemp -d -p "$work")
     mkdir -p "$folder"/layer/{usr/local/bin,tmp}
     cp -L "$2" "$folder/layer/usr/local/bin"
-    for library in $(ldd "$2" /bin/sh 2>/dev/null | grep -o "/[^ ]*\.so[^ ]*" | sort -u); do cp -L --parents "$library" "$folder/layer"; done
+    for library in $(ldd "$2" /bin/sh 2>/dev/null | grep -o "/[^ ]*\.so[^ ]*" | sort -u); do
+        cp -L --parents "$library" "$folder/layer"
+    done
     tar cf "$folder/layer.tar" -C "$folder/layer" .
     command=$(printf '"%s",' "$(basename "$2")" "${@:3}")
     echo '{"architecture": "'"$(dpkg --print-architecture)"'", "os": "linux",
