@@ -61,7 +61,8 @@ public final class HostNames {
         return (name.endsWith(".") ? name.substring(0, name.length() - 1) : name).toLowerCase(Locale.ROOT);
     }
 
-    @SuppressWarnings("JdkObsolete") // JNDI takes only a Hashtable
+    // JNDI takes only a Hashtable. Its provider for DNS returns texts, and deserializes nothing.
+    @SuppressWarnings({"JdkObsolete", "BanJNDI"})
     private static List<String> pointerRecords(InetAddress address) {
         Hashtable<String, String> settings = new Hashtable<>(Map.of(
                 Context.INITIAL_CONTEXT_FACTORY,
