@@ -58,8 +58,8 @@ final class ProcessMutantSearch {
                 isComplete &= row.isFoundInTime();
             }
         }
-        System.out.println(
-                (isComplete ? "VALID" : "INVALID") + ": mutants found within their time limits; see " + RESULTS_FILE);
+        System.out.println((isComplete ? "VALID: every mutant was found" : "INVALID: not every mutant was found")
+                + "; see " + RESULTS_FILE);
         System.exit(isComplete ? 0 : 1);
     }
 
