@@ -354,7 +354,8 @@ public final class WatchHub {
                     batchedBytes += watcher.batchBytes() - bytesBefore;
                 }
             });
-            return true;
+            // A huge revision need not be read to its end for watchers that will all be cancelled.
+            return oversized.size() < unsynced.size() || !oversized.keySet().containsAll(unsynced);
         }
 
         private boolean isIncluded(Watcher watcher) {

@@ -259,6 +259,12 @@ class WatchHubTest {
         apply(new TxnOp.DeleteRange(KeyRange.all(), false));
 
         assertThat(responses).containsExactly(new WatchResponse.Canceled(1, 20_002, 20_003));
+
+        request(new WatchRequest.Create(2, KeyRange.all(), 20_002, NO_OPTIONS));
+        responses.clear();
+        hub.catchUp(view, 100);
+
+        assertThat(responses).containsExactly(new WatchResponse.Canceled(2, 20_002, 20_003));
     }
 
     @Test
