@@ -31,6 +31,7 @@ import dev.binnacle.node.consensus.agent.CoreDriver;
 import dev.binnacle.node.consensus.agent.DiskStallDetector;
 import dev.binnacle.node.consensus.agent.OutputDispatcher;
 import dev.binnacle.node.consensus.agent.RequestQueues;
+import dev.binnacle.node.consensus.agent.TickTimer;
 import dev.binnacle.node.corruption.CorruptionChecks;
 import dev.binnacle.node.corruption.MemberHash;
 import dev.binnacle.node.healing.HealingLeader;
@@ -272,13 +273,19 @@ final class Node {
         });
         HeartbeatMonitor heartbeats = new HeartbeatMonitor(
                 new MetricFactory(registry), config.timing().heartbeatMs(), clock::nowNs, transport);
-        OutputDispatcher outputs =
-                new OutputDispatcher(wal, store, snapshotWorker, heartbeats, consensusState, requests);
+        OutputDispatcher outputs = new OutputDispatcher(
+                wal,
+                store,
+                snapshotWorker,
+                requests.keepingRequests(peers::isConnected, heartbeats),
+                consensusState,
+                requests);
         CoreDriver driver =
                 new CoreDriver(core, outputs, consensusState, wal, store, memoryLimits.unappliedSizeBytesMax());
         DiskStallDetector stalls =
                 new DiskStallDetector(consensusState, timing.electionTicks(), condition::setDiskHanging);
-        return new ConsensusAgent(driver, requests, inbox, consensusState, stalls, clock, timing.tickNs());
+        return new ConsensusAgent(
+                driver, requests, inbox, consensusState, stalls, new TickTimer(clock, timing.tickNs()));
     }
 
     private LocalMember createLocalMember() {

@@ -37,7 +37,8 @@ class SimulationProperties {
             @ForAll boolean usesPreVote,
             @ForAll boolean usesCheckQuorum) {
         var intervals = new SwarmSampler.ActionIntervals(
-                new SwarmSampler.FaultIntervals(1_000, 1_500, 3_000, 4_000, 3_000, 4_000, 0),
+                new SwarmSampler.FaultIntervals(
+                        1_000, 1_500, 3_000, 4_000, new SwarmSampler.DiskFaultIntervals(3_000, 4_000, 0)),
                 0,
                 new SwarmSampler.OperatorIntervals(800, false, 1_500, 500),
                 new SwarmSampler.ClientWorkload(40, true, true, true, true, true));

@@ -51,6 +51,31 @@ class SimulationTest {
         assertThat(result.isOk()).as(result.summary()).isTrue();
     }
 
+    /** The follower hears the new leader, but its own connection to it is not there yet, as just after a start. */
+    @Test
+    void a_write_waits_for_the_connection_to_the_new_leader() {
+        String transfer = """
+                binnacle-scenario 1
+                run seed=1 faults-ms=6000
+                members voters=3 heartbeat-ticks=1 election-ticks=10 spread-ticks=3 append-bytes=1000 inflight=256 \
+                chunk-bytes=10000 uncommitted-bytes=1048576 pre-vote=yes check-quorum=yes
+                network loss=0.0 doubling=0.0 slowness=0.0 delay-ms=5 ordered=yes
+                disk latency-ms=5 stall=0.0
+                at 2000 transfer member=leader which=0
+                at 3000 hang-up member=3 other=1
+                at 3000 transfer member=leader which=1
+                """;
+        String write = "at 3020 put member=3 key=0 lease=0";
+
+        assertThat(chosenCountOf(transfer + write)).isEqualTo(chosenCountOf(transfer) + 1);
+    }
+
+    private static long chosenCountOf(String scenario) {
+        SimulationResult result = Simulation.run(ScenarioFormat.parse(scenario));
+        assertThat(result.isOk()).as(result::summary).isTrue();
+        return result.statistics().chosenCount();
+    }
+
     static List<String> regressions() throws IOException {
         return read("/regressions.txt")
                 .lines()

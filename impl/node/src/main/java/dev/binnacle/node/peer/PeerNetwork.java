@@ -118,8 +118,10 @@ public final class PeerNetwork implements AutoCloseable {
         return ServerIds.find(serverId, memberIds);
     }
 
+    /** Takes the id of a member, or that of its server. */
     public boolean isConnected(long peerId) {
-        PeerStats peer = stats().get(peerId);
+        Map<Long, PeerStats> stats = stats();
+        PeerStats peer = stats.get(ServerIds.find(peerId, stats.keySet()));
         return peer != null && peer.isConnected();
     }
 

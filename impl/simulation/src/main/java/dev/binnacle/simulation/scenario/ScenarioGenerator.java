@@ -77,9 +77,13 @@ public final class ScenarioGenerator {
                 intervals.partitionMs(),
                 at -> partition(at, random.between(200, Math.min(4_000, 200 + 2 * intervals.partitionMs()))));
         every(intervals.pauseMs(), at -> add(at, ActionType.PAUSE, leaderOrAnyMember(), random.between(100, 3_000)));
-        every(intervals.fillMs(), at -> add(at, ActionType.FILL_DISK, leaderOrAnyMember(), random.between(100, 2_000)));
-        every(intervals.hangMs(), at -> add(at, ActionType.HANG_DISK, leaderOrAnyMember(), random.between(500, 6_000)));
-        every(intervals.dataLossMs(), this::loseData);
+        every(
+                intervals.disk().fillMs(),
+                at -> add(at, ActionType.FILL_DISK, leaderOrAnyMember(), random.between(100, 2_000)));
+        every(
+                intervals.disk().hangMs(),
+                at -> add(at, ActionType.HANG_DISK, leaderOrAnyMember(), random.between(500, 6_000)));
+        every(intervals.disk().dataLossMs(), this::loseData);
         every(
                 intervals.clockMs(),
                 at -> add(at, ActionType.JUMP_CLOCK, leaderOrAnyMember(), random.between(100, 5_000)));
@@ -146,7 +150,9 @@ public final class ScenarioGenerator {
 
     /** Disks that can be full can also fail to force a file. */
     private void drawFailedForces(SwarmSampler.FaultIntervals intervals) {
-        every(intervals.fillMs(), at -> add(at, ActionType.FAIL_FORCE, leaderOrAnyMember(), random.between(1, 4)));
+        every(
+                intervals.disk().fillMs(),
+                at -> add(at, ActionType.FAIL_FORCE, leaderOrAnyMember(), random.between(1, 4)));
     }
 
     private void maybeReportUnreachable(long atMs, long lost) {

@@ -20,9 +20,12 @@ public final class SwarmSampler {
     public record ActionIntervals(
             FaultIntervals faults, int singleFaultMs, OperatorIntervals operators, ClientWorkload clients) {}
 
-    public record FaultIntervals(
-            int crashMs, int partitionMs, int pauseMs, int clockMs, int fillMs, int hangMs, int dataLossMs) {
-        static final FaultIntervals NONE = new FaultIntervals(0, 0, 0, 0, 0, 0, 0);
+    public record FaultIntervals(int crashMs, int partitionMs, int pauseMs, int clockMs, DiskFaultIntervals disk) {
+        static final FaultIntervals NONE = new FaultIntervals(0, 0, 0, 0, DiskFaultIntervals.NONE);
+    }
+
+    public record DiskFaultIntervals(int fillMs, int hangMs, int dataLossMs) {
+        static final DiskFaultIntervals NONE = new DiskFaultIntervals(0, 0, 0);
     }
 
     /** {@code shrinks}: most membership changes remove a member. */
@@ -66,7 +69,8 @@ public final class SwarmSampler {
      * Frequent elections and logs with entries of many terms, which the rare cases of Raft need, and few other faults.
      */
     private static ActionIntervals frequentElections(SimulationRandom random) {
-        var faults = new FaultIntervals(random.between(100, 500), random.between(200, 800), 0, 0, 0, 0, 0);
+        var faults =
+                new FaultIntervals(random.between(100, 500), random.between(200, 800), 0, 0, DiskFaultIntervals.NONE);
         var operators = new OperatorIntervals(
                 random.nextBoolean(0.5) ? random.between(100, 400) : 0,
                 random.nextBoolean(0.5),
@@ -86,9 +90,10 @@ public final class SwarmSampler {
                 random.nextBoolean(0.6) ? random.between(300, 3_000) : 0,
                 random.nextBoolean(0.3) ? random.between(500, 3_000) : 0,
                 random.nextBoolean(0.2) ? random.between(500, 5_000) : 0,
-                random.nextBoolean(0.2) ? random.between(500, 5_000) : 0,
-                random.nextBoolean(0.2) ? random.between(500, 5_000) : 0,
-                losesData ? random.between(200, 2_000) : 0);
+                new DiskFaultIntervals(
+                        random.nextBoolean(0.2) ? random.between(500, 5_000) : 0,
+                        random.nextBoolean(0.2) ? random.between(500, 5_000) : 0,
+                        losesData ? random.between(200, 2_000) : 0));
         var operators = new OperatorIntervals(
                 !losesData && random.nextBoolean(0.5) ? random.between(100, 1_500) : 0,
                 random.nextBoolean(0.2),

@@ -1,7 +1,6 @@
 package dev.binnacle.node.consensus.agent;
 
 import dev.binnacle.node.agent.Agent;
-import dev.binnacle.node.agent.Clock;
 import dev.binnacle.node.consensus.ConsensusInbox;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.consensus.ReadRequest;
@@ -20,9 +19,7 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
     private final ConsensusInbox inbox;
     private final ConsensusState state;
     private final DiskStallDetector stalls;
-    private final Clock clock;
-    private final long tickNs;
-    private long nextTickNs;
+    private final TickTimer timer;
 
     public ConsensusAgent(
             CoreDriver core,
@@ -30,34 +27,29 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
             ConsensusInbox inbox,
             ConsensusState state,
             DiskStallDetector stalls,
-            Clock clock,
-            long tickNs) {
+            TickTimer timer) {
         this.stalls = stalls;
-        this.clock = clock;
+        this.timer = timer;
         this.core = core;
         this.requests = requests;
         this.inbox = inbox;
         this.state = state;
-        this.tickNs = tickNs;
-        this.nextTickNs = clock.nowNs() + tickNs;
     }
 
     @Override
     public int doWork() {
-        int workCount = tickIfDue(clock.nowNs()) + core.reportProgress();
+        int workCount = tickIfDue(timer.nowNs()) + core.reportProgress();
         workCount += inbox.drain(this, DRAIN_COUNT_MAX);
         requests.flush(core);
         return workCount;
     }
 
     private int tickIfDue(long nowNs) {
-        if (nowNs - nextTickNs < 0) {
+        if (!timer.takeTick(nowNs)) {
             return 0;
         }
         core.tick();
         stalls.onTick(core).ifPresent(successor -> onInput(new Input.TransferRequested(successor)));
-        // Ticks missed in a pause are not repeated: many at once would look like a leader that sends nothing.
-        nextTickNs = Math.max(nextTickNs + tickNs, nowNs + tickNs / 2);
         requests.reads().retryStale(nowNs);
         requests.proposals().onTick(state.leadership().isLeaderKnown(), nowNs);
         return 1;
@@ -129,7 +121,7 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
 
     @Override
     public long idleNs(long nowNs) {
-        return nextTickNs - nowNs;
+        return timer.remainingNs(nowNs);
     }
 
     @Override

@@ -7,7 +7,10 @@ import dev.binnacle.node.membership.ReconfigurationRules;
 import dev.binnacle.node.storage.StoreAgent;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.Input;
+import dev.binnacle.raft.Message;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 
 /** The requests that wait for the core. Consensus thread only. */
 public final class RequestQueues {
@@ -33,6 +36,22 @@ public final class RequestQueues {
         this.state = state;
         this.proposals = new ProposalQueue(pendingProposals, refusals, deadlines.timeoutNs());
         this.changes = new MembershipChangeQueue(state, store, pendingProposals, rules, deadlines);
+    }
+
+    /**
+     * Returns a sender that keeps requests for the leader while there is no connection to it. The transport would drop
+     * them, and nothing sends them again. A member can hear a leader before its own connection to it is established.
+     */
+    public Consumer<Message> keepingRequests(LongPredicate isConnected, Consumer<Message> transport) {
+        return message -> {
+            if (message instanceof Message.ForwardedProposals forwarded && !isConnected.test(message.to())) {
+                proposals.awaitLeader(forwarded.payloads());
+            } else if (message instanceof Message.ForwardedChange forwarded && !isConnected.test(message.to())) {
+                changes.retry(forwarded.change());
+            } else {
+                transport.accept(message);
+            }
+        };
     }
 
     ProposalQueue proposals() {
