@@ -22,6 +22,9 @@ class Database {
     /** Above every record. */
     static final Revision END = new Revision(Long.MAX_VALUE, Integer.MAX_VALUE);
 
+    /** Reading this much takes about a tenth of a second. A larger database is checked while it serves. */
+    private static final long CHECKED_AT_START_BYTES_MAX = 64L << 20;
+
     private static final Logger LOG = LoggerFactory.getLogger(Database.class);
 
     private final DatabaseDirectory directory;
@@ -81,9 +84,12 @@ class Database {
         housekeeping = startHousekeeping();
     }
 
-    /** Removes the records of an entry that a crash has interrupted. Releases the files if that fails. */
+    /** Checks small files, and removes the records of an interrupted entry. Releases the files if that fails. */
     private static StoredState recover(RocksFiles files) {
         try {
+            if (files.fileBytes() <= CHECKED_AT_START_BYTES_MAX) {
+                new FileCheck(files).checkAll();
+            }
             StoredState stored = files.state(files.get(Family.TABLES, StoredState.KEY));
             Revision first = stored.lastRecord().next();
             try (Commit commit = new Commit(files, stored.usedBytes());

@@ -56,8 +56,11 @@ final class FileCheck {
         return remaining.isEmpty() ? Math.max(PAUSE_MS_MIN, Math.min(PAUSE_MS_MAX, PAUSE_FACTOR * passMs)) : stepMs;
     }
 
-    boolean isBetweenPasses() {
-        return remaining.isEmpty();
+    /** Makes a whole pass without pauses. */
+    void checkAll() {
+        do {
+            checkNext();
+        } while (!remaining.isEmpty());
     }
 
     /** Returns the number of bytes that were read. */

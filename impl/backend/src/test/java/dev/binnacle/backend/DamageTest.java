@@ -111,11 +111,19 @@ class DamageTest {
     }
 
     @Test
-    void a_read_of_a_damaged_record_fails_the_backend_and_no_copy_gets_past_it() throws IOException {
+    void a_small_database_with_a_damaged_value_does_not_open() throws IOException {
         flip(database.resolve(files().get(0)), 0.3);
 
+        assertThatThrownBy(() -> RocksBackend.open(database, commitOnFlush()))
+                .isInstanceOf(DatabaseDamagedException.class);
+    }
+
+    @Test
+    void a_read_of_a_damaged_record_fails_the_backend_and_no_copy_gets_past_it() throws IOException {
         try (RocksBackend backend = RocksBackend.open(database, commitOnFlush());
                 CopyStream copy = backend.openSnapshot(bytes("members")).join()) {
+            flip(database.resolve(files().get(0)), 0.3);
+
             assertThatThrownBy(copy::readAllBytes).hasMessageContaining("is damaged");
             assertThatThrownBy(copy::readAllBytes).hasMessageContaining("is damaged");
             assertThatThrownBy(() -> {
@@ -145,20 +153,13 @@ class DamageTest {
         Path copy = BackendFixtures.copyTree(database, directory.resolve("copy-" + copyCount++));
         Database open = new Database(copy, commitOnFlush(), DurableFiles.DISK);
         try {
-            checkAll(open);
+            new FileCheck(open.files()).checkAll();
             damage.applyTo(copy.resolve(file));
 
-            assertThatThrownBy(() -> checkAll(open)).isInstanceOf(DatabaseDamagedException.class);
+            assertThatThrownBy(new FileCheck(open.files())::checkAll).isInstanceOf(DatabaseDamagedException.class);
             assertThat(open.failure().getNow(null)).isInstanceOf(DatabaseDamagedException.class);
         } finally {
             open.close();
         }
-    }
-
-    private static void checkAll(Database open) {
-        FileCheck check = new FileCheck(open.files());
-        do {
-            check.checkNext();
-        } while (!check.isBetweenPasses());
     }
 }
