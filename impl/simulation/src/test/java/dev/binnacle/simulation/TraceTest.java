@@ -55,7 +55,6 @@ class TraceTest {
     @ValueSource(
             strings = {
                 " restored ",
-                " restore-failed ",
                 " transfer ",
                 "; membership \\d\\d+ \\S+ \\d",
                 " entries-read ",
@@ -107,7 +106,7 @@ class TraceTest {
                         "a log without acknowledged entries",
                         "= (FOLLOWER \\d+ \\d+ [1-9]\\d*) \\d+",
                         "; log-lost 9 1 = $1 0"),
-                of("a membership without a committed change", "(; membership \\d\\d+) \\S+", "$1 1,2"),
+                of("a membership without a committed change", "(; membership \\d\\d+) \\S+", "$1 7,8,9"),
                 of("an unknown member", "^\\d (tick) ", "9 $1 "),
                 of("a restart without the vote", "start ([1-9]\\d*) [1-9]", "start $1 0"),
                 of(

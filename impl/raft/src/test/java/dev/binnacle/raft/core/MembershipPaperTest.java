@@ -16,8 +16,6 @@ import dev.binnacle.raft.RoleName;
 import dev.binnacle.raft.ServerIds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Thesis chapter 4 with single-step changes that take effect when applied, and the additional rules that this requires.
@@ -211,6 +209,22 @@ class MembershipPaperTest {
     }
 
     @Test
+    void a_removed_leader_does_not_count_its_own_copy_of_an_entry() {
+        TestNode leader = TestNode.of(1, 1L, 2L, 3L);
+        elect(leader);
+        leader.receive(Messages.appendAccepted(1, 2, 1));
+        leader.step(new Input.ChangeProposed(Messages.change(REMOVE, 1)));
+        leader.propose("x");
+
+        leader.receive(Messages.appendAccepted(1, 2, 2));
+        leader.receive(Messages.appendAccepted(1, 2, 3));
+        assertThat(leader.applied).isEmpty();
+        leader.receive(Messages.appendAccepted(1, 3, 3));
+
+        assertThat(leader.applied).containsExactly("x");
+    }
+
+    @Test
     void a_removed_leader_keeps_leading_until_the_others_know_of_its_removal() {
         TestNode leader = TestNode.of(1, 1L, 2L);
         elect(leader);
@@ -228,9 +242,13 @@ class MembershipPaperTest {
     /**
      * Apply-time configuration: the last voter does not know that the other one, with a longer log, has been removed.
      */
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2})
-    void the_last_voter_learns_from_a_vote_reply_that_it_is_alone(long term) {
+    @Test
+    void the_last_voter_learns_from_a_vote_reply_that_it_is_alone() {
+        assertLearnsThatItIsAlone(1);
+        assertLearnsThatItIsAlone(2);
+    }
+
+    private static void assertLearnsThatItIsAlone(long term) {
         var log = List.of(Messages.entry(1, 1), Messages.change(1, 2, REMOVE, 2));
         TestNode voter = TestNode.restarted(1, new HardState(term, 0, 0), log, 1L, 2L);
         voter.tick(2 * TestNode.ELECTION_TICKS);

@@ -116,6 +116,20 @@ class SnapshotPaperTest {
         assertThat(follower.applied).containsExactly("x");
     }
 
+    @Test
+    void a_snapshot_whose_restore_has_failed_is_accepted_again() {
+        TestNode follower = TestNode.restarted(1, new HardState(2, 0, 0), Messages.log(1), 1L, 2L, 3L);
+        var meta = new SnapshotMeta(2, 2, new Membership(List.of(1L, 2L, 3L), List.of()));
+        var chunk = new Message.SnapshotChunk(Messages.header(2, 2), meta, 0, new byte[] {'x'}, true);
+        follower.failNext(TestNode.DiskRequest.RESTORE);
+        follower.receive(chunk);
+        assertThat(follower.applied).isEmpty();
+
+        follower.receive(chunk);
+
+        assertThat(follower.applied).containsExactly("x");
+    }
+
     /** §7: entries that arrive after the last chunk make the snapshot superfluous, and are not removed by it. */
     @Test
     void a_snapshot_does_not_replace_entries_that_arrive_before_it_is_restored() {

@@ -26,7 +26,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The history of one run as its clients saw it. The linearizability checker, which shares no code with the store, checks it. */
+/**
+ * The history of one run as its clients saw it. The linearizability checker, which shares no code with the store,
+ * checks it.
+ */
 final class ClientHistory {
     private final HistoryBuilder builder = new HistoryBuilder();
     private final Map<Long, EtcdRequest> unanswered = new TreeMap<>();

@@ -21,9 +21,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Grants, renews and revokes leases. LeaseKept: the cluster does not end a lease before its time to live has passed since
- * it was granted or renewed. Clocks differ by up to {@link Machine#CLOCK_SPREAD_PERCENT}; if they jump, there is no such
- * guarantee.
+ * Grants, renews and revokes leases. LeaseKept: the cluster does not end a lease before its time to live has passed
+ * since it was granted or renewed. Clocks differ by up to {@link Machine#CLOCK_SPREAD_PERCENT}; if they jump, there is
+ * no such guarantee.
  */
 final class LeaseClient {
     private static final long RELEASED = -1;

@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Checks the invariant of Raft's proof ({@code raft.proof} in module {@code spec}) on the members of a cluster. It keeps
- * their state as the facts of the proof's model, and tests the formulas about the changed facts after each event.
+ * Checks the invariant of Raft's proof ({@code raft.proof} in module {@code spec}) on the members of a cluster. It
+ * keeps their state as the facts of the proof's model, and tests the formulas about the changed facts after each event.
  */
 final class RaftInvariant {
     /** The relations that this class keeps up to date. */
@@ -120,7 +120,9 @@ final class RaftInvariant {
         });
     }
 
-    /** The model starts with one entry of term 0 that has the first configuration. It stands for the founding entries. */
+    /**
+     * The model starts with one entry of term 0 that has the first configuration. It stands for the founding entries.
+     */
     void onFounded(int entryCount) {
         foundingIndex = entryCount;
         foundingTerm = 1;
@@ -372,7 +374,10 @@ final class RaftInvariant {
         }
     }
 
-    /** A leader commits entries of its own term; earlier entries are committed with them. It may do so after the leader of a later term has committed more. */
+    /**
+     * A leader commits entries of its own term; earlier entries are committed with them. It may do so after the leader
+     * of a later term has committed more.
+     */
     private void choose(int term, Log log, int commitIndex) {
         if (!chosen.containsKey(commitIndex) && commitIndex <= log.lastIndex()) {
             int entry = log.entries.get(commitIndex);

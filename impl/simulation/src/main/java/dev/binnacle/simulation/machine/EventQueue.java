@@ -54,7 +54,9 @@ public final class EventQueue {
         failure = failure == null ? cause : failure;
     }
 
-    /** Runs the next event. Returns false if there is none up to {@code endMs}, and advances the time to {@code endMs}. */
+    /**
+     * Runs the next event. Returns false if there is none up to {@code endMs}, and advances the time to {@code endMs}.
+     */
     public boolean runNext(long endMs) {
         Event event = events.peek();
         if (event == null || event.atNs() > endMs * NS_PER_MS) {

@@ -176,7 +176,10 @@ public final class Machine {
         }
     }
 
-    /** Crashes during a write of the log, the one with this number from now. The log is also written while a member starts. */
+    /**
+     * Crashes during a write of the log, the one with this number from now. The log is also written while a member
+     * starts.
+     */
     public void crashDuringWrite(long writeCount, long durationMs) {
         forcesUntilCrash = writeCount;
         downMs = durationMs;

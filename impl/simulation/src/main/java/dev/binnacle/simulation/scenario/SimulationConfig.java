@@ -22,7 +22,10 @@ public record SimulationConfig(
         return members.timing().electionTicks() * TICK_MS;
     }
 
-    /** Whether network and disks are quick enough, and the members are set up as by default, so that a healthy majority must serve. */
+    /**
+     * Whether network and disks are quick enough, and the members are set up as by default, so that a healthy majority
+     * must serve.
+     */
     public boolean promisesAvailability() {
         boolean isNetworkHealthy = network.loss() + network.slowness() == 0
                 && network.isOrdered()

@@ -50,7 +50,9 @@ public final class SwarmSampler {
         return new Sample(config, choice == 1 ? frequentElections(random) : mixedFaults(random));
     }
 
-    /** A healthy cluster in which one member at a time has a fault, which the clients of the others must hardly notice. */
+    /**
+     * A healthy cluster in which one member at a time has a fault, which the clients of the others must hardly notice.
+     */
     private static Sample minorityFaults(SimulationRandom random) {
         var members = new SimulationConfig.MemberSettings(
                 random.pick(List.of(3, 3, 5)), new RaftConfig.Timing(1, 5, 3), RaftConfig.Limits.DEFAULT, true, true);

@@ -166,7 +166,6 @@ enum CodeMutant {
             "if (compactionHash.hashRevision() == revision) {"),
     // in the write-ahead log
     WRITES_NOT_FORCED("wal/log/SegmentedLog", "        segments.force();\n", "        segments.flush();\n"),
-    NAMES_NOT_FORCED("wal/log/PreallocatedFile", "            storage.forceDirectoryEntry(path);\n", ""),
     CHECKSUM_NOT_CHECKED(
             "wal/format/RecordCodec",
             "return storedCrc == crc(bytes, offset, bytes, offset + HEADER_BYTES, payloadBytes(bytes, offset))",

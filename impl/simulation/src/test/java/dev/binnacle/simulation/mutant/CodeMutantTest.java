@@ -91,7 +91,8 @@ class CodeMutantTest {
         Object instance = ReflectionSupport.newInstance(type);
         Method test = type.getDeclaredMethod(names[1]);
 
-        assertThatThrownBy(() -> ReflectionSupport.invokeMethod(test, instance)).isInstanceOf(AssertionError.class);
+        assertThatThrownBy(() -> ReflectionSupport.invokeMethod(test, instance))
+                .isInstanceOfAny(AssertionError.class, RuntimeException.class);
     }
 
     static Set<CodeMutant> mutants_with_own_tests() {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
  */
 class MutantBenchmark {
     private static final Path TABLE = Path.of("src", "test", "resources", MutantTable.FILE);
-    private static final long FIRST_START = Long.getLong("mutants.start", 20_261_125L);
+    private static final long FIRST_START = Long.getLong("mutants.start", 20_261_225L);
 
     private static final int TRACE_COUNT_MAX = 10;
     private static final double NS_PER_SECOND = 1e9;

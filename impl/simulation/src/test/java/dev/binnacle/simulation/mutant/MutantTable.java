@@ -21,7 +21,7 @@ final class MutantTable {
     static final String NONE = "-";
 
     /** A mutant counts as detected by simulation if that takes at most this many seconds on one core. */
-    static final double SECONDS_MAX = 120;
+    static final double SECONDS_MAX = 30;
 
     /** The bounds that exploration uses, from small to large. It cannot reach bugs that need long schedules. */
     static final List<String> EXPLORATION_BOUNDS = List.of(
@@ -71,16 +71,59 @@ final class MutantTable {
             Map.entry(CodeMutant.COMMIT_BEFORE_ITS_ENTRIES, "commit-before-its-entries"),
             Map.entry(CodeMutant.VOTE_NOT_WRITTEN, "vote-not-persisted"));
 
-    /** For the mutants that no simulated cluster shows: a test that fails with them, as class and method. */
-    static final Map<CodeMutant, String> OWN_TESTS = Map.of(
-            CodeMutant.REMOVED_LEADER_LEAVES_AT_ONCE,
-                    "raft.core.MembershipPaperTest#a_removed_leader_keeps_leading_until_the_others_know_of_its_removal",
-            CodeMutant.NEWEST_HASH_TAKEN_FROM_A_COMPACTION,
-                    "store.mvcc.KeySpaceTest#the_hash_of_a_compaction_to_revision_0_is_not_that_of_the_newest",
-            CodeMutant.LEASE_RENEWED_BY_OLD_LEADERSHIP_PROOF,
-                    "store.lease.LeaseClockTest#a_leadership_check_of_an_earlier_epoch_does_not_count",
-            CodeMutant.LOG_AND_STATE_COMPARED_BY_INDEX_ONLY,
-                    "simulation.machine.ModelledLogTest#a_log_that_conflicts_with_the_state_restarts_after_it");
+    /** For the mutants that the simulation does not find in time: a test that fails with them, as class and method. */
+    static final Map<CodeMutant, String> OWN_TESTS = Map.ofEntries(
+            Map.entry(
+                    CodeMutant.SNAPSHOT_RESTORED_BEFORE_TERM_PERSISTED,
+                    "raft.core.SnapshotPaperTest#a_snapshot_is_restored_when_the_term_of_its_leader_is_durable"),
+            Map.entry(
+                    CodeMutant.VOTE_BY_LENGTH_ONLY,
+                    "raft.core.ElectionPaperTest#only_a_candidate_with_an_up_to_date_log_gets_the_vote"),
+            Map.entry(
+                    CodeMutant.CAMPAIGN_WITH_UNAPPLIED_CHANGE,
+                    "raft.core.MembershipPaperTest#no_member_campaigns_with_a_configuration_known_to_be_outdated"),
+            Map.entry(
+                    CodeMutant.REMOVED_LEADER_COUNTS_ITSELF,
+                    "raft.core.MembershipPaperTest#a_removed_leader_does_not_count_its_own_copy_of_an_entry"),
+            Map.entry(
+                    CodeMutant.OLD_TERM_COMMITTED_BY_COUNTING,
+                    "raft.core.ReplicationPaperTest#an_entry_of_an_older_term_is_committed_only_with_one_of_the_current_term"),
+            Map.entry(
+                    CodeMutant.REMOVED_LEADER_LEAVES_AT_ONCE,
+                    "raft.core.MembershipPaperTest#a_removed_leader_keeps_leading_until_the_others_know_of_its_removal"),
+            Map.entry(
+                    CodeMutant.VOTE_REPLY_WITHOUT_COMMIT_INDEX,
+                    "raft.core.MembershipPaperTest#the_last_voter_learns_from_a_vote_reply_that_it_is_alone"),
+            Map.entry(
+                    CodeMutant.FAILED_RESTORE_NOT_ENDED,
+                    "raft.core.SnapshotPaperTest#a_snapshot_whose_restore_has_failed_is_accepted_again"),
+            Map.entry(
+                    CodeMutant.DELETE_LEAVES_NO_TOMBSTONE_AT_COMPACTION,
+                    "store.mvcc.KeySpaceTest#a_delete_at_the_compacted_revision_stays_until_the_next_compaction"),
+            Map.entry(
+                    CodeMutant.LEASE_RENEWED_BY_OLD_LEADERSHIP_PROOF,
+                    "store.lease.LeaseClockTest#a_leadership_check_of_an_earlier_epoch_does_not_count"),
+            Map.entry(
+                    CodeMutant.WATCH_SKIPS_EVENT_OF_FULL_BATCH,
+                    "store.watch.WatchHubTest#a_slow_client_does_not_block_others_and_misses_no_event"),
+            Map.entry(
+                    CodeMutant.WATCH_EVENT_SENT_TWICE,
+                    "store.watch.WatchHubTest#a_client_that_falls_behind_gets_no_event_twice"),
+            Map.entry(
+                    CodeMutant.WATCH_SPLITS_A_REVISION,
+                    "store.watch.WatchHubTest#a_watch_is_cancelled_if_the_events_of_one_delete_exceed_the_limit_of_a_response"),
+            Map.entry(
+                    CodeMutant.NEWEST_HASH_TAKEN_FROM_A_COMPACTION,
+                    "store.mvcc.KeySpaceTest#the_hash_of_a_compaction_to_revision_0_is_not_that_of_the_newest"),
+            Map.entry(
+                    CodeMutant.FULL_DISK_IGNORED,
+                    "simulation.machine.ModelledLogTest#a_full_disk_stops_the_log_without_loss_of_confirmed_data"),
+            Map.entry(
+                    CodeMutant.COMMIT_BEFORE_ITS_ENTRIES,
+                    "simulation.machine.ModelledLogTest#after_a_torn_batch_the_commit_index_has_its_entry"),
+            Map.entry(
+                    CodeMutant.LOG_AND_STATE_COMPARED_BY_INDEX_ONLY,
+                    "simulation.machine.ModelledLogTest#a_log_that_conflicts_with_the_state_restarts_after_it"));
 
     private MutantTable() {}
 

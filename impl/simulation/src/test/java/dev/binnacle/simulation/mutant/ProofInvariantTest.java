@@ -11,7 +11,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The invariant of Raft's proof holds for the core in simulated clusters, and alone detects mutants of it. */
-@Tag("jdk-independent")
 class ProofInvariantTest {
     /** Used if the known seed no longer triggers the mutant after a change of the code. */
     private static final int SEED_COUNT_MAX = 200;
@@ -28,21 +27,16 @@ class ProofInvariantTest {
     @Tag("slow")
     @ParameterizedTest
     @CsvSource({
-        "VOTE_NOT_PERSISTED, vote-durable, 22261125",
-        "VOTES_REQUESTED_BEFORE_PERSISTED, elected-durable, 22261159",
-        "FOLLOWER_ACKNOWLEDGES_BEFORE_PERSISTED, acknowledged-stays, 22261125",
-        "LEADER_COUNTS_ITS_UNPERSISTED_ENTRY, chosen-stays, 2",
-        "APPLIES_BEFORE_PERSISTED, commit-is-chosen, 16",
-        "MAJORITY_TOO_SMALL, chosen-stays, 23261125",
-        "MATCHING_ENTRIES_TRUNCATED, acknowledged-stays, 23261128",
-        "VOTE_FOR_SHORTER_LOG, vote-only-for-holder, 1",
-        "VOTE_BY_LENGTH_ONLY, vote-only-for-holder, 23261330",
-        "PREVIOUS_TERM_NOT_CHECKED, log-of-leader, 23261139",
-        "COMMIT_BEYOND_MATCHING_ENTRIES, commit-is-chosen, 24261131",
-        "PRE_VOTE_COUNTED_AS_VOTE, one-leader, 20261169",
-        "TWO_CHANGES_AT_ONCE, commit-near-log, 22261184",
-        "OLD_TERM_COMMITTED_BY_COUNTING, commit-is-chosen, 6",
-        "JOINER_REPLAYS_WITHOUT_SNAPSHOT, chosen-stays, 21261132"
+        "VOTE_NOT_PERSISTED, vote-durable, 20261225",
+        "VOTES_REQUESTED_BEFORE_PERSISTED, elected-durable, 20261245",
+        "FOLLOWER_ACKNOWLEDGES_BEFORE_PERSISTED, acknowledged-stays, 20261225",
+        "MAJORITY_TOO_SMALL, one-leader, 20261228",
+        "MATCHING_ENTRIES_TRUNCATED, acknowledged-stays, 20261232",
+        "VOTE_FOR_SHORTER_LOG, vote-only-for-holder, 20261232",
+        "PREVIOUS_TERM_NOT_CHECKED, log-of-leader, 20261242",
+        "COMMIT_BEYOND_MATCHING_ENTRIES, commit-is-chosen, 20261232",
+        "PRE_VOTE_COUNTED_AS_VOTE, one-leader, 20261306",
+        "TWO_CHANGES_AT_ONCE, commit-near-log, 20261243"
     })
     void it_detects(CodeMutant mutant, String formula, long knownSeed) throws ClassNotFoundException {
         MutantSearch search = new MutantSearch(mutant);

@@ -174,6 +174,21 @@ class WatchHubTest {
     }
 
     @Test
+    void a_client_that_falls_behind_gets_no_event_twice() {
+        watch(0, "a", 0, NO_OPTIONS);
+        put("a", "1");
+        isSinkReady = false;
+        put("a", "2");
+
+        isSinkReady = true;
+        stream.onSinkReady();
+        hub.catchUp(view, 10);
+
+        assertThat(responses).hasSize(3);
+        assertThat(((WatchResponse.Events) responses.get(2)).events()).hasSize(1);
+    }
+
+    @Test
     void a_slow_client_does_not_block_others_and_misses_no_event() {
         List<WatchResponse> fast = new ArrayList<>();
         WatchHub.Stream other = hub.open(fast::add);
