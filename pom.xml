@@ -63,6 +63,7 @@
     <!-- The first releases that leave metric names alone: etcd has gauges named _total. -->
     <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.36.2</protobuf.version>
+    <rocksdb.version>11.8.1</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <tcnative.version>2.0.81.Final</tcnative.version>

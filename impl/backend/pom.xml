@@ -20,7 +20,7 @@
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
-      <version>11.8.1</version>
+      <version>${rocksdb.version}</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -116,7 +116,10 @@ public final class MinorityFaultChecks {
                         .allMatch(target -> List.of(target.split(">", -1)).contains(member));
     }
 
-    /** Checks that no other member goes without a write, or without a renewal of a lease, for longer than {@code waitMsMax}. */
+    /**
+     * Checks that no other member goes without a write, or without a renewal of a lease, for longer than
+     * {@code waitMsMax}.
+     */
     public ValidatorResult availability(long waitMsMax) {
         List<String> violations = new ArrayList<>();
         long longestMs = 0;

@@ -65,8 +65,8 @@ final class DamageFault implements Fault {
     }
 
     /**
-     * Some operators keep the flags of a member's first start for ever, and others update them. A member that is told to
-     * join an existing cluster ends if it reaches nobody, so it keeps its flags while others are down.
+     * Some operators keep the flags of a member's first start for ever, and others update them. A member that is told
+     * to join an existing cluster ends if it reaches nobody, so it keeps its flags while others are down.
      */
     @Override
     public void heal(FaultContext context) throws IOException {

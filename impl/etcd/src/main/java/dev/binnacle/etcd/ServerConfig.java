@@ -38,8 +38,8 @@ public record ServerConfig(
     }
 
     /**
-     * URLs {@code http(s)://host:port}, where port 0 selects a free port, or {@code unix(s)://path}. An {@code http} and an
-     * {@code https} URL may have the same address.
+     * URLs {@code http(s)://host:port}, where port 0 selects a free port, or {@code unix(s)://path}. An {@code http}
+     * and an {@code https} URL may have the same address.
      *
      * @param clientUrls gRPC, and also HTTP if {@code clientHttpUrls} is empty
      * @param clientHttpUrls HTTP only; may be empty

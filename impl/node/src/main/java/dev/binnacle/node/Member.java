@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The life of a member: it opens its files or finds its cluster, runs a {@link Node}, and stops it. If it has lost data,
- * at its start or later, it gets a new generation from the leader and runs a new node on empty files. All of that happens
- * on one worker, which never waits for another thread; the public methods may be called on any thread.
+ * The life of a member: it opens its files or finds its cluster, runs a {@link Node}, and stops it. If it has lost
+ * data, at its start or later, it gets a new generation from the leader and runs a new node on empty files. All of that
+ * happens on one worker, which never waits for another thread; the public methods may be called on any thread.
  */
 public final class Member {
     private static final Logger LOG = LoggerFactory.getLogger(Member.class);
@@ -203,7 +203,9 @@ public final class Member {
         void run() throws IOException, StartException;
     }
 
-    /** Runs {@code next} on the worker after {@code previous}, unless the member stops or begins again in the meantime. */
+    /**
+     * Runs {@code next} on the worker after {@code previous}, unless the member stops or begins again in the meantime.
+     */
     private <T> void then(CompletionStage<T> previous, Step<T> next) {
         int attempt = attemptCount;
         var unused = previous.whenComplete((result, failure) -> worker.execute(() -> {

@@ -28,6 +28,9 @@ public interface Network {
         CompletionStage<Void> stop(Duration gracePeriod);
     }
 
-    /** Listens on the client URLs for a member without data. It answers only health checks, with {@code reason}, and metrics. */
+    /**
+     * Listens on the client URLs for a member without data. It answers only health checks, with {@code reason}, and
+     * metrics.
+     */
     ClientPort openWaitingPort(Supplier<String> reason, PrometheusRegistry registry) throws StartException;
 }

@@ -179,7 +179,9 @@ final class Node {
         addBackgroundWork();
     }
 
-    /** Takes over {@code storage}, and closes it if this fails. The next steps are {@link #connect} and {@link #start}. */
+    /**
+     * Takes over {@code storage}, and closes it if this fails. The next steps are {@link #connect} and {@link #start}.
+     */
     static Node assemble(MemberConfig config, MemberEnvironment environment, MemberStorage storage) {
         try {
             return new Node(config, environment, storage);
@@ -392,7 +394,10 @@ final class Node {
         consensus.proposeOnce(store.view().authState().asRoot(command));
     }
 
-    /** Opens the peer port. Completes when the data was compared with that of the other members, if the flags ask for it. */
+    /**
+     * Opens the peer port. Completes when the data was compared with that of the other members, if the flags ask for
+     * it.
+     */
     CompletionStage<Void> connect() throws StartException {
         PeerRequestHandler handler = new PeerRequestHandler(
                 localMember,

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks that all ports of a member are free before it joins a cluster. They are opened after that, because their handlers
- * need the state of the member.
+ * Checks that all ports of a member are free before it joins a cluster. They are opened after that, because their
+ * handlers need the state of the member.
  */
 final class PortCheck {
     private PortCheck() {}

@@ -28,7 +28,10 @@ final class SocketNetwork implements Network {
     private final TransportConfig transportConfig;
     private final ServerConfig serverConfig;
 
-    /** Reads the files of certificates and keys and tries the ports, so that a mistake is reported before the member joins. */
+    /**
+     * Reads the files of certificates and keys and tries the ports, so that a mistake is reported before the member
+     * joins.
+     */
     SocketNetwork(MemberConfig config) throws StartException {
         this.config = config;
         this.transportConfig = TlsConfigMapper.transportConfig(config, 0, 0);

@@ -122,8 +122,8 @@ public sealed interface Output {
     }
 
     /**
-     * Read the entries {@code fromIndex} to {@code throughIndex} from the log on disk for {@code followerId}, as many as
-     * {@code sizeBytesMax} permits but at least one, and reply with {@link Input.EntriesRead}. They are durable and
+     * Read the entries {@code fromIndex} to {@code throughIndex} from the log on disk for {@code followerId}, as many
+     * as {@code sizeBytesMax} permits but at least one, and reply with {@link Input.EntriesRead}. They are durable and
      * applied, so no later {@link Persist} replaces them.
      */
     record ReadEntries(long followerId, long fromIndex, long throughIndex, int sizeBytesMax) implements Output {

@@ -21,7 +21,9 @@ public final class ServerIds {
         return (one - other) << (Long.SIZE - SHIFT) == 0;
     }
 
-    /** The one of {@code candidates} that belongs to the same member as {@code id}; {@code id} itself if there is none. */
+    /**
+     * The one of {@code candidates} that belongs to the same member as {@code id}; {@code id} itself if there is none.
+     */
     public static long find(long id, Iterable<Long> candidates) {
         for (long candidate : candidates) {
             if (areOfOneMember(id, candidate)) {

@@ -19,8 +19,8 @@ import java.lang.management.ManagementFactory;
  */
 public final class MemberMetrics {
     /**
-     * Shared by all members of a JVM, because {@link JvmMetrics} never releases a registry. Created at the first scrape, because it
-     * starts the server for management beans, which would take a tenth of the member's start.
+     * Shared by all members of a JVM, because {@link JvmMetrics} never releases a registry. Created at the first
+     * scrape, because it starts the server for management beans, which would take a tenth of the member's start.
      */
     private static final class JvmRegistry {
         static final PrometheusRegistry INSTANCE = new PrometheusRegistry();

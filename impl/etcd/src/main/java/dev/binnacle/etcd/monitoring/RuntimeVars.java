@@ -13,8 +13,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The variables of {@code /debug/vars}. Those below {@code memstats} have the names of Go's where the Java process has the
- * same.
+ * The variables of {@code /debug/vars}. Those below {@code memstats} have the names of Go's where the Java process has
+ * the same.
  */
 final class RuntimeVars {
     private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");

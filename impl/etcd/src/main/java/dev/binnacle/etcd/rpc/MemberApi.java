@@ -145,11 +145,16 @@ public interface MemberApi {
     /** CRC-32C of all tables, for etcd's Maintenance.Hash. */
     void hash(ResponseCallback<Integer> callback);
 
-    /** Why this member should get no clients although it runs, for the health checks; empty if there is no such reason. */
+    /**
+     * Why this member should get no clients although it runs, for the health checks; empty if there is no such reason.
+     */
     default String hindrance() {
         return "";
     }
 
-    /** Sets the listener, which receives true when the disk of this member hangs and false when it answers again. Called once. */
+    /**
+     * Sets the listener, which receives true when the disk of this member hangs and false when it answers again. Called
+     * once.
+     */
     default void onDiskHang(Consumer<Boolean> listener) {}
 }

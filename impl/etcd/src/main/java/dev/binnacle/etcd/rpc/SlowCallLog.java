@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes etcd's log line for a slow call. It has no values of keys, and nothing of requests that may have passwords. */
+/**
+ * Writes etcd's log line for a slow call. It has no values of keys, and nothing of requests that may have passwords.
+ */
 final class SlowCallLog {
     private static final Logger LOG = LoggerFactory.getLogger(SlowCallLog.class);
     private static final int UNKNOWN = -1;

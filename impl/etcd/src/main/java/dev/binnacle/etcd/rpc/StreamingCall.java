@@ -110,7 +110,10 @@ public final class StreamingCall<R> {
         metrics.countSent();
     }
 
-    /** Whether a request may be read before the earlier ones have responses. Invalid JSON ends its stream at once, which would lose them. */
+    /**
+     * Whether a request may be read before the earlier ones have responses. Invalid JSON ends its stream at once, which
+     * would lose them.
+     */
     public boolean mayReadAhead() {
         return serverCall.getAttributes().get(SharedPortNegotiator.IS_JSON) == null;
     }

@@ -70,7 +70,10 @@ public final class ReadExecutor implements AutoCloseable, Executor {
         return response.result() instanceof Result.Refused refused && refused.error() == StoreError.RESPONSE_TOO_LARGE;
     }
 
-    /** For reads that exceed the limit of {@link View#forConcurrentReads}. They run one at a time, because several may not fit into the heap. */
+    /**
+     * For reads that exceed the limit of {@link View#forConcurrentReads}. They run one at a time, because several may
+     * not fit into the heap.
+     */
     public Executor largeReads() {
         return largeReads;
     }

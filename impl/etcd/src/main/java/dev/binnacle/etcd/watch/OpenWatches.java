@@ -8,7 +8,10 @@ import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** The watches of one stream, from their create request until their last response, and the memory that they take. Owned by the event loop. */
+/**
+ * The watches of one stream, from their create request until their last response, and the memory that they take. Owned
+ * by the event loop.
+ */
 final class OpenWatches {
     /** Measured sizes, without the keys. */
     static final int WATCH_BYTES = 384;
@@ -49,7 +52,10 @@ final class OpenWatches {
         return fits;
     }
 
-    /** A stream may hold eight times what remains free, so a client that never cancels its watches leaves memory for the others. */
+    /**
+     * A stream may hold eight times what remains free, so a client that never cancels its watches leaves memory for the
+     * others.
+     */
     private boolean tryHold(int sizeBytes) {
         long neededBytes = sizeBytes + heldBytes / 8;
         boolean fits = freeBytes.getAndUpdate(free -> free >= neededBytes ? free - sizeBytes : free) >= neededBytes;

@@ -91,7 +91,9 @@ public final class WatchMemory {
         }
     }
 
-    /** Ends streams without progress since the last sweep until half of the memory is free, the longest waiting first. */
+    /**
+     * Ends streams without progress since the last sweep until half of the memory is free, the longest waiting first.
+     */
     private void endStalled() {
         List<StreamMemory> stalled = streams.stream()
                 .filter(stream -> stream.isStalled && stream.lastProgress == stream.progressAtSweep)

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs an {@link Agent} on the thread of an event loop, in turns with the loop's own work. Items between the two then need no
- * wake-up of another thread, which takes longer than most steps of an agent.
+ * Runs an {@link Agent} on the thread of an event loop, in turns with the loop's own work. Items between the two then
+ * need no wake-up of another thread, which takes longer than most steps of an agent.
  */
 public final class EventLoopAgentRunner implements AgentRunner {
     private static final Logger LOG = LoggerFactory.getLogger(EventLoopAgentRunner.class);

@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
 /**
- * The remaining time of each lease, which only the leader knows. It renews leases, and proposes to revoke those that have
- * expired. All methods but {@link #leadershipEpoch} run on the store thread.
+ * The remaining time of each lease, which only the leader knows. It renews leases, and proposes to revoke those that
+ * have expired. All methods but {@link #leadershipEpoch} run on the store thread.
  *
  * <p>No lease ends while its renewals cannot be served. Before each scan the leader goes the way of a renewal, and the
  * time of all leases stands still while that is overdue.

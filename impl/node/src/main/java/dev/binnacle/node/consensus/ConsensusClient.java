@@ -92,7 +92,9 @@ public final class ConsensusClient implements CommandReplicator {
         }
     }
 
-    /** Runs {@code task} once {@link ConsensusState#raftStatus} is up to date, or at once if the member is overloaded. */
+    /**
+     * Runs {@code task} once {@link ConsensusState#raftStatus} is up to date, or at once if the member is overloaded.
+     */
     public void withCurrentStatus(Runnable task) {
         if (!inbox.offerStatusRequest(task)) {
             task.run();

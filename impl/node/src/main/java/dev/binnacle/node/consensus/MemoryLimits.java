@@ -23,7 +23,10 @@ public record MemoryLimits(
     private static final long UNIT_BYTES_MIN = 4L << 20;
     private static final long UNIT_BYTES_MAX = 64L << 20;
 
-    /** The limits are 2, 4, 2, 1 and 1 sixteenths of the heap, and at most those of a heap of 1 GiB. A response may take a quarter. */
+    /**
+     * The limits are 2, 4, 2, 1 and 1 sixteenths of the heap, and at most those of a heap of 1 GiB. A response may take
+     * a quarter.
+     */
     public static MemoryLimits ofHeap(long heapBytes) {
         long unitBytes = Math.max(UNIT_BYTES_MIN, Math.min(heapBytes / 16, UNIT_BYTES_MAX));
         return new MemoryLimits(
@@ -36,7 +39,8 @@ public record MemoryLimits(
     }
 
     /**
-     * @param queuedCountMax requests and messages that wait for the core, a power of two; twice as many proposals may be pending
+     * @param queuedCountMax requests and messages that wait for the core, a power of two; twice as many proposals may
+     *     be pending
      * @param pendingSizeBytesMax commands of this member's clients that are not applied yet
      */
     public record QueueLimits(int queuedCountMax, long pendingSizeBytesMax) {}

@@ -20,7 +20,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The leader's part of healing: it makes a member that has lost its data a learner, and promotes it when it has caught up. */
+/**
+ * The leader's part of healing: it makes a member that has lost its data a learner, and promotes it when it has caught
+ * up.
+ */
 public final class HealingLeader implements DataDirApi, StoreObserver {
     private static final Logger LOG = LoggerFactory.getLogger(HealingLeader.class);
     private static final long CHECK_INTERVAL_NS = 100_000_000L;
@@ -84,7 +87,9 @@ public final class HealingLeader implements DataDirApi, StoreObserver {
         }
     }
 
-    /** The read shows first that there is a quorum, so that no change waits in the log for a member that has given up. */
+    /**
+     * The read shows first that there is a quorum, so that no change waits in the log for a member that has given up.
+     */
     private void replicateReplacement(ClusterMember member, ResponseCallback<List<ClusterMember>> callback) {
         ResponseCallback<StoreResponse> onApplied = (response, failure) -> {
             if (response != null && response.result() instanceof Result.Members changed) {

@@ -16,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Binds each Raft server to one data dir. At their first contact two members store each other's data dir id, before they
- * exchange a message. A member that comes with another data dir, or an older generation, is refused and learns that it
+ * Binds each Raft server to one data dir. At their first contact two members store each other's data dir id, before
+ * they exchange a message. A member that comes with another data dir, or an older generation, is refused and learns
+ * that it
  * has lost its data. spec: LostDisk!Accepts. Thread-safe.
  */
 public final class PeerAdmission {

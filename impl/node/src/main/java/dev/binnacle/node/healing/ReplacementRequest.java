@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A member that has lost its data asks the others for a new generation, until their leader grants one. It has changed no
- * file so far. Owned by the worker of the member.
+ * A member that has lost its data asks the others for a new generation, until their leader grants one. It has changed
+ * no file so far. Owned by the worker of the member.
  */
 public final class ReplacementRequest {
     private static final Logger LOG = LoggerFactory.getLogger(ReplacementRequest.class);
@@ -64,8 +64,8 @@ public final class ReplacementRequest {
     }
 
     /**
-     * Completes without a result if the member that had known this one no longer does: its cluster was deleted, and this
-     * member can begin anew.
+     * Completes without a result if the member that had known this one no longer does: its cluster was deleted, and
+     * this member can begin anew.
      *
      * @param peerUrls of the other members, as far as they are known
      */

@@ -5,11 +5,13 @@ import dev.binnacle.store.mvcc.View;
 import java.util.function.LongSupplier;
 
 /**
- * Starts a full collection whenever the heap has doubled. The serial collector of JDK 25 starts none while the heap can still grow, so a member
- * would fill half of the machine's memory with garbage.
+ * Starts a full collection whenever the heap has doubled. The serial collector of JDK 25 starts none while the heap can
+ * still grow, so a member would fill half of the machine's memory with garbage.
  */
 public final class HeapGrowthLimit implements StoreObserver {
-    /** Set by the launcher where it has chosen that collector. A member inside another program leaves the heap alone. */
+    /**
+     * Set by the launcher where it has chosen that collector. A member inside another program leaves the heap alone.
+     */
     public static final String PROPERTY = "binnacle.limitHeapGrowth";
 
     private static final long INTERVAL_NS = 500_000_000L;

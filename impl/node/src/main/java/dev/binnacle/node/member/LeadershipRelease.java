@@ -34,8 +34,8 @@ public final class LeadershipRelease {
     }
 
     /**
-     * Waits up to {@code timeout} until another member leads, and then for a quarter of that time: followers that do not
-     * know the new leader yet still send their proposals here, and this member passes them on.
+     * Waits up to {@code timeout} until another member leads, and then for a quarter of that time: followers that do
+     * not know the new leader yet still send their proposals here, and this member passes them on.
      */
     public CompletableFuture<Boolean> run(Worker worker, Duration timeout) {
         Optional<Long> successor = state.isLeader() ? successor(state.raftStatus(), peers.stats()) : Optional.empty();

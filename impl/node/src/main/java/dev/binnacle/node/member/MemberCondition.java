@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Who a running member is, and what keeps it from serving well, for health checks, metrics and streams. Thread-safe. */
+/**
+ * Who a running member is, and what keeps it from serving well, for health checks, metrics and streams. Thread-safe.
+ */
 public final class MemberCondition {
     private final WalIdentity identity;
     private final int generation;

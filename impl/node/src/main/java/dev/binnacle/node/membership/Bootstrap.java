@@ -34,7 +34,9 @@ import java.util.concurrent.CompletionException;
 public final class Bootstrap {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
-    /** The other members of a new cluster may not run yet. One that answers later corrects this member in its handshake. */
+    /**
+     * The other members of a new cluster may not run yet. One that answers later corrects this member in its handshake.
+     */
     private static final Duration FOUNDING_TIMEOUT = Duration.ofSeconds(1);
 
     private Bootstrap() {}

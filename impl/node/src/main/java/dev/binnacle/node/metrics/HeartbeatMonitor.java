@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports when this member, as the leader, sends nothing to a follower for more than two heartbeat intervals: the member
- * is overloaded, and the follower may start an election. Passes all messages on. Consensus thread only.
+ * Reports when this member, as the leader, sends nothing to a follower for more than two heartbeat intervals: the
+ * member is overloaded, and the follower may start an election. Passes all messages on. Consensus thread only.
  */
 public final class HeartbeatMonitor implements Consumer<Message> {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatMonitor.class);

@@ -6,8 +6,8 @@ import dev.binnacle.store.request.ResponseCallback;
 import java.util.List;
 
 /**
- * Requests that other members send to the leader. A member that does not lead answers with {@code LEADER_CHANGED}; it does
- * not forward them, because that could send them around in circles.
+ * Requests that other members send to the leader. A member that does not lead answers with {@code LEADER_CHANGED}; it
+ * does not forward them, because that could send them around in circles.
  */
 public interface LeaderApi {
     /** As {@link dev.binnacle.etcd.rpc.MemberApi#leaseKeepAlive}. */

@@ -32,7 +32,9 @@ public final class PeerRpcCodec {
     /** Sequence numbers (8 each) of the receiver's proposals for which the leader has no memory → nothing. */
     public static final int PROPOSALS_REFUSED = 6;
 
-    /** Member id (8) of a member that has lost its data → its new generation (4), then the reply to {@link #MEMBERS}. */
+    /**
+     * Member id (8) of a member that has lost its data → its new generation (4), then the reply to {@link #MEMBERS}.
+     */
     public static final int REPLACE_DATA_DIR = 7;
 
     /** Nothing → 1 if the disk of the member is far from full, else 0 (8). */

@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compacts the log each time a number of entries, or of bytes, was applied. It waits until the database has them durably, marks the
- * position in the write-ahead log, and lets the core drop older entries. The database itself is the snapshot (Raft §7);
- * a snapshot file is written only when a follower needs one.
+ * Compacts the log each time a number of entries, or of bytes, was applied. It waits until the database has them
+ * durably, marks the position in the write-ahead log, and lets the core drop older entries. The database itself is the
+ * snapshot (Raft §7); a snapshot file is written only when a follower needs one.
  */
 public final class LogCompactor implements StoreObserver {
     private static final Logger LOG = LoggerFactory.getLogger(LogCompactor.class);

@@ -37,9 +37,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads and stores snapshots for the core, reads entries for slow followers from the log on disk, and reports every result to it, failures included. Snapshots are large, so
- * this happens on a thread of its own, which exists only while there is work. A leader streams a snapshot from its
- * database; a follower writes a new database beside the current one.
+ * Reads and stores snapshots for the core, reads entries for slow followers from the log on disk, and reports every
+ * result to it, failures included. Snapshots are large, so this happens on a thread of its own, which exists only while
+ * there is work. A leader streams a snapshot from its database; a follower writes a new database beside the current
+ * one.
  */
 public final class SnapshotWorker {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotWorker.class);

@@ -40,8 +40,8 @@ public final class StorageOpener {
     }
 
     /**
-     * Opens the files of a member that has started before. Returns nothing if it does not know its cluster: it is new, or
-     * was killed before its first entry or snapshot. It must then read the flags or contact the cluster.
+     * Opens the files of a member that has started before. Returns nothing if it does not know its cluster: it is new,
+     * or was killed before its first entry or snapshot. It must then read the flags or contact the cluster.
      */
     public Optional<MemberStorage> open() throws IOException, StartException {
         files.prepare();
@@ -95,7 +95,9 @@ public final class StorageOpener {
         return files.identityOfLog().isEmpty() && !files.hasDatabase();
     }
 
-    /** Creates the files of a member for which {@link #open} has found none. A restored member already has a database. */
+    /**
+     * Creates the files of a member for which {@link #open} has found none. A restored member already has a database.
+     */
     public MemberStorage create(InitialState state) throws IOException, StartException {
         Optional<DataDirRecord> record = record();
         WriteAheadLog wal = files.openLog(files.identityOfLog().orElse(state.identity()));
@@ -172,7 +174,10 @@ public final class StorageOpener {
                 DataDirRecord.urlsOfOthers(members.isEmpty() ? initialMembers : members, memberId));
     }
 
-    /** The log may end before the applied index, or contain other entries; then it is reset to start after the applied index. */
+    /**
+     * The log may end before the applied index, or contain other entries; then it is reset to start after the applied
+     * index.
+     */
     private static RecoveredLog reconcile(
             WriteAheadLog wal, RecoveredLog recovered, DurableBackend backend, List<ClusterMember> members) {
         if (backend.appliedIndex() < recovered.snapshot().index()) {

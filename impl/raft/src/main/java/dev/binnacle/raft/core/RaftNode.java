@@ -24,8 +24,8 @@ import java.util.function.Consumer;
  */
 final class RaftNode {
     /**
-     * The newest entries stay in memory even when every follower has them, because the next leader may have to send them.
-     * They may take the limit of the log in memory, divided by this number.
+     * The newest entries stay in memory even when every follower has them, because the next leader may have to send
+     * them. They may take the limit of the log in memory, divided by this number.
      */
     private static final int RECENT_ENTRIES_DIVISOR = 512;
 

@@ -5,8 +5,8 @@ import dev.binnacle.store.StoreResponse;
 /** Replicates commands to all members of a cluster. */
 public interface CommandReplicator {
     /**
-     * Replicates a command. The callback receives its result once this member has applied it. After a failure the command
-     * may have been applied or not.
+     * Replicates a command. The callback receives its result once this member has applied it. After a failure the
+     * command may have been applied or not.
      *
      * @param command encoded by {@link dev.binnacle.store.command.CommandCodec}
      */

@@ -131,4 +131,12 @@ final class DeterminismRules {
                 description,
                 (JavaAccess<?> found) -> access.test(found.getTargetOwner().getName(), found.getName()));
     }
+
+    static DescribedPredicate<JavaAccess<?>> startsThreads() {
+        return access(
+                "starts threads",
+                (owner, name) -> (owner.equals("java.lang.Thread") && name.matches("<init>|start"))
+                        || owner.matches("java\\.util\\.(Timer|concurrent\\.(Executors|ForkJoinPool|\\w*PoolExecutor))")
+                        || (owner.startsWith("java.util.") && name.matches("parallel\\w*|\\w+Async")));
+    }
 }

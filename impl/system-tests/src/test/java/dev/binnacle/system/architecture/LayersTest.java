@@ -101,12 +101,14 @@ class LayersTest {
     @Test
     void simulated_code_uses_no_threads() {
         DeterminismRules.mustNotAccess(
-                        DeterminismRules.usesThreads(),
-                        Layer.RAFT,
-                        Layer.STORE,
-                        Layer.WAL_FORMAT,
-                        Layer.WAL_LOG,
-                        Layer.SIMULATION)
+                        DeterminismRules.usesThreads(), Layer.RAFT, Layer.STORE, Layer.WAL_FORMAT, Layer.WAL_LOG)
+                .check(MAIN);
+    }
+
+    /** It implements the executors and futures of a member, but on its one thread. */
+    @Test
+    void the_simulation_starts_no_thread() {
+        DeterminismRules.mustNotAccess(DeterminismRules.startsThreads(), Layer.SIMULATION)
                 .check(MAIN);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.Test;
 class SourceConventionsTest {
     private static final int MODULE_README_LINES_MAX = 85;
     private static final int README_LINES_MAX = 150;
+    private static final int COLUMNS_MAX = 120;
+    private static final Pattern UNBREAKABLE = Pattern.compile(" *([+?:] |@\\w+\\(.*)?\".*\"[),;]*( \\{)?|import .*");
     private static final Pattern MEANINGLESS_PACKAGE =
             Pattern.compile("package dev\\.binnacle\\.(.*\\.)?(util|utils|common|helper|helpers|manager|impl)\\b");
     /** Concatenated, so that the pattern does not match this file. */
@@ -55,6 +58,25 @@ class SourceConventionsTest {
     void the_root_readme_is_short() {
         assertThat(SourceTree.read(SourceTree.ROOT.resolve("README.md")).lines())
                 .hasSizeLessThanOrEqualTo(README_LINES_MAX);
+    }
+
+    /** A string may be longer: once it is cut in two, nobody can search for it. */
+    @Test
+    void no_line_of_java_is_too_wide() {
+        List<String> wide = new ArrayList<>();
+        for (Path file : SourceTree.javaFiles()) {
+            boolean isInTextBlock = false;
+            for (String line : SourceTree.read(file).lines().toList()) {
+                if (line.length() > COLUMNS_MAX
+                        && !isInTextBlock
+                        && !UNBREAKABLE.matcher(line).matches()) {
+                    wide.add(SourceTree.nameOf(file) + ": " + line.strip());
+                }
+                isInTextBlock ^= line.split("\"{3}", -1).length % 2 == 0;
+            }
+        }
+
+        assertThat(wide).isEmpty();
     }
 
     private static List<String> filesWith(Pattern pattern) {

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Opens a data dir of format version 1, which a killed member has left. It contains 50 keys below {@code /registry/} and
- * a few others, a compaction at revision 900, a lease, and the users root and ann with authentication enabled.
+ * Opens a data dir of format version 1, which a killed member has left. It contains 50 keys below {@code /registry/}
+ * and a few others, a compaction at revision 900, a lease, and the users root and ann with authentication enabled.
  */
 class DataFormatScenarios {
     private static final String DATA_DIR = "data-dir-v1.zip";

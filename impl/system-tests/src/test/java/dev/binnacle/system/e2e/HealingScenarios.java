@@ -151,7 +151,8 @@ class HealingScenarios {
                 DirectoryTree.delete(cluster.dataDir(member));
                 cluster.restore(member, backup);
                 RunningServer restored = cluster.launch(member);
-                Poll.await("contact", () -> member == 2 || restored.log().contains("data dir mismatch") ? true : null);
+                Poll.await(
+                        "contact", () -> (member == 2 || restored.log().contains("data dir mismatch")) ? true : null);
             }
 
             cluster.awaitReady(cluster.members());

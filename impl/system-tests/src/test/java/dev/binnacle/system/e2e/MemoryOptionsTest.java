@@ -17,17 +17,28 @@ class MemoryOptionsTest {
     private static final Path SCRIPT =
             Path.of("../distribution/src/main/package/lib/jvm-options.sh").toAbsolutePath();
 
+    private static final String LAUNCHER = """
+            run_class() { "$JAVA" "$@"; }
+            . "$0"
+            choose_jvm_options "$@"
+            echo "$jvm_options"
+            """;
+
     @TempDir
     Path directory = Path.of("set by JUnit");
 
     /** Returns the options for a member with these arguments. */
     static List<String> options(Path workingDirectory, Map<String, String> variables, String... arguments)
             throws IOException {
-        List<String> command = new ArrayList<>(
-                List.of("/bin/sh", "-euc", ". \"$0\"; choose_jvm_options \"$@\"; echo \"$jvm_options\"", "" + SCRIPT));
+        List<String> command = new ArrayList<>(List.of("/bin/sh", "-euc", LAUNCHER, "" + SCRIPT));
         command.addAll(List.of(arguments));
         ProcessBuilder shell = new ProcessBuilder(command).directory(workingDirectory.toFile());
         shell.environment().keySet().removeIf(name -> name.startsWith("ETCD_") || name.equals("BINNACLE_JAVA_OPTS"));
+        shell.environment()
+                .put(
+                        "JAVA",
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        shell.environment().put("CLASSPATH", System.getProperty("java.class.path"));
         shell.environment().putAll(variables);
         byte[] output = shell.redirectErrorStream(true).start().getInputStream().readAllBytes();
         return List.of(new String(output, StandardCharsets.UTF_8).strip().split(" "));

@@ -21,7 +21,10 @@ public final class HandshakeCheck {
         return new HelloReply(isAdmitted ? null : HandshakeRefusal.DATA_DIR, clusterId, memberId, introduction);
     }
 
-    /** The client's decision: null if the connection may be used. A refused client still learns what the server knows of it. */
+    /**
+     * The client's decision: null if the connection may be used. A refused client still learns what the server knows of
+     * it.
+     */
     public static @Nullable HandshakeRefusal refusalAfter(Hello hello, HelloReply reply, PeerHandler handler) {
         boolean isIntroduced =
                 hello.fromMemberId() != 0 && (reply.refusal() == null || reply.refusal() == HandshakeRefusal.DATA_DIR);

@@ -13,9 +13,9 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds back requests that only announce a new commit index while writes follow each other closely. The next entries then announce it, which halves
- * the messages of a write. Nothing is held back from a follower that waits for a proposal or a read of its own. For Raft this is a network that
- * delays or loses a message. Consensus thread only.
+ * Holds back requests that only announce a new commit index while writes follow each other closely. The next entries
+ * then announce it, which halves the messages of a write. Nothing is held back from a follower that waits for a
+ * proposal or a read of its own. For Raft this is a network that delays or loses a message. Consensus thread only.
  */
 public final class CommitIndexCoalescer implements Consumer<Message> {
     /** Watches and serializable reads on a follower see a write later by at most this time. */

@@ -19,7 +19,9 @@ public final class DiskStallDetector {
     /** A log that confirms nothing for so many election timeouts hangs. */
     private static final int HANG_TIMEOUT_COUNT = 3;
 
-    /** A leader whose database applies nothing for so many election timeouts hands over. A large delete takes seconds. */
+    /**
+     * A leader whose database applies nothing for so many election timeouts hands over. A large delete takes seconds.
+     */
     private static final int STORE_TIMEOUT_COUNT = 5;
 
     private final ConsensusState state;
@@ -71,7 +73,8 @@ public final class DiskStallDetector {
 
     /**
      * True once for each election timeout in which the own log has not confirmed an entry that was committed at its
-     * beginning. The others then have a quorum without this member; if all disks are slow, nothing is committed so early.
+     * beginning. The others then have a quorum without this member; if all disks are slow, nothing is committed so
+     * early.
      */
     private boolean isLogBehind() {
         if (state.commitIndex() >= awaitedCommitIndex) {

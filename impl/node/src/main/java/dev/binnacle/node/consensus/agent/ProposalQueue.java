@@ -48,7 +48,8 @@ final class ProposalQueue {
 
     /**
      * Keeps proposals that the core rejected until {@link #retry}. Those without a proposer are dropped: they are
-     * proposed again. {@link PendingProposals} limits those of this member; those of others have the same limit in bytes.
+     * proposed again. {@link PendingProposals} limits those of this member; those of others have the same limit in
+     * bytes.
      */
     void awaitLeader(List<byte[]> payloads) {
         List<byte[]> excess = new ArrayList<>();
@@ -68,7 +69,10 @@ final class ProposalQueue {
         refuse(excess);
     }
 
-    /** Answers proposals with "too many requests", on whatever member their clients wait. A proposal is never sent twice, so they have no effect. */
+    /**
+     * Answers proposals with "too many requests", on whatever member their clients wait. A proposal is never sent
+     * twice, so they have no effect.
+     */
     void refuse(List<byte[]> payloads) {
         Map<Long, List<Long>> sequencesByProposer = new TreeMap<>();
         for (byte[] payload : payloads) {
