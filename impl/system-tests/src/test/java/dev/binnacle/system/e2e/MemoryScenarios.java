@@ -20,7 +20,6 @@ import dev.binnacle.local.FreePort;
 import dev.binnacle.testing.cluster.EtcdClient;
 import dev.binnacle.testing.server.Poll;
 import dev.binnacle.testing.server.RunningServer;
-import io.grpc.StatusRuntimeException;
 import io.grpc.stub.BlockingClientCall;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +38,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class MemoryScenarios {
-    private static final int EXIT_OUT_OF_MEMORY = 3; // of the JVM
     private static final int VALUE_COUNT = 80;
     private static final RangeRequest ALL = RangeRequest.newBuilder()
             .setKey(ByteString.copyFromUtf8("a"))
@@ -159,7 +157,7 @@ class MemoryScenarios {
 
     /** If it did not end, it would run on without the threads that failed. */
     @Test
-    void a_member_refuses_a_range_larger_than_its_heap_and_ends_with_one_line_when_keys_fill_it() throws IOException {
+    void a_member_refuses_a_range_larger_than_its_heap_and_new_keys_before_they_fill_it() throws IOException {
         int port = FreePort.next();
         String client = "http://127.0.0.1:" + port;
         String peer = "http://127.0.0.1:" + FreePort.next();
@@ -191,11 +189,10 @@ class MemoryScenarios {
 
             assertThatThrownBy(() ->
                             IntStream.range(0, VALUE_COUNT).forEach(i -> etcd.put(i + "k".repeat(1_000_000), "")))
-                    .isInstanceOf(StatusRuntimeException.class);
-            assertThat(member.awaitExit()).isEqualTo(EXIT_OUT_OF_MEMORY);
+                    .hasMessageContaining("database space exceeded");
+            assertThat(etcd.getPrefix("k79").getCount()).isOne();
         }
 
-        assertThat(member.log().lines().filter(line -> line.contains("OutOfMemoryError")))
-                .containsExactly("Terminating due to java.lang.OutOfMemoryError: Java heap space");
+        assertThat(member.log()).doesNotContain("OutOfMemoryError");
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.etcd.api.HashKVResponse;
+import dev.binnacle.testing.server.Poll;
 import dev.binnacle.testing.server.RunningServer;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -20,8 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Damage to the log of a member. What a crash can cause is repaired; other damage stops that member with a message. */
 class StorageScenarios {
-    private static final int EXIT_CANNOT_START = 1;
-    private static final int EXIT_FAILED = 2;
     private static final int WRITER_COUNT = 3;
     private static final int LOST_WRITE_COUNT = 20; // more than can be in flight
     private static final int TORN_BYTES = 8; // less than the header of a record
@@ -50,7 +49,7 @@ class StorageScenarios {
 
     /** Raft relies on durable acknowledgements, so this must not be repaired silently. */
     @Test
-    void a_member_that_lost_acknowledged_entries_stops_and_the_others_continue()
+    void a_member_that_lost_acknowledged_entries_says_so_and_gets_them_again()
             throws IOException, InterruptedException {
         // Without this flag the database could contain the lost entries.
         try (TestCluster cluster = new TestCluster(directory, 3, "--backend-batch-interval=1h").start()) {
@@ -61,13 +60,7 @@ class StorageScenarios {
             cluster.kill(damagedMember);
             cutNewestWrites(newestSegment(cluster, damagedMember), LOST_WRITE_COUNT);
 
-            RunningServer stopped = cluster.launch(damagedMember);
-            assertThat(stopped.awaitExit()).as(stopped.log()).isEqualTo(EXIT_FAILED);
-            assertThat(stopped.log().lines().filter(line -> line.contains("\"level\":\"error\"")))
-                    .anyMatch(line -> line.contains("the disk lost what it had confirmed")
-                            && line.contains("remove this member from the cluster"))
-                    .noneMatch(line -> line.contains("\\tat "));
-            cluster.markRemoved(damagedMember);
+            assertThat(heal(cluster, damagedMember)).contains("has lost data");
             load.awaitAcks(50);
             load.stop();
             assertAllAgree(cluster, load);
@@ -75,7 +68,8 @@ class StorageScenarios {
     }
 
     @Test
-    void a_flipped_bit_in_the_middle_of_the_log_stops_that_member_only() throws IOException, InterruptedException {
+    void a_flipped_bit_in_the_middle_of_the_log_is_named_and_the_member_heals()
+            throws IOException, InterruptedException {
         try (TestCluster cluster = new TestCluster(directory, 3).start()) {
             int damagedMember = cluster.followerInProcess();
             WriteLoad load = new WriteLoad(cluster, WRITER_COUNT);
@@ -85,16 +79,9 @@ class StorageScenarios {
             Path segment = newestSegment(cluster, damagedMember);
             flipBitInTheMiddle(segment);
 
-            RunningServer rejected = cluster.launch(damagedMember);
-            assertThat(rejected.awaitExit()).as(rejected.log()).isEqualTo(EXIT_CANNOT_START);
-            assertThat(rejected.log().lines().filter(line -> !line.contains("\"level\":\"info\"")))
-                    .singleElement()
-                    .asString()
+            assertThat(heal(cluster, damagedMember))
                     .contains(segment.getFileName().toString())
-                    .containsPattern("entry \\d+")
-                    .contains("do not start this member on this data")
-                    .doesNotContain("\\tat ");
-            cluster.markRemoved(damagedMember);
+                    .containsPattern("entry \\d+");
             load.awaitAcks(50);
             load.stop();
             assertAllAgree(cluster, load);
@@ -121,6 +108,21 @@ class StorageScenarios {
             assertThatThrownBy(() -> cluster.client(1).put("large", "x".repeat(3 << 20)))
                     .hasMessageContaining("RESOURCE_EXHAUSTED");
         }
+    }
+
+    /** Starts the member, and returns the line with which it reports its loss. */
+    private static String heal(TestCluster cluster, int member) throws IOException {
+        RunningServer server = cluster.launch(member);
+        String finding = Poll.await(
+                "the finding",
+                () -> server.log()
+                        .lines()
+                        .filter(line -> line.contains("asks the other members"))
+                        .findFirst()
+                        .orElse(null));
+        Poll.await("a write", () -> cluster.client(member).put("after", "healing"));
+        assertThat(server.log()).doesNotContain("\\tat ");
+        return finding;
     }
 
     private static void assertAllAgree(TestCluster cluster, WriteLoad load) {
