@@ -15,6 +15,7 @@ import dev.binnacle.wal.log.LogReconciliation;
 import dev.binnacle.wal.log.WriteAheadLog;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 
@@ -138,6 +139,16 @@ class ModelledLogTest {
         open();
 
         assertThat(lastIndex).isPositive();
+    }
+
+    @Test
+    void an_append_that_does_not_fit_on_the_disk_fails() {
+        append();
+        log.force();
+        disk.files().setFull(true);
+
+        assertThatThrownBy(() -> IntStream.range(0, 1_000).forEach(i -> append()))
+                .isInstanceOf(WalException.class);
     }
 
     /** On Linux, the next force after a failed one succeeds, and the lost data is still readable until a restart. */

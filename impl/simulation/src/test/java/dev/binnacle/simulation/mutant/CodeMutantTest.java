@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -96,7 +97,7 @@ class CodeMutantTest {
     }
 
     static Set<CodeMutant> mutants_with_own_tests() {
-        return MutantTable.OWN_TESTS.keySet();
+        return new TreeSet<>(MutantTable.OWN_TESTS.keySet());
     }
 
     @Tag("exhaustive")

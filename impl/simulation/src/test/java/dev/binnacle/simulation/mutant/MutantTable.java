@@ -117,7 +117,7 @@ final class MutantTable {
                     "store.mvcc.KeySpaceTest#the_hash_of_a_compaction_to_revision_0_is_not_that_of_the_newest"),
             Map.entry(
                     CodeMutant.FULL_DISK_IGNORED,
-                    "simulation.machine.ModelledLogTest#a_full_disk_stops_the_log_without_loss_of_confirmed_data"),
+                    "simulation.machine.ModelledLogTest#an_append_that_does_not_fit_on_the_disk_fails"),
             Map.entry(
                     CodeMutant.COMMIT_BEFORE_ITS_ENTRIES,
                     "simulation.machine.ModelledLogTest#after_a_torn_batch_the_commit_index_has_its_entry"),
