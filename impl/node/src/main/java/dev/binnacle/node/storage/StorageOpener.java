@@ -103,6 +103,10 @@ public final class StorageOpener {
         WriteAheadLog wal = files.openLog(files.identityOfLog().orElse(state.identity()));
         RecoveredLog log = wal.recovered();
         if (!state.entries().isEmpty()) {
+            if (log.hardState().term() > state.hardState().term()) {
+                wal.close();
+                throw new DataLostException("this member has taken part in a cluster, but has no entry of it");
+            }
             try {
                 wal.append(state.hardState(), state.entries());
                 wal.force();
