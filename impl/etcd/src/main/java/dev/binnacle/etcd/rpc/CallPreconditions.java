@@ -45,7 +45,8 @@ public final class CallPreconditions {
             return EtcdErrors.INVALID_CLIENT_API_VERSION;
         }
         metrics.countClientRequest(type, versionName);
-        return !leaderMonitor.expectsLeader() && requiresLeader(headers) ? EtcdErrors.NO_LEADER : null;
+        boolean hasLeader = type.equals("stream") ? leaderMonitor.expectsLeader() : leaderMonitor.hasLeader();
+        return !hasLeader && requiresLeader(headers) ? EtcdErrors.NO_LEADER : null;
     }
 
     static boolean requiresLeader(Metadata headers) {

@@ -41,12 +41,16 @@ public final class LeaderMonitor {
     }
 
     /**
-     * Whether calls that require a leader are accepted. That lasts an election timeout beyond the loss of a leader:
+     * Whether streams that require a leader are accepted. That lasts an election timeout beyond the loss of a leader:
      * this member notices a crash at once, just when the clients of the leader come here, and etcd's clients give a
      * watch up that is refused. etcd itself needs that long to notice.
      */
     boolean expectsLeader() {
         return hadLeaderLately || member.leaderId() != 0;
+    }
+
+    boolean hasLeader() {
+        return member.leaderId() != 0;
     }
 
     private void onLeaderChange(long leaderId) {
