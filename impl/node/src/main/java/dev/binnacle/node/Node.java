@@ -385,7 +385,7 @@ final class Node {
     }
 
     private void onMembersChanged(List<ClusterMember> members) {
-        peers.setMembers(members);
+        peers.setMembers(members, store.view()::isRemovedMember);
         fileWorker.execute(() -> admission.setPeerUrls(
                 DataDirRecord.urlsOfOthers(members, storage.identity().memberId())));
     }
@@ -410,7 +410,7 @@ final class Node {
                         (view, revision) -> MemberHash.of(view, revision).encode()));
         peers.start(environment.network().openPeerPort(storage.identity(), handler));
         List<ClusterMember> members = store.view().members();
-        peers.setMembers(members.isEmpty() ? storage.initialMembers() : members);
+        peers.setMembers(members.isEmpty() ? storage.initialMembers() : members, store.view()::isRemovedMember);
         boolean checksData = storage.initialMembers().isEmpty()
                 && config.storage().corruptionChecks().atStart();
         return checksData ? corruptionChecks.checkAtStart() : CompletableFuture.completedFuture(null);

@@ -59,7 +59,12 @@ public final class HealingLeader implements DataDirApi, StoreObserver {
 
     @Override
     public boolean admits(long memberId, byte[] introduction) {
-        return admission.admits(memberId, introduction);
+        boolean isAdmitted = admission.admits(memberId, introduction);
+        // The caller may be a leader that was added after the last entry of this member, and needs its replies.
+        if (isAdmitted && ReconfigurationRules.find(store.view().members(), memberId) == null) {
+            Introduction.decode(introduction).ifPresent(peer -> peers.addMember(memberId, PeerAdmission.urlsOf(peer)));
+        }
+        return isAdmitted;
     }
 
     /**

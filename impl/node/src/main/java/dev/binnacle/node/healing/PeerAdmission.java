@@ -90,7 +90,7 @@ public final class PeerAdmission {
         }
     }
 
-    private static List<URI> urlsOf(Introduction peer) {
+    static List<URI> urlsOf(Introduction peer) {
         try {
             URI url = URI.create(peer.peerUrl());
             PeerUrl.requireValid(url);

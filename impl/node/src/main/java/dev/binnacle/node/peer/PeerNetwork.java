@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,10 +27,14 @@ import org.jspecify.annotations.Nullable;
  * if no peer was reachable.
  */
 public final class PeerNetwork implements AutoCloseable {
+    private static final int PEER_COUNT_MAX = 64;
+
     private final long memberId;
     private final Duration requestTimeout;
     private volatile @Nullable Transport transport;
     private volatile List<Long> memberIds;
+    private final Map<Long, List<URI>> laterMembers = new HashMap<>(); // guarded by this
+    private Map<Long, List<URI>> addresses = Map.of(); // guarded by this
 
     public PeerNetwork(long memberId, Duration requestTimeout) {
         this.memberId = memberId;
@@ -95,8 +100,8 @@ public final class PeerNetwork implements AutoCloseable {
         return RequestFailure.STOPPED;
     }
 
-    /** Connects to all of {@code members} but this one, and disconnects from others. */
-    public void setMembers(List<ClusterMember> members) {
+    /** Connects to all of {@code members} but this one, and disconnects from former members. */
+    public synchronized void setMembers(List<ClusterMember> members, LongPredicate isRemoved) {
         memberIds = Stream.concat(Stream.of(memberId), members.stream().map(ClusterMember::memberId))
                 .toList();
         Map<Long, List<URI>> peerUrls = new HashMap<>();
@@ -107,6 +112,23 @@ public final class PeerNetwork implements AutoCloseable {
                         member.peerUrls().stream().map(URI::create).toList());
             }
         }
+        laterMembers.keySet().removeIf(id -> peerUrls.containsKey(id) || isRemoved.test(id));
+        peerUrls.putAll(laterMembers);
+        connectTo(peerUrls);
+    }
+
+    /** Connects to a member whose addition this one has not applied yet. */
+    public synchronized void addMember(long peerId, List<URI> urls) {
+        if (!urls.isEmpty() && !addresses.containsKey(peerId) && addresses.size() < PEER_COUNT_MAX) {
+            Map<Long, List<URI>> more = new HashMap<>(addresses);
+            more.put(peerId, urls);
+            laterMembers.put(peerId, urls);
+            connectTo(more);
+        }
+    }
+
+    private void connectTo(Map<Long, List<URI>> peerUrls) {
+        addresses = peerUrls;
         Transport current = transport;
         if (current != null) {
             current.setPeers(peerUrls);

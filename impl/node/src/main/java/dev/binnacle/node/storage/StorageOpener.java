@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -144,7 +145,8 @@ public final class StorageOpener {
         try {
             backend = files.openDatabase();
             List<ClusterMember> members = KeySpace.membersIn(backend);
-            DataDirRecord record = known.isPresent() ? known.get() : newRecord(log, members, initialMembers);
+            DataDirRecord record =
+                    known.isPresent() ? known.get() : newRecord(log, members, initialMembers, hasKeys(backend));
             RecoveredLog reconciled = reconcile(wal, log, backend, members);
             if (config.storage().forcesNewCluster() && (initialMembers.isEmpty() || !members.isEmpty())) {
                 reconciled = ForcedNewCluster.apply(wal, reconciled, record.generation(), members);
@@ -162,14 +164,17 @@ public final class StorageOpener {
         }
     }
 
-    private DataDirRecord newRecord(RecoveredLog log, List<ClusterMember> members, List<ClusterMember> initialMembers) {
+    private DataDirRecord newRecord(
+            RecoveredLog log, List<ClusterMember> members, List<ClusterMember> initialMembers, boolean hasKeys) {
         long memberId = log.identity().memberId();
         ClusterMember self = ReconfigurationRules.find(members, memberId);
         DataDirRecord.Origin origin;
         if (members.isEmpty()) {
             origin = log.hardState().term() <= 1 ? DataDirRecord.Origin.EMPTY : DataDirRecord.Origin.EARLIER;
         } else {
-            origin = initialMembers.isEmpty() ? DataDirRecord.Origin.EARLIER : DataDirRecord.Origin.RESTORED;
+            // A database without keys may also be this member's own, from before any member was published.
+            origin =
+                    initialMembers.isEmpty() || !hasKeys ? DataDirRecord.Origin.EARLIER : DataDirRecord.Origin.RESTORED;
         }
         return DataDirRecord.create(
                 random,
@@ -207,5 +212,11 @@ public final class StorageOpener {
                         + failure.getClass().getSimpleName() + ": " + failure.getMessage()
                         + "; choose another with --data-dir or correct its permissions",
                 failure);
+    }
+
+    private static boolean hasKeys(DurableBackend backend) {
+        AtomicBoolean isFound = new AtomicBoolean();
+        backend.scan(0, Long.MAX_VALUE, (main, sub, record) -> isFound.getAndSet(true));
+        return isFound.get();
     }
 }

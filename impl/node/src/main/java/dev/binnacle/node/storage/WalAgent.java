@@ -4,6 +4,7 @@ import dev.binnacle.node.agent.Agent;
 import dev.binnacle.node.agent.AgentQueue;
 import dev.binnacle.node.agent.WakeupSignal;
 import dev.binnacle.raft.Entry;
+import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Output;
 import dev.binnacle.raft.SnapshotMeta;
@@ -32,6 +33,7 @@ public final class WalAgent implements Agent {
     private boolean needsSync;
     private long term;
     private long votedFor;
+    private long changeIndex; // of a change of the membership whose commitment may not be durable yet
 
     /**
      * @param hardState that was recovered from the log
@@ -51,6 +53,7 @@ public final class WalAgent implements Agent {
         this.isSynced = isSynced;
         this.term = hardState.term();
         this.votedFor = hardState.votedFor();
+        this.changeIndex = hardState.commitIndex() + 1;
     }
 
     /** Work for the thread of this agent. */
@@ -113,6 +116,7 @@ public final class WalAgent implements Agent {
         metrics.recordAppend(startNs);
         for (Entry entry : persist.entries()) {
             metrics.recordWrite(entry.sizeBytes());
+            changeIndex = entry.kind() == EntryKind.CONFIGURATION ? entry.index() : changeIndex;
         }
         // Term and vote must be durable. The commit index may be lost: it is volatile state in figure 2 of the Raft
         // paper.
@@ -122,6 +126,11 @@ public final class WalAgent implements Agent {
             votedFor = hardState.votedFor();
         }
         needsSync |= changesTermOrVote || !persist.entries().isEmpty();
+        // A removed member ends, and may have been the only one who could say that its removal is committed.
+        if (hardState != null && hardState.commitIndex() >= changeIndex) {
+            changeIndex = Long.MAX_VALUE;
+            needsSync = true;
+        }
         appendedId = persist.persistId();
     }
 
