@@ -8,6 +8,10 @@ binnacle=${BINNACLE:-./binnacle}
 work=$(mktemp -d)
 pids=()
 mounts=()
+failure=
+
+# The reason comes once more after the logs, where a reader of the last lines finds it.
+repeat_failure() { [ -z "$failure" ] || echo "$failure"; }
 
 finish() {
     local exit_code=$?
@@ -16,12 +20,14 @@ finish() {
     if [ "$exit_code" -ne 0 ]; then tail -n 5 "$work"/*.log 2>/dev/null || true; fi
     for mount in "${mounts[@]}"; do umount "$mount" 2>/dev/null || true; done
     rm -rf "$work"
+    repeat_failure
     exit "$exit_code"
 }
 trap finish EXIT
 
 fail() {
-    echo "$script: $1"
+    failure="$script: $1"
+    echo "$failure"
     exit 1
 }
 
