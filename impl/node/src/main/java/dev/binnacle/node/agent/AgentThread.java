@@ -4,6 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,18 +45,35 @@ final class AgentThread implements AgentRunner {
         return ended;
     }
 
+    /** A failed agent may throw the same exception again when it is closed, which try-with-resources cannot report. */
     private void run() {
-        try (agent) {
-            while (!isStopping) {
-                if (agent.doWork() == 0) {
-                    idle();
-                }
+        Throwable ofWork = attempt(this::work);
+        Throwable ofClosing = attempt(agent::close);
+        Throwable failure = ofWork != null ? ofWork : ofClosing;
+        try {
+            if (failure != null) {
+                onFailure.accept(failure);
             }
-        } catch (Throwable failure) { // the top loop of an agent: the member stops
-            LOG.debug("agent thread {} failed", thread.getName(), failure);
-            onFailure.accept(failure);
         } finally {
             ended.complete(null);
+        }
+    }
+
+    private void work() {
+        while (!isStopping) {
+            if (agent.doWork() == 0) {
+                idle();
+            }
+        }
+    }
+
+    private @Nullable Throwable attempt(Runnable step) {
+        try {
+            step.run();
+            return null;
+        } catch (Throwable failure) { // the top loop of an agent: the member stops
+            LOG.debug("agent thread {} failed", thread.getName(), failure);
+            return failure;
         }
     }
 
