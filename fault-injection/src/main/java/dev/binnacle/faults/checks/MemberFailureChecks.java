@@ -30,6 +30,9 @@ public final class MemberFailureChecks {
     private static final Pattern OWN_REMOVAL =
             Pattern.compile("(this member was|the member has been permanently) removed from the cluster");
 
+    private static final Pattern FULL_LOG =
+            Pattern.compile("stopping: cannot write \\S+/wal/.*No space left on device");
+
     private final List<FaultRecord> faultRecords;
     private final boolean promisesHealing;
 
@@ -78,14 +81,25 @@ public final class MemberFailureChecks {
     public ValidatorResult exits(int memberCount, Map<String, Path> logsOfEnded) throws IOException {
         List<String> violations = new ArrayList<>();
         for (Map.Entry<String, Path> ended : logsOfEnded.entrySet()) {
+            String log = read(ended.getValue());
             if (!mayGiveUp(ended.getKey())
-                    && !OWN_REMOVAL.matcher(read(ended.getValue())).find()) {
+                    && !OWN_REMOVAL.matcher(log).find()
+                    && !hasFilledSmallDisk(ended.getKey(), log)) {
                 violations.add(ended.getKey() + " ended by itself; see "
                         + ended.getValue().getFileName() + ".");
             }
         }
         return ValidatorResult.ofViolations(
                 "exits", "No member ended that could have continued.", memberCount, violations);
+    }
+
+    /** A small disk excuses only this one reason: a backup or a snapshot that does not fit must end no member. */
+    private boolean hasFilledSmallDisk(String member, String log) {
+        return FULL_LOG.matcher(log).find()
+                && faultRecords.stream()
+                        .map(FaultRecord::affected)
+                        .anyMatch(affected -> affected.fault().startsWith("small-disk")
+                                && affected.targets().contains(member));
     }
 
     private static Optional<String> firstMatch(String text, Pattern pattern) {

@@ -60,7 +60,7 @@ final class PressureFaults {
                 cluster.restart(follower);
                 others.forEach(member -> Backup.failureOf(cluster.client(member))
                         .ifPresent(failure -> failures.add("a backup of " + member + ": " + failure)));
-                AdminOperations.awaitServing(cluster, follower, START_SECONDS_MAX);
+                awaitServingUnlessEnded(cluster, follower);
                 context.admin().clock().waitMs(SNAPSHOT_ATTEMPT_MS);
             } finally {
                 for (String member : members) {
@@ -74,6 +74,17 @@ final class PressureFaults {
                             + " were asked for backups",
                     failures);
         });
+    }
+
+    /** A follower that gets the missed entries in place of a snapshot can fill its disk with them, and then stops. */
+    private static void awaitServingUnlessEnded(CampaignCluster cluster, String member) throws IOException {
+        try {
+            AdminOperations.awaitServing(cluster, member, START_SECONDS_MAX);
+        } catch (IOException e) {
+            if (cluster.isRunning(member)) {
+                throw e;
+            }
+        }
     }
 
     /** Restarts members with a small heap, which they keep, and sends them more large values than fit into it. */

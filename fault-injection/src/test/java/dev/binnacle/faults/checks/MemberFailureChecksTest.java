@@ -74,4 +74,18 @@ class MemberFailureChecksTest {
                         .verdict())
                 .isEqualTo(verdict);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "small-disk, stopping: cannot write /data/member/wal/3.cq4 after entry 5: No space left on device, VALID",
+        "small-disk, stopping: cannot write /data/member/kv/incoming: No space left on device,             INVALID",
+        "kill,       stopping: cannot write /data/member/wal/3.cq4 after entry 5: No space left on device, INVALID"
+    })
+    void a_small_disk_excuses_only_a_member_whose_log_has_filled_it(String fault, String line, RunVerdict verdict)
+            throws IOException {
+        Path log = Files.writeString(logs.resolve("n1.log"), line);
+
+        assertThat(afterFaultOfN1(fault, true).exits(3, Map.of("n1", log)).verdict())
+                .isEqualTo(verdict);
+    }
 }
