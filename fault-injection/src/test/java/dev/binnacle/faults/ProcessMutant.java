@@ -333,18 +333,25 @@ enum ProcessMutant {
                     "failure instanceof DatabaseDamagedException damaged",
                     "failure instanceof DatabaseDamagedException damaged && failure.getMessage() == null"),
             new DetectionScenario(3, "run 10s", "workloads register", "at 7s truncate database follower for 200ms")),
-    DAMAGED_BLOCK_ENDS_SCAN(
-            "a member starts with the keys before a damaged block of its database",
-            new SourceEdit("backend/RangeCursor", "            requireNoError();\n", ""),
+    WRONG_CHECKSUM_TAKEN_FOR_A_DISK_ERROR(
+            "a block of the database with a wrong checksum ends the member",
+            new SourceEdit(
+                    "backend/RocksFiles", "isUnreadable || codeOf(cause) == Status.Code.Corruption", "isUnreadable"),
             new DetectionScenario(
-                    10, "run 12s", "workloads register set", "at 7s flip-bit database follower for 200ms")),
+                    3, "run 10s", "workloads register set", "at 7s flip-bit database follower for 200ms")),
     MISSING_DATABASE_NOT_HEALED(
             "a member whose database is gone does not get a new one",
             new SourceEdit(
                     "node/storage/StorageOpener",
                     "if (backend.appliedIndex() < recovered.snapshot().index()) {",
                     "if (backend.appliedIndex() < 0) {"),
-            new DetectionScenario(3, "run 14s", "workloads register", "at 12s wipe database follower for 200ms")
+            // A member that has healed has a log that begins after a snapshot; a whole log would fill a new database.
+            new DetectionScenario(
+                            3,
+                            "run 16s",
+                            "workloads register",
+                            "at 4s wipe data-dir n2 for 200ms",
+                            "at 13s wipe database n2 for 200ms")
                     .withFlags("--snapshot-count=50")),
     HANGING_LEADER_KEEPS_LEADING(
             "a leader whose disk hangs does not hand over",
