@@ -23,6 +23,7 @@
     <module>impl/store</module>
     <module>linearizability-checker</module>
     <module>impl/backend</module>
+    <module>impl/backup</module>
     <module>impl/wal</module>
     <module>impl/tls</module>
     <module>impl/transport</module>
@@ -30,6 +31,7 @@
     <module>impl/inspect</module>
     <module>spec</module>
     <module>impl/node</module>
+    <module>impl/recovery</module>
     <module>impl/simulation</module>
     <module>reports</module>
     <module>fault-injection</module>
@@ -46,6 +48,9 @@
 
     <!-- Run time. -->
     <agrona.version>2.6.0</agrona.version>
+    <!-- Later releases need JDK 22. -->
+    <aircompressor.version>2.0.3</aircompressor.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <jose4j.version>0.9.6</jose4j.version>
     <fressian.version>0.6.8</fressian.version>
@@ -130,6 +135,16 @@
       <dependency>
         <groupId>dev.binnacle</groupId>
         <artifactId>binnacle-backend</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.binnacle</groupId>
+        <artifactId>binnacle-backup</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.binnacle</groupId>
+        <artifactId>binnacle-recovery</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -235,6 +250,13 @@
         <scope>import</scope>
       </dependency>
       <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>bom</artifactId>
+        <version>${aws-sdk.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
         <groupId>net.openhft</groupId>
         <artifactId>chronicle-bom</artifactId>
         <version>${chronicle-bom.version}</version>
@@ -247,6 +269,11 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.airlift</groupId>
+        <artifactId>aircompressor</artifactId>
+        <version>${aircompressor.version}</version>
       </dependency>
       <dependency>
         <groupId>org.agrona</groupId>

@@ -34,6 +34,10 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-recovery</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-inspect</artifactId>
       <exclusions>
         <!-- A member logs with Logback. -->

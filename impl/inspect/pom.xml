@@ -31,6 +31,10 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-backup</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-tls</artifactId>
     </dependency>
     <dependency>

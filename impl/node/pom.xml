@@ -35,6 +35,10 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-backup</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-wal</artifactId>
     </dependency>
     <dependency>
@@ -82,4 +86,25 @@
       <artifactId>HdrHistogram</artifactId>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- Recorded data dirs of etcd, for the tests of impl/recovery. The launcher expects one jar in target. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/tests</outputDirectory>
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -25,6 +25,11 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-recovery</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-local-cluster</artifactId>
       <scope>test</scope>
     </dependency>
@@ -55,19 +60,6 @@
     </dependency>
     <!-- The rules of the architecture read the class files of every module, so a parallel build must finish these first.
          Nothing is added to the class path. -->
-    <dependency>
-      <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-inspect</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-simulation</artifactId>

@@ -31,6 +31,24 @@
       <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-node</artifactId>
       <optional>true</optional>
+      <exclusions>
+        <!-- A cluster for tests does not back up to S3. -->
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-recovery</artifactId>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>

@@ -106,7 +106,7 @@ public final class DataFileReader implements BucketSource {
             if (bucket.equals(EtcdRecordCodec.RECORDS)) {
                 contents.readRecords(writer);
             }
-            for (Table table : Table.values()) {
+            for (Table table : Table.REPLICATED) {
                 if (table.bucket().equals(bucket)) {
                     contents.readTable(table, writer);
                 }

@@ -124,7 +124,7 @@ final class DatabaseDirectory {
             LOG.atInfo().addKeyValue("size-bytes", Files.size(dataFile)).log("converting the database " + dataFile);
             try (DatabaseBuilder builder = new DatabaseBuilder(unfinished(), config)) {
                 old.readRecords(builder);
-                for (Table table : Table.values()) {
+                for (Table table : Table.REPLICATED) {
                     old.readTable(table, builder);
                 }
                 builder.finish(applied);

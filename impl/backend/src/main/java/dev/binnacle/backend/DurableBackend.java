@@ -47,6 +47,9 @@ public interface DurableBackend extends StorageBackend, AutoCloseable {
      */
     CompletableFuture<CopyStream> openEtcdDatabase();
 
+    /** As {@link #openSnapshot}, for a reader in this process. */
+    CompletableFuture<StateCopy> openState();
+
     /** Receives snapshots from the leader, for {@link #replaceWith}. There must be only one receiver at a time. */
     SnapshotReceiver snapshotReceiver();
 

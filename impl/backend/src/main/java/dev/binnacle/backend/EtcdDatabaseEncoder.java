@@ -12,7 +12,6 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -23,7 +22,7 @@ final class EtcdDatabaseEncoder implements EncodedCopy.Encoder {
     private final ReadSnapshot state;
     private final BoltWriter out;
     private final RecordCursor records;
-    private final Iterator<Table> tables = List.of(Table.values()).iterator();
+    private final Iterator<Table> tables = Table.REPLICATED.iterator();
     private Iterator<Map.Entry<byte[], byte[]>> entries = Collections.emptyIterator();
     private String bucket = EtcdRecordCodec.RECORDS;
     private boolean hasRecords = true;

@@ -8,6 +8,8 @@ import dev.binnacle.backend.file.RecordCodec;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.backend.file.TableEntry;
 import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.storage.StorageBackend.Size;
+import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -289,6 +291,11 @@ public final class RocksBackend implements DurableBackend {
                 false,
                 () -> copies.open(
                         database.openSnapshot(), 0, state -> target -> new SnapshotEncoder(state, membership, target)));
+    }
+
+    @Override
+    public CompletableFuture<StateCopy> openState() {
+        return openSnapshot(new byte[0]).thenApply(DecodedSnapshot::new);
     }
 
     @Override

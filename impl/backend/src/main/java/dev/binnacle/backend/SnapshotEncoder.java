@@ -9,14 +9,13 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Collections;
 import java.util.Iterator;
-import java.util.List;
 
 /** Encodes a state as a snapshot for a follower. */
 final class SnapshotEncoder implements EncodedCopy.Encoder {
     private final ReadSnapshot state;
     private final SnapshotWriter writer;
     private final RecordCursor records;
-    private final Iterator<Table> tables = List.of(Table.values()).iterator();
+    private final Iterator<Table> tables = Table.REPLICATED.iterator();
     private Iterator<TableEntry> entries = Collections.emptyIterator();
     private boolean isFinished;
 

@@ -22,10 +22,11 @@ import java.util.function.Predicate;
 final class ChangeView {
     private final Source source;
     private final PrintStream out;
-    private final RevisionClock clock = new RevisionClock();
+    private final RevisionClock clock;
 
     ChangeView(Source source, PrintStream out) {
         this.source = source;
+        this.clock = new RevisionClock(source.times()::timeOf);
         this.out = out;
     }
 

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
  * How to connect to a cluster: the flags of {@code etcdctl}, and its variables for flags that are not given, such as
  * {@code ETCDCTL_ENDPOINTS}.
  */
-final class ConnectionOptions {
+public final class ConnectionOptions {
     @Option(names = "--endpoints", paramLabel = "<host:port,...>", description = "Members to ask, in this order.")
     private @Nullable String endpoints;
 
@@ -65,7 +65,7 @@ final class ConnectionOptions {
     private @Nullable String dialTimeout;
 
     /** @param environment the variables of the process */
-    ClusterClient client(Map<String, String> environment, @Nullable String chosenEndpoints) throws IOException {
+    public ClusterClient client(Map<String, String> environment, @Nullable String chosenEndpoints) throws IOException {
         Settings settings = new Settings(environment);
         List<String> members = Arrays.stream((chosenEndpoints != null
                                 ? chosenEndpoints

@@ -1,5 +1,7 @@
 package dev.binnacle.inspect;
 
+import dev.binnacle.backup.console.OpenBackup;
+import dev.binnacle.backup.read.Run;
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.cli.Subcommand;
 import dev.binnacle.inspect.ValueFormat.Secrets;
@@ -7,11 +9,13 @@ import dev.binnacle.inspect.ValueFormat.Syntax;
 import dev.binnacle.inspect.keys.Folder;
 import dev.binnacle.inspect.keys.StateSummary;
 import dev.binnacle.inspect.kubernetes.EncryptionKeys;
+import dev.binnacle.inspect.source.NotFoundException;
 import dev.binnacle.inspect.source.Source;
 import dev.binnacle.inspect.source.SourceFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,6 +44,7 @@ import picocli.CommandLine.Parameters;
             "  binnacle inspect backup.db --changes --since 1h        what changed in the last hour?",
             "  binnacle inspect backup.db --manifest deployment/web   a deleted object, for kubectl apply -f -",
             "  binnacle inspect backup.db --namespace shop --show-secrets   the same for a whole namespace",
+            "  binnacle inspect s3://bucket/a --changes --since 09:00 --at 09:15   between two moments of a backup",
             "  binnacle inspect backup.db --page backup.html          a page to browse"
         })
 public final class InspectCommand extends Subcommand {
@@ -49,8 +54,9 @@ public final class InspectCommand extends Subcommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "SOURCE",
-            description = "A snapshot, the data dir of a stopped member, or an endpoint of a cluster"
-                    + " (default: the cluster at --endpoints).")
+            description =
+                    "The URL of a backup, a snapshot, the data dir of a stopped member, or an endpoint of a cluster"
+                            + " (default: the cluster at --endpoints).")
     private @Nullable String sourceName;
 
     @ArgGroup(heading = "%nViews:%n", order = 1)
@@ -61,6 +67,9 @@ public final class InspectCommand extends Subcommand {
 
     @ArgGroup(exclusive = false, heading = "%nConnection, also from the variables ETCDCTL_...:%n", order = 3)
     private ConnectionOptions connection = new ConnectionOptions();
+
+    /** The source of a backup ends at {@code --at}; other sources have later revisions, too. */
+    private long atRevision = Long.MAX_VALUE;
 
     /** What is printed. */
     static final class View {
@@ -118,16 +127,27 @@ public final class InspectCommand extends Subcommand {
         @Option(
                 names = "--since",
                 paramLabel = "<revision|duration>",
-                description = "Only changes from this revision on, or of the last 90s, 10m, 1h or 2d.")
+                description =
+                        "Only changes from this revision on, or of the last 90s, 10m, 1h or 2d; in a backup, also from a time on.")
         private String since = "";
 
-        @Option(names = "--at", paramLabel = "<revision>", description = "The state at this revision.")
-        private long atRevision = Long.MAX_VALUE;
+        @Option(
+                names = "--at",
+                paramLabel = "<revision|time>",
+                description = "The state at this revision; in a backup, also at a time.")
+        private String at = "";
+
+        @Option(names = "--timeline", paramLabel = "<n>", description = OpenBackup.TIMELINE_HELP)
+        private String timeline = "";
+
+        @Option(names = "--backup-key-file", paramLabel = "<file>", description = OpenBackup.KEY_FILE_HELP)
+        private String backupKeyFile = "";
 
         @Option(
                 names = "--diff",
                 paramLabel = "<from..to>",
-                description = "With --history: only the difference between two revisions.")
+                description =
+                        "With --history: only the difference between two revisions; in a backup, also between two times.")
         private String diff = "";
 
         @Option(names = "--depth", paramLabel = "<n>", description = "Levels of folders (default: 3).")
@@ -154,8 +174,8 @@ public final class InspectCommand extends Subcommand {
         if (filters.limit < 1 || filters.depthMax < 1) {
             throw usageError("--limit and --depth must be at least 1");
         }
-        Optional<String> conflict =
-                OptionConflicts.find(commandLine().getParseResult(), isFile(sourceName), isFile(view.compare));
+        Optional<String> conflict = OptionConflicts.find(
+                commandLine().getParseResult(), isFile(sourceName), isFile(view.compare), isBackup(sourceName));
         if (conflict.isPresent()) {
             throw usageError(conflict.get());
         }
@@ -165,9 +185,61 @@ public final class InspectCommand extends Subcommand {
                 keys,
                 filters.showsSecrets ? Secrets.SHOWN : Secrets.HIDDEN,
                 filters.printsJson ? Syntax.JSON : Syntax.YAML);
+        if (sourceName != null && isBackup(sourceName)) {
+            try (OpenBackup backup = new OpenBackup(sourceName, filters.backupKeyFile, err())) {
+                return showBackup(new BackupSelection(backup, filters.timeline, filters.at), format);
+            }
+        }
+        if (!filters.at.isEmpty() && !BackupSelection.isRevision(filters.at)) {
+            throw usageError("--at takes a revision, not '" + filters.at + "'; only a continuous backup has times");
+        }
+        atRevision = filters.at.isEmpty() ? Long.MAX_VALUE : Long.parseLong(filters.at);
         try (Source source = open(sourceName)) {
             return show(source, format);
         }
+    }
+
+    private static boolean isBackup(@Nullable String name) {
+        return name != null && OpenBackup.isBackup(name);
+    }
+
+    /** A deleted object is searched in the whole history, and then in what the backup has before a gap or a restore. */
+    private int showBackup(BackupSelection backup, ValueFormat format) throws IOException {
+        boolean showsHistory = view.history != null || view.showsChanges || view.showsDeleted;
+        if (!showsHistory && view.manifest == null && view.namespace == null) {
+            return show(backup.state(), format);
+        }
+        long firstRevision = backup.firstRevisionOf(filters.since);
+        filters.since = firstRevision <= 1 ? "" : Long.toString(firstRevision);
+        String[] moments = filters.diff.split("\\.\\.", -1);
+        if (moments.length == 2) {
+            filters.diff = backup.revisionOf("--diff", moments[0]) + ".." + backup.revisionOf("--diff", moments[1]);
+        }
+        List<Run> earlier = firstRevision > 1 ? List.of() : backup.earlierRuns();
+        try {
+            int exitCode = show(backup.historyFrom(firstRevision), format);
+            if (showsHistory && !earlier.isEmpty()) {
+                err().println("The backup has older history before a gap or a restore: "
+                        + backup.optionsFor(earlier.get(0)));
+            }
+            return exitCode;
+        } catch (NotFoundException notFound) {
+            return showEarlier(backup, earlier, format, notFound);
+        }
+    }
+
+    private int showEarlier(BackupSelection backup, List<Run> runs, ValueFormat format, NotFoundException notFound)
+            throws IOException {
+        for (Run run : runs) {
+            try {
+                int exitCode = show(backup.historyOf(run), format);
+                err().println("This is from before a gap or a restore: " + backup.optionsFor(run));
+                return exitCode;
+            } catch (NotFoundException e) {
+                notFound.addSuppressed(e);
+            }
+        }
+        throw notFound;
     }
 
     private static boolean isFile(@Nullable String name) {
@@ -185,17 +257,19 @@ public final class InspectCommand extends Subcommand {
     private int show(Source source, ValueFormat format) throws IOException {
         ObjectView objects = new ObjectView(source, format, filters.prefix, out());
         if (view.get != null) {
-            objects.printObjects(view.get, filters.atRevision);
+            objects.printObjects(view.get, atRevision);
         } else if (view.manifest != null) {
-            objects.printManifests(view.manifest, filters.atRevision);
+            objects.printManifests(view.manifest, atRevision);
         } else if (view.namespace != null) {
-            new NamespaceView(source, format, view.namespace).print(filters.atRevision, out(), err());
+            new NamespaceView(source, format, view.namespace).print(atRevision, out(), err());
         } else if (view.history != null) {
             showHistory(source, objects, view.history);
         } else if (view.showsChanges || view.showsDeleted) {
             new ChangeView(source, out()).print(filters.since, filters.prefix, view.showsDeleted, filters.limit);
         } else if (view.compare != null) {
-            try (Source other = open(view.compare)) {
+            try (OpenBackup backup =
+                            isBackup(view.compare) ? new OpenBackup(view.compare, filters.backupKeyFile, err()) : null;
+                    Source other = backup != null ? new BackupSelection(backup, "", "").state() : open(view.compare)) {
                 boolean isSame = new ComparisonView(format, out()).print(source, other, filters.prefix, filters.limit);
                 return isSame ? ExitCodes.SUCCESS : ExitCodes.FAILURE;
             }
@@ -216,7 +290,7 @@ public final class InspectCommand extends Subcommand {
             throw usageError("--diff takes two revisions such as 120..150, not '" + filters.diff + "'");
         } else {
             long first = filters.since.isEmpty() ? 0 : new ChangeView(source, out()).firstRevision(filters.since);
-            objects.printHistory(key, first, filters.atRevision);
+            objects.printHistory(key, first, atRevision);
         }
     }
 

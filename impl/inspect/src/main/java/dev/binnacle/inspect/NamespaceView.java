@@ -7,6 +7,7 @@ import dev.binnacle.inspect.kubernetes.KubernetesKey;
 import dev.binnacle.inspect.kubernetes.Manifest;
 import dev.binnacle.inspect.kubernetes.NamespaceManifests;
 import dev.binnacle.inspect.source.InspectionException;
+import dev.binnacle.inspect.source.NotFoundException;
 import dev.binnacle.inspect.source.Source;
 import dev.binnacle.inspect.source.StoredRecord;
 import java.io.IOException;
@@ -70,11 +71,11 @@ final class NamespaceView {
         });
         long revision = isAlive ? Math.min(atRevision, source.revision()) : deletionRevision - 1;
         if (!isKnown) {
-            throw new InspectionException(source.name() + " has no namespace '" + namespace + "'"
+            throw new NotFoundException(source.name() + " has no namespace '" + namespace + "'"
                     + (source.compactedRevision() > 0 ? ": if it was deleted, use a backup from before that" : ""));
         }
         if (revision < source.compactedRevision()) {
-            throw new InspectionException("the objects of namespace " + namespace + " at revision " + revision
+            throw new NotFoundException("the objects of namespace " + namespace + " at revision " + revision
                     + " are compacted: use a backup from before its deletion");
         }
         return revision;

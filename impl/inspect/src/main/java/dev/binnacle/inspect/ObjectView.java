@@ -11,6 +11,7 @@ import dev.binnacle.inspect.kubernetes.LastWrite;
 import dev.binnacle.inspect.kubernetes.Manifest;
 import dev.binnacle.inspect.kubernetes.ObjectDiff;
 import dev.binnacle.inspect.source.InspectionException;
+import dev.binnacle.inspect.source.NotFoundException;
 import dev.binnacle.inspect.source.Source;
 import dev.binnacle.inspect.source.StoredRecord;
 import java.io.IOException;
@@ -69,7 +70,7 @@ final class ObjectView {
         for (Match match : matches) {
             StoredRecord record = match.value();
             if (record == null) {
-                throw new InspectionException("the last version of " + match.key()
+                throw new NotFoundException("the last version of " + match.key()
                         + " is compacted: use a backup from before revision "
                         + (match.deletion() == null ? 0 : match.deletion().main()));
             }
@@ -82,7 +83,7 @@ final class ObjectView {
                 .filter(match -> match.key().startsWith(prefix))
                 .toList();
         if (matches.isEmpty()) {
-            throw new InspectionException("no key matches '" + text + "'" + (prefix.isEmpty() ? "" : " and the prefix")
+            throw new NotFoundException("no key matches '" + text + "'" + (prefix.isEmpty() ? "" : " and the prefix")
                     + " in " + source.name()
                     + ": give a key, a folder that ends with '/', or an object such as deployment/web");
         }
@@ -119,18 +120,26 @@ final class ObjectView {
 
     private void printVersion(StoredRecord record, JsonElement before, JsonElement content) {
         if (record.isDeletion()) {
-            out.println("revision " + record.main() + "  deleted");
+            out.println("revision " + record.main() + timeOf(record.main(), 0) + "  deleted");
             return;
         }
         long time = LastWrite.epochSeconds(record.slice());
         String manager = FieldManagers.writerOf(before, content);
         out.println("revision " + record.main()
-                + (time > 0 ? "  " + TextTable.time(Optional.of(Instant.ofEpochSecond(time))) : "")
+                + timeOf(record.main(), time)
                 + (record.version() == 1 ? "  created" : "  version " + record.version())
                 + (manager.isEmpty() ? "" : " by " + printable(manager)));
         if (!before.isJsonNull()) {
             printDifference(before, content);
         }
+    }
+
+    /** @param epochSeconds that the object names; 0 for none */
+    private String timeOf(long revision, long epochSeconds) {
+        Optional<Instant> time = source.times()
+                .timeOf(revision)
+                .or(() -> epochSeconds > 0 ? Optional.of(Instant.ofEpochSecond(epochSeconds)) : Optional.empty());
+        return time.isPresent() ? "  " + TextTable.time(time) : "";
     }
 
     private void printDifference(JsonElement before, JsonElement after) {

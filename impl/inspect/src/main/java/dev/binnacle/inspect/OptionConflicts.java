@@ -1,5 +1,6 @@
 package dev.binnacle.inspect;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,12 +27,22 @@ final class OptionConflicts {
     private OptionConflicts() {}
 
     /** Returns the message for the first conflict. */
-    static Optional<String> find(ParseResult arguments, boolean isSourceFile, boolean isComparedFile) {
+    static Optional<String> find(
+            ParseResult arguments, boolean isSourceFile, boolean isComparedFile, boolean isBackup) {
         List<String> given =
                 arguments.matchedOptions().stream().map(OptionSpec::longestName).toList();
         String view =
                 given.stream().filter(OPTIONS_BY_VIEW::containsKey).findFirst().orElse(SUMMARY);
-        List<String> allowed = OPTIONS_BY_VIEW.getOrDefault(view, List.of());
+        List<String> allowed = new ArrayList<>(OPTIONS_BY_VIEW.getOrDefault(view, List.of()));
+        if (isBackup && !allowed.contains("--at")) {
+            allowed.add("--at");
+        }
+        if (isBackup && (view.equals("--manifest") || view.equals("--namespace"))) {
+            allowed.add("--since"); // shortens the search
+        }
+        if (!isBackup && given.contains("--timeline")) {
+            return Optional.of("--timeline needs the URL of a backup as SOURCE");
+        }
         for (String option : given) {
             if (!allowed.contains(option) && OPTIONS_BY_VIEW.values().stream().anyMatch(all -> all.contains(option))) {
                 return Optional.of(option + " does not go with " + view + ", which takes "

@@ -53,7 +53,7 @@ final class RedactedSnapshot {
             out.put(revision, message);
         });
         out.endBucket(EtcdRecordCodec.RECORDS);
-        for (Table table : Table.values()) {
+        for (Table table : Table.REPLICATED) {
             if (!LEFT_OUT.contains(table)) {
                 source.forEachEntry(table.bucket(), out::put);
             }

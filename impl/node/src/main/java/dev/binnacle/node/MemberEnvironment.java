@@ -1,5 +1,6 @@
 package dev.binnacle.node;
 
+import dev.binnacle.backup.ship.ShippingSetup;
 import dev.binnacle.node.agent.Clock;
 import dev.binnacle.node.agent.Scheduler;
 import dev.binnacle.node.consensus.MemoryLimits;
@@ -7,6 +8,7 @@ import dev.binnacle.node.consensus.agent.CoreFactory;
 import dev.binnacle.node.storage.MemberFiles;
 import dev.binnacle.node.storage.StoreObserver;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -28,6 +30,9 @@ public interface MemberEnvironment {
     MemoryLimits memoryLimits();
 
     CoreFactory coreFactory();
+
+    /** Empty without {@code --backup-url}. The same for all calls. */
+    Optional<ShippingSetup> backup();
 
     /** Observers that look at the process or the machine. */
     List<StoreObserver> newMonitors();

@@ -1,5 +1,7 @@
 package dev.binnacle.node;
 
+import dev.binnacle.backup.journal.ChangeJournal;
+import dev.binnacle.backup.journal.JournaledBackend;
 import dev.binnacle.etcd.rpc.MetricFactory;
 import dev.binnacle.node.agent.AgentRunner;
 import dev.binnacle.node.agent.Clock;
@@ -15,6 +17,7 @@ import dev.binnacle.node.background.MembershipMonitor;
 import dev.binnacle.node.background.RequestTimeouts;
 import dev.binnacle.node.background.RevisionCompactor;
 import dev.binnacle.node.background.WatchProgressTimer;
+import dev.binnacle.node.backup.MemberBackup;
 import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.config.StartException;
 import dev.binnacle.node.consensus.ConsensusClient;
@@ -118,6 +121,7 @@ final class Node {
     private final PeerAdmission admission;
     private final HealingLeader healing;
     private final Worker fileWorker;
+    private final @Nullable MemberBackup backup;
 
     private List<AgentRunner> diskAgents = List.of();
     private @Nullable AgentRunner consensusRunner;
@@ -142,7 +146,10 @@ final class Node {
                 memoryLimits.queues().pendingSizeBytesMax());
         this.peers = new PeerNetwork(memberId, Duration.ofNanos(requestTimeoutNs()));
         this.wal = createWalAgent();
-        this.store = createStoreAgent();
+        ChangeJournal journal = environment.backup().isPresent()
+                ? new ChangeJournal(environment.backup().get().policy().journalBytesMax())
+                : null;
+        this.store = createStoreAgent(journal);
         Consensus core = environment
                 .coreFactory()
                 .startCore(raftConfig(storage.serverId()), storage.recovered(), store.appliedIndex());
@@ -175,6 +182,7 @@ final class Node {
                 this::proposeAsRoot,
                 newWorker("corruption-check"));
         this.publisher = createPublisher();
+        this.backup = journal == null ? null : createBackup(journal);
         store.addObserver(createLogCompactor(storage.recovered()));
         addBackgroundWork();
     }
@@ -202,9 +210,12 @@ final class Node {
     }
 
     /** Only the leader checks {@code --max-learners}: what an entry does must not depend on the flags of a member. */
-    private StoreAgent createStoreAgent() {
+    private StoreAgent createStoreAgent(@Nullable ChangeJournal journal) {
+        if (journal == null) {
+            storage.backend().clear(StorageBackend.Table.BACKUP_JOURNAL);
+        }
         return new StoreAgent(
-                storage.backend(),
+                journal == null ? storage.backend() : new JournaledBackend(storage.backend(), journal),
                 new StoreConfig(
                         Integer.MAX_VALUE,
                         memoryLimits.responseSizeBytesMax(),
@@ -213,6 +224,12 @@ final class Node {
                 storeSignal,
                 new SlowApplyMonitor(registry, config.timing().slowApplyMs()),
                 clock);
+    }
+
+    private MemberBackup createBackup(ChangeJournal journal) {
+        var standing = new MemberBackup.Standing(
+                storage.identity().clusterId(), admission::record, consensusState::isLeader, condition::isHealing);
+        return new MemberBackup(journal, store, consensus, standing);
     }
 
     private List<ClusterMember> members() {
@@ -427,6 +444,13 @@ final class Node {
                 new EventLoopAgentRunner(peers.eventLoop(), clock, consensusSignal, this::onFailure, consensusAgent);
         consensusRunner.start();
         new LogVerifier(storage.wal(), fileWorker).start();
+        if (backup != null) {
+            backup.start(
+                    environment.backup().orElseThrow(),
+                    this::newWorker,
+                    environment.random(),
+                    new MetricFactory(registry));
+        }
         clientPort = environment.network().openClientPort(localMember, registry);
     }
 
@@ -485,6 +509,10 @@ final class Node {
                 .thenComposeAsync(done -> stop(consensusRunner, worker), worker)
                 .thenRun(peers::close)
                 .thenCompose(done -> worker.await(snapshotWorker.close(), STOP_TIMEOUT));
+        if (backup != null) {
+            MemberBackup running = backup;
+            stopped = stopped.thenCompose(done -> running.stop(worker, isGraceful));
+        }
         for (AgentRunner agent : diskAgents) {
             stopped = stopped.thenCompose(done -> stop(agent, worker));
         }

@@ -1,5 +1,8 @@
 package dev.binnacle.node;
 
+import dev.binnacle.backup.format.BackupKey;
+import dev.binnacle.backup.ship.ShippingPolicy;
+import dev.binnacle.backup.ship.ShippingSetup;
 import dev.binnacle.node.agent.Clock;
 import dev.binnacle.node.agent.Scheduler;
 import dev.binnacle.node.agent.ThreadScheduler;
@@ -15,9 +18,11 @@ import dev.binnacle.node.jvm.ManyKeysMark;
 import dev.binnacle.node.storage.DiskFiles;
 import dev.binnacle.node.storage.MemberFiles;
 import dev.binnacle.node.storage.StoreObserver;
+import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** Threads, sockets, files and the heap of this process. */
@@ -31,6 +36,7 @@ public final class SystemEnvironment implements MemberEnvironment {
     private final MemberFiles files;
     private final RandomGenerator random = new SecureRandom();
     private final CoreFactory coreFactory;
+    private final Optional<ShippingSetup> backup;
 
     /** @throws StartException if a file that the flags name is invalid, or a port is in use */
     public SystemEnvironment(MemberConfig config, Clock clock) throws StartException {
@@ -39,6 +45,28 @@ public final class SystemEnvironment implements MemberEnvironment {
         this.network = new SocketNetwork(config);
         this.files = new DiskFiles(config);
         this.coreFactory = TraceFile.open();
+        Optional<MemberConfig.BackupSettings> settings =
+                config.storage().recovery().backup();
+        this.backup = settings.isPresent() ? Optional.of(setupOf(settings.get())) : Optional.empty();
+    }
+
+    private static ShippingSetup setupOf(MemberConfig.BackupSettings settings) throws StartException {
+        try {
+            return new ShippingSetup(
+                    settings.url().open(),
+                    BackupKey.read(settings.keyFile()),
+                    ShippingPolicy.of(
+                            settings.retention(),
+                            settings.baseInterval(),
+                            Runtime.getRuntime().maxMemory()));
+        } catch (IOException e) {
+            throw new StartException("--backup-key-file: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public Optional<ShippingSetup> backup() {
+        return backup;
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.binnacle.simulation.invariant.InvariantViolation;
 import dev.binnacle.simulation.machine.EventQueue;
 import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.machine.ReplicatedState;
+import dev.binnacle.simulation.machine.SimulatedBackup;
 import dev.binnacle.simulation.machine.SimulatedNetwork;
 import dev.binnacle.simulation.machine.SimulationContext;
 import dev.binnacle.simulation.machine.Timeline;
@@ -49,6 +50,7 @@ public final class Simulation {
     private final SimulationScenario scenario;
     private final EventQueue events = new EventQueue();
     private final ReplicatedState state;
+    private final SimulatedBackup backup;
     private final SimulatedCluster cluster;
 
     private Simulation(
@@ -58,11 +60,12 @@ public final class Simulation {
             @Nullable Consumer<String> traceLines) {
         this.scenario = scenario;
         this.state = new ReplicatedState(checked);
+        this.backup = new SimulatedBackup(scenario, events, state);
         SimulationRandom random = new SimulationRandom(scenario.seed());
         var network = new SimulatedNetwork(
                 events, random.nextLong(), scenario.config().network());
         this.cluster = new SimulatedCluster(
-                scenario, new SimulationContext(events, network, state, timeline, traceLines), random.split());
+                scenario, new SimulationContext(events, network, state, backup, timeline, traceLines), random.split());
     }
 
     /** Member ids have 19 digits, which nobody can tell apart. */
@@ -127,6 +130,11 @@ public final class Simulation {
             awaitProgress();
             awaitAgreement();
             cluster.clients().checkHistory();
+            if (backup.isUsed()) {
+                long index = state.appliedIndex();
+                await("the backup lacks changes", () -> backup.canRestore(index));
+                backup.check();
+            }
         } catch (RuntimeException | AssertionError e) {
             violation = e; // a violation, a failed invariant of the core, or a bug that would stop a member
         }

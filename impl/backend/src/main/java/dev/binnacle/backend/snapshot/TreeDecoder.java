@@ -34,7 +34,7 @@ public final class TreeDecoder implements KeyValueConsumer {
         finish();
         table = name.equals(Trees.RECORDS)
                 ? null
-                : Arrays.stream(Table.values())
+                : Table.REPLICATED.stream()
                         .filter(each -> Trees.nameOf(each).equals(name))
                         .findAny()
                         .orElseThrow(() -> DamagedFileException.of("it has the unknown tree " + name));

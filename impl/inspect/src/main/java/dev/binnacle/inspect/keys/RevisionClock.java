@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.LongFunction;
 
 /**
  * Estimates when a revision was written. etcd stores no times, but objects of Kubernetes do: a revision is at least as
@@ -19,6 +20,17 @@ public final class RevisionClock {
     private int count;
     /** Smallest distance of two samples; it grows when the memory is full. */
     private long intervalSeconds = 1;
+
+    private final LongFunction<Optional<Instant>> recorded;
+
+    public RevisionClock() {
+        this(revision -> Optional.empty());
+    }
+
+    /** @param recorded exact times, which come before the estimates */
+    public RevisionClock(LongFunction<Optional<Instant>> recorded) {
+        this.recorded = recorded;
+    }
 
     /** Adds the time of a record, if it has one. Records must be added in the order of their revisions. */
     public void add(StoredRecord record) {
@@ -45,7 +57,8 @@ public final class RevisionClock {
     public Optional<Instant> timeOf(long revision) {
         int index = Arrays.binarySearch(revisions, 0, count, revision);
         int last = index >= 0 ? index : -index - 2;
-        return last < 0 ? Optional.empty() : Optional.of(Instant.ofEpochSecond(times[last]));
+        return recorded.apply(revision)
+                .or(() -> last < 0 ? Optional.empty() : Optional.of(Instant.ofEpochSecond(times[last])));
     }
 
     /** The first revision of the last {@code duration} before the newest time; empty if no object has a timestamp. */

@@ -12,12 +12,13 @@ import java.util.Arrays;
 public final class StateSummary {
     private final Source source;
     private final KeyIndex keys;
-    private final RevisionClock clock = new RevisionClock();
+    private final RevisionClock clock;
     private final ChangeRates rates;
     private final PackedSize packed = new PackedSize();
 
     private StateSummary(Source source, boolean hashesValues) {
         this.source = source;
+        this.clock = new RevisionClock(source.times()::timeOf);
         this.keys = new KeyIndex(hashesValues);
         this.rates = new ChangeRates(source.compactedRevision() + 1);
     }

@@ -7,6 +7,8 @@ import dev.binnacle.etcd.api.MaintenanceGrpc;
 import dev.binnacle.etcd.api.SnapshotRequest;
 import dev.binnacle.etcd.api.SnapshotResponse;
 import dev.binnacle.tls.TlsFiles;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -58,7 +60,8 @@ public record ClusterClient(
         throw new UnreadableSourceException("the cluster", String.join("; ", failures));
     }
 
-    private String reason(Status status) {
+    /** The cause of a failed call, and its remedy. */
+    public String reason(Status status) {
         String description = status.getDescription() == null
                 ? status.getCode().toString()
                 : status.getDescription().lines().findFirst().orElse("");
@@ -83,13 +86,7 @@ public record ClusterClient(
     private void download(String endpoint, Path file) throws IOException {
         ManagedChannel channel = connect(endpoint);
         try (OutputStream out = Files.newOutputStream(file)) {
-            Metadata headers = new Metadata();
-            String credentials = token.isEmpty() && !user.isEmpty() ? authenticate(channel) : token;
-            if (!credentials.isEmpty()) {
-                headers.put(TOKEN, credentials);
-            }
-            Iterator<SnapshotResponse> parts = MaintenanceGrpc.newBlockingStub(channel)
-                    .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+            Iterator<SnapshotResponse> parts = MaintenanceGrpc.newBlockingStub(withCredentials(channel))
                     .snapshot(SnapshotRequest.getDefaultInstance());
             while (parts.hasNext()) {
                 ByteString part = parts.next().getBlob();
@@ -98,6 +95,16 @@ public record ClusterClient(
         } finally {
             channel.shutdownNow();
         }
+    }
+
+    /** Logs in if that is needed. The token may expire. */
+    public Channel withCredentials(ManagedChannel channel) {
+        Metadata headers = new Metadata();
+        String credentials = token.isEmpty() && !user.isEmpty() ? authenticate(channel) : token;
+        if (!credentials.isEmpty()) {
+            headers.put(TOKEN, credentials);
+        }
+        return ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
     private String authenticate(ManagedChannel channel) {
@@ -110,7 +117,7 @@ public record ClusterClient(
                 .getToken();
     }
 
-    private ManagedChannel connect(String endpoint) throws IOException {
+    public ManagedChannel connect(String endpoint) throws IOException {
         String address = endpoint.replaceFirst("^https?://", "").replaceFirst("/$", "");
         NettyChannelBuilder channel = NettyChannelBuilder.forTarget("dns:///" + address)
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX)

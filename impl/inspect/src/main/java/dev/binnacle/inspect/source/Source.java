@@ -1,6 +1,7 @@
 package dev.binnacle.inspect.source;
 
 import dev.binnacle.backend.bolt.BucketSource;
+import dev.binnacle.backup.read.Replay;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.Closeable;
@@ -18,6 +19,7 @@ public final class Source implements Closeable {
     private final @Nullable SnapshotHash hash;
     private final @Nullable Path temporaryFile;
     private final long compactedRevision;
+    private RecordedTimes times = new RecordedTimes();
     private long revision = 1;
 
     /** Receives each record. */
@@ -47,6 +49,19 @@ public final class Source implements Closeable {
         this.hash = hash;
         this.temporaryFile = temporaryFile;
         this.compactedRevision = readCompactedRevision();
+    }
+
+    /** A state of a continuous backup, with all history from the base of the replay on. */
+    public static Source of(String url, Replay replay) throws IOException {
+        RecordedTimes recorded = new RecordedTimes();
+        Source source =
+                new Source(url, "backup", replay.sizeBytes(), new BackupBuckets(replay, recorded::add), null, null);
+        source.times = recorded;
+        return source;
+    }
+
+    public RecordedTimes times() {
+        return times;
     }
 
     private long readCompactedRevision() throws IOException {

@@ -1,7 +1,9 @@
 package dev.binnacle.node.config;
 
+import dev.binnacle.backup.location.BackupUrl;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -120,7 +122,7 @@ public record MemberConfig(
      * @param compaction automatic compaction of the key space
      * @param backend how the database commits and compacts
      * @param corruptionChecks comparisons of the data with that of other members
-     * @param forcesNewCluster {@code --force-new-cluster}: continue with the stored data as the only member
+     * @param recovery what helps after the loss of the cluster
      */
     public record StorageSettings(
             LogCompactionSettings logCompaction,
@@ -128,7 +130,20 @@ public record MemberConfig(
             AutoCompactionSettings compaction,
             BackendSettings backend,
             CorruptionCheckSettings corruptionChecks,
-            boolean forcesNewCluster) {}
+            RecoverySettings recovery) {
+        public boolean forcesNewCluster() {
+            return recovery.forcesNewCluster;
+        }
+    }
+
+    /**
+     * @param forcesNewCluster {@code --force-new-cluster}: continue with the stored data as the only member
+     * @param backup empty without {@code --backup-url}
+     */
+    public record RecoverySettings(boolean forcesNewCluster, Optional<BackupSettings> backup) {}
+
+    /** {@code --backup-url --backup-key-file --backup-retention --backup-base-interval}. */
+    public record BackupSettings(BackupUrl url, String keyFile, Duration retention, Duration baseInterval) {}
 
     /**
      * @param snapshotCount {@code --snapshot-count}: entries between two snapshots

@@ -98,7 +98,11 @@ final class MemberConfigBuilder {
                 autoCompaction(),
                 backend,
                 corruptionChecks(),
-                values.bool("force-new-cluster"));
+                new MemberConfig.RecoverySettings(
+                        values.bool("force-new-cluster"),
+                        values.text("backup-url").isBlank()
+                                ? Optional.empty()
+                                : Optional.of(BackupFlags.read(values))));
     }
 
     private CorruptionCheckSettings corruptionChecks() throws ConfigException {

@@ -52,6 +52,10 @@ public final class PeerAdmission {
         this.onLoss = onLoss;
     }
 
+    public DataDirRecord record() {
+        return record;
+    }
+
     byte[] introductionFor(long peerId) {
         return new Introduction(own(), isNew(), expectedOf(peerId), hasStarted(peerId), ownUrl.toASCIIString())
                 .encode();

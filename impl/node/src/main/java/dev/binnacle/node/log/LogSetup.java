@@ -71,8 +71,8 @@ public final class LogSetup {
         context.reset();
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.setLevel(level(level));
-        // Of libraries only warnings and errors are useful.
-        for (String library : new String[] {"net.openhft", "io.netty", "io.grpc"}) {
+        // Of libraries only warnings and errors are useful, and the AWS SDK would log its signed requests.
+        for (String library : new String[] {"net.openhft", "io.netty", "io.grpc", "software.amazon"}) {
             context.getLogger(library).setLevel(Level.WARN);
         }
         // Chronicle warns at every start that it cannot pin threads to cores, which Binnacle does not request.

@@ -54,12 +54,22 @@ public final class ForcedNewCluster {
         return new ForcedNewCluster(recovered, generation, members).apply(wal);
     }
 
-    private RecoveredLog apply(WriteAheadLog wal) throws StartException {
+    /** Fails as {@link #apply} would, and changes nothing. */
+    public static void requireMember(RecoveredLog recovered, int generation, List<ClusterMember> members)
+            throws StartException {
+        new ForcedNewCluster(recovered, generation, members).readLog();
+    }
+
+    private void readLog() throws StartException {
         keepEntries();
         if (!membership.contains(serverId)) {
             throw new StartException("--force-new-cluster: this member was removed from its cluster; restore a new one"
                     + " from its database instead (binnacle restore DATA_DIR/member/kv)");
         }
+    }
+
+    private RecoveredLog apply(WriteAheadLog wal) throws StartException {
+        readLog();
         List<Long> others =
                 membership.all().stream().filter(other -> other != serverId).toList();
         if (others.isEmpty()) {

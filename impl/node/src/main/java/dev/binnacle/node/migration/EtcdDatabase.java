@@ -131,18 +131,26 @@ public final class EtcdDatabase implements AutoCloseable {
         long[] count = {0};
         long[] lastRevision = {1};
         source.forEach(EtcdRecordCodec.RECORDS, (key, value) -> {
-            if (key.length < TOMBSTONE_KEY_BYTES - 1 || key.length > TOMBSTONE_KEY_BYTES) {
-                throw new IOException("it contains a record with a key of " + key.length + " bytes");
-            }
-            long main = EtcdRecordCodec.mainRevision(key);
-            long sub = ByteBuffer.wrap(key).getLong(Long.BYTES + 1);
-            target.append(main, Math.toIntExact(sub), toKeyValue(main, key.length == TOMBSTONE_KEY_BYTES, value));
-            lastRevision[0] = main;
+            MvccKeyValue record = recordOf(key, value);
+            target.append(record.modRevision(), subRevisionOf(key), record);
+            lastRevision[0] = record.modRevision();
             if (++count[0] % RECORDS_PER_COMMIT == 0) {
                 target.markApplied(0, 0);
             }
         });
         return new CopiedRecords(count[0], lastRevision[0]);
+    }
+
+    /** Decodes an entry of the bucket with the records. */
+    public static MvccKeyValue recordOf(byte[] key, byte[] value) throws IOException {
+        if (key.length < TOMBSTONE_KEY_BYTES - 1 || key.length > TOMBSTONE_KEY_BYTES) {
+            throw new IOException("it contains a record with a key of " + key.length + " bytes");
+        }
+        return toKeyValue(EtcdRecordCodec.mainRevision(key), key.length == TOMBSTONE_KEY_BYTES, value);
+    }
+
+    public static int subRevisionOf(byte[] key) {
+        return Math.toIntExact(ByteBuffer.wrap(key).getLong(Long.BYTES + 1));
     }
 
     private static MvccKeyValue toKeyValue(long main, boolean isTombstone, byte[] value) throws IOException {

@@ -61,7 +61,7 @@ final class EtcdMemberWriter {
     private BoltWriter.Layout copy(BucketSource database, BoltWriter out) throws IOException {
         database.forEach(EtcdRecordCodec.RECORDS, out::put);
         out.endBucket(EtcdRecordCodec.RECORDS);
-        for (Table table : Table.values()) {
+        for (Table table : Table.REPLICATED) {
             Map<byte[], byte[]> entries = new TreeMap<>(Arrays::compareUnsigned);
             if (table != Table.CLUSTER) {
                 database.forEach(table.bucket(), entries::put);

@@ -32,7 +32,7 @@ public record DataDirRecord(
     public enum Origin {
         /** Without data. */
         EMPTY,
-        /** From a snapshot. It is never given up for the data of other members. */
+        /** From a backup, or by {@code --force-new-cluster}. It is never given up for the data of other members. */
         RESTORED,
         /** With the data of etcd, or of a release without this record. */
         EARLIER,

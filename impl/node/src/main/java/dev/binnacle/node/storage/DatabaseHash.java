@@ -20,7 +20,7 @@ public final class DatabaseHash {
         DatabaseHash hash = new DatabaseHash();
         SortedMap<String, Runnable> buckets = new TreeMap<>();
         buckets.put(EtcdRecordCodec.RECORDS, () -> hash.records(backend));
-        for (Table table : Table.values()) {
+        for (Table table : Table.REPLICATED) {
             buckets.put(
                     table.bucket(),
                     () -> backend.forEach(table, (key, value) -> {

@@ -15,6 +15,7 @@ import dev.binnacle.store.command.CommandCodec;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
+import dev.binnacle.store.storage.StorageBackend;
 import dev.binnacle.wal.format.WalException;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.RecoveredLog;
@@ -63,6 +64,7 @@ public final class StoppedMember implements AutoCloseable {
     }
 
     private void applyCommitted() {
+        storage.backend().clear(StorageBackend.Table.BACKUP_JOURNAL);
         RecoveredLog log = storage.recovered();
         long commitIndex = isOnlyVoter() ? log.lastIndex() : log.hardState().commitIndex();
         for (Entry entry : log.entries()) {

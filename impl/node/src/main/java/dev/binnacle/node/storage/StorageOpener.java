@@ -149,6 +149,10 @@ public final class StorageOpener {
                     known.isPresent() ? known.get() : newRecord(log, members, initialMembers, hasKeys(backend));
             RecoveredLog reconciled = reconcile(wal, log, backend, members);
             if (config.storage().forcesNewCluster() && (initialMembers.isEmpty() || !members.isEmpty())) {
+                // Its history may differ from that of the former cluster, so nobody may take it for the same data dir.
+                record = DataDirRecord.create(random, record.generation(), DataDirRecord.Origin.RESTORED, List.of());
+                ForcedNewCluster.requireMember(reconciled, record.generation(), members);
+                files.writeRecord(record.encode());
                 reconciled = ForcedNewCluster.apply(wal, reconciled, record.generation(), members);
             }
             if (!record().equals(Optional.of(record))) {

@@ -20,7 +20,7 @@ import java.util.zip.ZipInputStream;
 /**
  * A recorded data dir of a killed member of etcd. The script {@code record} beside the files shows what it contains.
  */
-final class EtcdDataDir {
+public final class EtcdDataDir {
     private final Path directory;
     private final Properties expected = new Properties();
 
@@ -29,7 +29,7 @@ final class EtcdDataDir {
     }
 
     /** Unpacks the recording {@code name}, such as {@code etcd-3.4}, into an empty directory. */
-    static EtcdDataDir unpack(String name, Path directory) throws IOException {
+    public static EtcdDataDir unpack(String name, Path directory) throws IOException {
         EtcdDataDir unpacked = new EtcdDataDir(directory);
         try (InputStream properties = resource(name + ".properties")) {
             unpacked.expected.load(properties);
@@ -51,24 +51,24 @@ final class EtcdDataDir {
         return Objects.requireNonNull(EtcdDataDir.class.getResourceAsStream(name), name);
     }
 
-    MemberConfig config() throws ConfigException {
+    public MemberConfig config() throws ConfigException {
         return TestConfig.load("--name=m1", "--data-dir=" + directory);
     }
 
-    Path database() {
+    public Path database() {
         return directory.resolve("member/snap/db");
     }
 
-    Path snapshot() {
+    public Path snapshot() {
         return directory.resolve("member/snap/0000000000000002-0000000000000029.snap");
     }
 
-    Path wal() {
+    public Path wal() {
         return directory.resolve("member/wal/0000000000000000-0000000000000000.wal");
     }
 
     /** What etcd reported after a restart on a copy of this data dir. */
-    long expectedNumber(String name) {
+    public long expectedNumber(String name) {
         return Long.parseUnsignedLong(expected.getProperty(name));
     }
 
@@ -77,7 +77,7 @@ final class EtcdDataDir {
     }
 
     /** All files with a hash of their contents. */
-    Map<String, Integer> files() throws IOException {
+    public Map<String, Integer> files() throws IOException {
         Map<String, Integer> hashes = new TreeMap<>();
         try (Stream<Path> paths = Files.walk(directory)) {
             paths.filter(Files::isRegularFile)

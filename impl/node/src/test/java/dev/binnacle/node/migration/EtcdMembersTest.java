@@ -8,6 +8,7 @@ import dev.binnacle.raft.ConfigurationChange.Kind;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.command.Command;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,5 +80,13 @@ class EtcdMembersTest {
         assertThat(kind(MemberChange.Type.ADD_VOTER, 2, "{\"peerURLs\":[\"http://b\"]}"))
                 .isEmpty();
         assertThat(members.removed()).containsExactly(2L);
+    }
+
+    @Test
+    void etcd_does_not_get_the_fields_of_a_healed_member() {
+        String member = "{\"id\":18446744073709551615,\"name\":\"m1\"";
+        byte[] healed = (member + ",\"generation\":2,\"isHealing\":false}").getBytes(StandardCharsets.UTF_8);
+
+        assertThat(EtcdMemberWriter.withoutHealing(healed)).asString().isEqualTo(member + "}");
     }
 }

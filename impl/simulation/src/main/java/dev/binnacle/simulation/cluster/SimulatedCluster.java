@@ -177,6 +177,7 @@ public final class SimulatedCluster implements Majorities {
             case JUMP_CLOCK -> machine.jumpClock(first);
             case HANG_DISK -> machine.hangDisk(first);
             case FILL_DISK -> machine.fillDisk(first);
+            case FAIL_BACKUP -> context.backup().failFor(machine.number(), first);
             case FAIL_FORCE -> machine.failForce(first);
             case FLIP_BIT -> ifTolerable(machine, () -> machine.flipBit(first));
             case DAMAGE_DATABASE -> ifTolerable(machine, machine::damageDatabase);
@@ -244,6 +245,7 @@ public final class SimulatedCluster implements Majorities {
         context.timeline().add(context.events().nowMs(), Timeline.CLUSTER, Timeline.Kind.FAULT, () -> "all faults end");
         clients.stopProbing();
         context.network().heal();
+        context.backup().heal();
         machines.forEach(Machine::heal);
     }
 }

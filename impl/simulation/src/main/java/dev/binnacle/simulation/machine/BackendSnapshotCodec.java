@@ -25,7 +25,7 @@ final class BackendSnapshotCodec {
     static byte[] of(StorageBackend backend) {
         BackendSnapshotCodec image = new BackendSnapshotCodec();
         try {
-            for (Table table : Table.values()) {
+            for (Table table : Table.REPLICATED) {
                 backend.forEach(table, image::writeEntry);
                 image.out.writeInt(TABLE_END);
             }
@@ -71,7 +71,7 @@ final class BackendSnapshotCodec {
     static MemoryBackend restore(byte[] image, long index, long term) {
         MemoryBackend backend = new MemoryBackend();
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(image))) {
-            for (Table table : Table.values()) {
+            for (Table table : Table.REPLICATED) {
                 for (int length = in.readInt(); length != TABLE_END; length = in.readInt()) {
                     byte[] key = in.readNBytes(length);
                     backend.put(table, key, in.readNBytes(in.readInt()));

@@ -2,6 +2,7 @@ package dev.binnacle.simulation.machine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.binnacle.backup.format.TableChange;
 import dev.binnacle.node.storage.StoreObserver;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
@@ -38,6 +39,7 @@ public final class ReplicatedState {
     private final List<MvccKeyValue> records = new ArrayList<>();
     private final SortedMap<String, MvccKeyValue> keys = new TreeMap<>();
     private final SortedSet<Long> compactions = new TreeSet<>();
+    private final List<TableChange> tableChanges = new ArrayList<>();
     private LongConsumer leaseListener = lease -> {};
     private Runnable leaderListener = () -> {};
     private List<ClusterMember> members = List.of();
@@ -55,6 +57,10 @@ public final class ReplicatedState {
     /** Every version of every key, in the order of the revisions. */
     public List<MvccKeyValue> records() {
         return records;
+    }
+
+    List<TableChange> tableChanges() {
+        return tableChanges;
     }
 
     /** The keys that exist now. */
@@ -117,6 +123,9 @@ public final class ReplicatedState {
                 records.add(record);
                 keys.compute(new String(record.key(), UTF_8), (key, before) -> record.version() == 0 ? null : record);
             }
+            writes.tableChanges()
+                    .forEach(change -> tableChanges.add(
+                            new TableChange(appliedIndex, revision(), change.table(), change.key(), change.value())));
             writes.endedLeases().forEach(this::endLease);
         }
     }
@@ -142,6 +151,10 @@ public final class ReplicatedState {
 
             @Override
             public void snapshotInstalled(View view) {
+                process.machine()
+                        .context()
+                        .backup()
+                        .onSnapshot(process.machine().number(), view.appliedIndex());
                 process.events().check(() -> invariants.onRestored(server, stateOf(view)));
             }
 

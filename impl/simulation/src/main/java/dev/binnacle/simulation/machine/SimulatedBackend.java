@@ -5,6 +5,8 @@ import dev.binnacle.backend.CopyStream;
 import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.backend.ReceivedSnapshot;
 import dev.binnacle.backend.SnapshotReceiver;
+import dev.binnacle.backend.StateCopy;
+import dev.binnacle.backup.format.TableChange;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.MemoryBackend;
 import dev.binnacle.store.storage.StorageBackend.Size;
@@ -33,6 +35,7 @@ final class SimulatedBackend implements DurableBackend {
     // of the entry that is being applied
     private final List<MvccKeyValue> records = new ArrayList<>();
     private final List<Long> endedLeases = new ArrayList<>();
+    private final List<TableChange> tableChanges = new ArrayList<>();
     private long digest;
 
     /** The process and the disk. */
@@ -86,7 +89,8 @@ final class SimulatedBackend implements DurableBackend {
     @Override
     public void put(Table table, byte[] key, byte[] value) {
         contents.put(table, key, value);
-        if (table != Table.META) { // members finish a compaction at different entries
+        tableChanges.add(new TableChange(0, 0, table, key, value));
+        if (table != Table.META && table != Table.BACKUP_JOURNAL) { // members finish a compaction at different entries
             addToDigest(key, value);
         }
     }
@@ -94,7 +98,10 @@ final class SimulatedBackend implements DurableBackend {
     @Override
     public void delete(Table table, byte[] key) {
         contents.delete(table, key);
-        addToDigest(key, key);
+        tableChanges.add(new TableChange(0, 0, table, key, null));
+        if (table != Table.BACKUP_JOURNAL) {
+            addToDigest(key, key);
+        }
         if (table == Table.LEASE && key.length == Long.BYTES) {
             endedLeases.add(ByteBuffer.wrap(key).getLong());
         }
@@ -109,12 +116,13 @@ final class SimulatedBackend implements DurableBackend {
         boolean isNewEntry = index > contents.appliedIndex();
         contents.markApplied(index, term);
         if (isNewEntry) {
-            surroundings.onApplied(
-                    new AppliedWrites(index, term, digest, List.copyOf(records), List.copyOf(endedLeases)));
+            surroundings.onApplied(new AppliedWrites(
+                    index, term, digest, List.copyOf(records), List.copyOf(endedLeases), List.copyOf(tableChanges)));
         }
         digest = 0;
         records.clear();
         endedLeases.clear();
+        tableChanges.clear();
         if (!isFlushScheduled) {
             isFlushScheduled = true;
             surroundings.later(surroundings.nextFlushMs(), () -> {
@@ -225,6 +233,12 @@ final class SimulatedBackend implements DurableBackend {
     @Override
     public CompletableFuture<CopyStream> openSnapshot(byte[] membership) {
         CopyStream copy = SimulatedSnapshots.copyOf(contents, membership, surroundings::failsRequest);
+        return flushAsync().thenApply(flushedIndex -> copy);
+    }
+
+    @Override
+    public CompletableFuture<StateCopy> openState() {
+        StateCopy copy = SimulatedSnapshots.stateOf(contents, surroundings::failsRequest);
         return flushAsync().thenApply(flushedIndex -> copy);
     }
 

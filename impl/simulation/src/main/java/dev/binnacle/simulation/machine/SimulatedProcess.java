@@ -1,5 +1,6 @@
 package dev.binnacle.simulation.machine;
 
+import dev.binnacle.backup.ship.ShippingSetup;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.node.MemberEnvironment;
 import dev.binnacle.node.Network;
@@ -24,6 +25,7 @@ import dev.binnacle.wal.format.WalIdentity;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -46,6 +48,7 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
     private final SimulationRandom random;
     private final long clockOriginNs;
     private final SimulatedDataDir.Handle files;
+    private final Optional<ShippingSetup> backup;
     private SimulatedExecutor walThread = new SimulatedExecutor(this, true);
     private boolean isAlive = true;
     private @Nullable SimulatedTransport peerPort;
@@ -57,6 +60,7 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
         this.random = random;
         this.clockOriginNs = random.nextLong() >> 2; // System.nanoTime may be negative, too
         this.files = machine.dataDir().open(this);
+        this.backup = machine.context().backup().setupOf(this);
     }
 
     // ---- for the simulation
@@ -203,6 +207,11 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
     @Override
     public MemoryLimits memoryLimits() {
         return machine.flags().memoryLimits();
+    }
+
+    @Override
+    public Optional<ShippingSetup> backup() {
+        return backup;
     }
 
     @Override

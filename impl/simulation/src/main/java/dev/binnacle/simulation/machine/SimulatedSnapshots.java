@@ -3,14 +3,20 @@ package dev.binnacle.simulation.machine;
 import dev.binnacle.backend.CopyStream;
 import dev.binnacle.backend.ReceivedSnapshot;
 import dev.binnacle.backend.SnapshotReceiver;
+import dev.binnacle.backend.StateCopy;
 import dev.binnacle.backend.file.AppliedPosition;
 import dev.binnacle.backend.snapshot.SnapshotException;
 import dev.binnacle.backend.snapshot.SnapshotHeader;
+import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.MemoryBackend;
+import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +38,45 @@ final class SimulatedSnapshots {
                 .put(image);
         bytes.putInt(checksum(bytes.array(), bytes.position()));
         return new Copy(bytes.array(), new AppliedPosition(contents.appliedIndex(), contents.appliedTerm(), 0), fails);
+    }
+
+    /** In two pieces, so that other things happen in between. */
+    static StateCopy stateOf(MemoryBackend contents, BooleanSupplier fails) {
+        MemoryBackend copy = BackendSnapshotCodec.restore(BackendSnapshotCodec.of(contents), 0, 0);
+        return new StateCopy() {
+            private boolean hasReadRecords;
+
+            @Override
+            public boolean readNext(Visitor visitor) throws IOException {
+                if (fails.getAsBoolean()) {
+                    throw new IOException("Input/output error");
+                }
+                if (hasReadRecords) {
+                    readTables(copy, visitor);
+                    return false;
+                }
+                List<Map.Entry<Integer, MvccKeyValue>> records = new ArrayList<>();
+                copy.scan(0, Long.MAX_VALUE, (main, sub, record) -> records.add(Map.entry(sub, record)));
+                for (Map.Entry<Integer, MvccKeyValue> record : records) {
+                    visitor.onRecord(record.getKey(), record.getValue());
+                }
+                hasReadRecords = true;
+                return true;
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    private static void readTables(MemoryBackend copy, StateCopy.Visitor visitor) throws IOException {
+        for (Table table : Table.REPLICATED) {
+            List<Map.Entry<byte[], byte[]>> entries = new ArrayList<>();
+            copy.forEach(table, (key, value) -> entries.add(Map.entry(key, value)));
+            for (Map.Entry<byte[], byte[]> entry : entries) {
+                visitor.onEntry(table, entry.getKey(), entry.getValue());
+            }
+        }
     }
 
     private static int checksum(byte[] bytes, int length) {

@@ -12,5 +12,6 @@ public record SimulationContext(
         EventQueue events,
         SimulatedNetwork network,
         ReplicatedState state,
+        SimulatedBackup backup,
         Timeline timeline,
         @Nullable Consumer<String> traceLines) {}

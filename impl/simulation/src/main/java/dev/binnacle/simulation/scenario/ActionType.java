@@ -40,6 +40,9 @@ public enum ActionType {
     DAMAGE_DATABASE("damage", "member"),
     /** {@code what}: 0 for the data dir, 1 for its log, 2 for its database, 3 for its record; 4 damages the record. */
     WIPE("wipe", "member", "what", "down-ms"),
+    /** The member cannot reach the target of the backup for a while; some of its writes arrive all the same. */
+    FAIL_BACKUP("fail-backup", "member", "ms"),
+
     // operators
     ADD_LEARNER("add-learner", "member"),
     ADD_VOTER("add-voter", "member"),
@@ -49,6 +52,11 @@ public enum ActionType {
     TRANSFER("transfer", "member", "which"),
     /** Saves a backup. {@code keep} has no effect. */
     SNAPSHOT("snapshot", "member", "keep"),
+    /**
+     * The members have a continuous backup from their start on, whenever this action comes.
+     * {@code limits}: 0 for the usual ones, 1 for a short retention, 2 for a tiny journal.
+     */
+    BACK_UP("back-up", "limits"),
     /** A request that changes no key, such as a hash, a defragmentation or the list of members. */
     MAINTAIN("maintain", "member", "which"),
     /** Turns authentication on, or changes users and permissions. */
@@ -102,7 +110,7 @@ public enum ActionType {
 
     /** Whether requests to other members may fail for a while. They may not when a member stops in order. */
     public boolean disturbsClients() {
-        return compareTo(TRANSFER) <= 0 && this != STOP;
+        return compareTo(TRANSFER) <= 0 && this != STOP && this != FAIL_BACKUP;
     }
 
     /** The name of this action in scenario files. */

@@ -38,6 +38,7 @@ public final class ScenarioGenerator {
         generator.drawClients(intervals.clients());
         generator.drawConnectionReports();
         generator.drawFailedForces(intervals.faults());
+        generator.drawBackup();
         generator.actions.sort(Comparator.comparingLong(ScenarioAction::atMs));
         return List.copyOf(generator.actions);
     }
@@ -210,6 +211,20 @@ public final class ScenarioGenerator {
     }
 
     // ---- operators ----
+
+    private void drawBackup() {
+        if (!random.nextBoolean(0.2)) {
+            return;
+        }
+        add(0, ActionType.BACK_UP, random.pick(List.of(0, 0, 1, 1, 2)));
+        every(random.nextBoolean(0.5) ? random.between(1_000, 5_000) : 0, at -> {
+            int durationMs = random.between(200, 6_000);
+            boolean isForAll = random.nextBoolean(0.5);
+            for (int member = 1; member <= (isForAll ? memberCount : 1); member++) {
+                add(at, ActionType.FAIL_BACKUP, isForAll ? member : leaderOrAnyMember(), durationMs);
+            }
+        });
+    }
 
     private void drawOperators(SwarmSampler.OperatorIntervals intervals) {
         every(intervals.changeMs(), at -> change(at, random.between(intervals.shrinks() ? 4 : 0, 9)));

@@ -270,7 +270,28 @@ enum CodeMutant {
             "return hadLeaderLately || member.leaderId() != 0;",
             "return member.leaderId() != 0;"),
     GRANT_PROMISES_A_LONGER_TTL(
-            "etcd/kv/LeaseService", ".setTTL(granted.ttlSeconds())", ".setTTL(granted.ttlSeconds() + 2)");
+            "etcd/kv/LeaseService", ".setTTL(granted.ttlSeconds())", ".setTTL(granted.ttlSeconds() + 2)"),
+
+    // continuous backup
+    NEW_LEADER_LEAVES_A_GAP_IN_THE_BACKUP(
+            "backup/ship/Shipper",
+            "if (head == null || !context.source().continueAfter(head.point())) {",
+            "if (head != null && !hasWrittenHead && isWriter() && !slowWork.isWaiting() && slowWork.hasBase()"
+                    + " && newest.index() > head.point().index()) { chain.startAt(newest); hasWrittenHead = true; }"
+                    + " if (head == null || !context.source().continueAfter(head.point())) {"),
+    UNCOMMITTED_ENTRY_BACKED_UP(
+            "node/Node",
+            "return new MemberBackup(journal, store, consensus, standing);",
+            "store.addObserver(new dev.binnacle.node.storage.StoreObserver() {"
+                    + " public void published(dev.binnacle.store.mvcc.View view, long term) {"
+                    + " journal.add(new dev.binnacle.backup.format.Point("
+                    + " consensusState.raftStatus().positions().lastIndex(), view.revision(), clock.wallTimeMs())); }});"
+                    + " return new MemberBackup(journal, store, consensus, standing);"),
+    NEEDED_BASE_DELETED(
+            "backup/ship/Retention",
+            ".takeWhile(base -> base.point().timeMs() <= oldestTimeMs)",
+            ".takeWhile(base -> true)"),
+    COMPACTED_RECORD_NOT_BACKED_UP("backup/journal/JournaledBackend", "journal.keep(sub, record);", "");
 
     private final String file;
     private final String original;

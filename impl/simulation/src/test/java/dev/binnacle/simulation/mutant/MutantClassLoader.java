@@ -37,6 +37,7 @@ final class MutantClassLoader extends ClassLoader {
             "dev.binnacle.store.",
             "dev.binnacle.wal.",
             "dev.binnacle.backend.",
+            "dev.binnacle.backup.",
             "dev.binnacle.transport.",
             "dev.binnacle.etcd.",
             "dev.binnacle.node.");

@@ -1,6 +1,9 @@
 package dev.binnacle.store.storage;
 
 import dev.binnacle.store.MvccKeyValue;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +68,13 @@ public interface StorageBackend {
     /** Visits the entries of a table in unsigned byte order of their keys. */
     void forEach(Table table, EntryVisitor visitor);
 
+    /** Deletes all entries of a table. */
+    default void clear(Table table) {
+        List<byte[]> keys = new ArrayList<>();
+        forEach(table, (key, value) -> keys.add(key));
+        keys.forEach(key -> delete(table, key));
+    }
+
     /** The size of the files, and that of the contents before compression, which the quota limits. */
     Size size();
 
@@ -103,7 +113,12 @@ public interface StorageBackend {
         CLUSTER("cluster"),
         AUTH("auth"),
         AUTH_USERS("authUsers"),
-        AUTH_ROLES("authRoles");
+        AUTH_ROLES("authRoles"),
+        /** What this member has still to back up. It is no bucket of etcd, and stays out of all copies. */
+        BACKUP_JOURNAL("backupJournal");
+
+        /** The tables that are equal on all members. */
+        public static final List<Table> REPLICATED = List.copyOf(EnumSet.complementOf(EnumSet.of(BACKUP_JOURNAL)));
 
         private final String bucket;
 

@@ -22,11 +22,13 @@ enum Layer {
     WAL_LOG,
     WAL_CHRONICLE,
     BACKEND,
+    BACKUP,
     TLS,
     TRANSPORT,
     ETCD,
     INSPECT,
     NODE,
+    RECOVERY,
     SIMULATION,
     FAULTS,
     TESTING;
@@ -39,15 +41,31 @@ enum Layer {
             case WAL_FORMAT -> List.of(RAFT);
             case WAL_LOG -> List.of(RAFT, WAL_FORMAT);
             case BACKEND -> List.of(STORE);
+            case BACKUP -> List.of(STORE, BACKEND);
+            case RECOVERY -> List.of(CLI, STORE, BACKEND, BACKUP, ETCD, INSPECT, NODE);
             case ETCD -> List.of(STORE, TLS);
-            case INSPECT -> List.of(CLI, STORE, BACKEND, TLS, ETCD);
+            case INSPECT -> List.of(CLI, STORE, BACKEND, BACKUP, TLS, ETCD);
             case WAL_CHRONICLE -> List.of(RAFT, WAL_FORMAT, WAL_LOG);
             case TRANSPORT -> List.of(RAFT, TLS);
             case SIMULATION ->
-                List.of(CLI, RAFT, STORE, WAL_FORMAT, WAL_LOG, BACKEND, TRANSPORT, ETCD, NODE, HISTORY, CHECKER, SPEC);
-            case FAULTS -> List.of(CLI, LOCAL, SIMULATION, HISTORY, CHECKER, REPORTS);
-            case TESTING -> List.of(CLI, HISTORY, CHECKER, TLS, TRANSPORT, ETCD, LOCAL, NODE);
-            case NODE -> List.of(CLI, RAFT, STORE, WAL_FORMAT, WAL_LOG, WAL_CHRONICLE, BACKEND, TLS, TRANSPORT, ETCD);
+                List.of(
+                        CLI,
+                        RAFT,
+                        STORE,
+                        WAL_FORMAT,
+                        WAL_LOG,
+                        BACKEND,
+                        BACKUP,
+                        TRANSPORT,
+                        ETCD,
+                        NODE,
+                        HISTORY,
+                        CHECKER,
+                        SPEC);
+            case FAULTS -> List.of(CLI, LOCAL, STORE, BACKUP, SIMULATION, HISTORY, CHECKER, REPORTS);
+            case TESTING -> List.of(CLI, HISTORY, CHECKER, TLS, TRANSPORT, ETCD, LOCAL, NODE, RECOVERY);
+            case NODE ->
+                List.of(CLI, RAFT, STORE, WAL_FORMAT, WAL_LOG, WAL_CHRONICLE, BACKEND, BACKUP, TLS, TRANSPORT, ETCD);
         };
     }
 

@@ -5,7 +5,7 @@ import dev.binnacle.node.config.ConfigLoader;
 import dev.binnacle.node.config.FlagOptions;
 import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.config.StartException;
-import dev.binnacle.node.restore.RestoreCommand;
+import dev.binnacle.recovery.RestoreCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,0 +1,101 @@
+package dev.binnacle.backup.console;
+
+import dev.binnacle.backup.format.BackupKey;
+import dev.binnacle.backup.location.BackupTarget;
+import dev.binnacle.backup.location.BackupUrl;
+import dev.binnacle.backup.read.Catalog;
+import dev.binnacle.backup.read.ReadOptions;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+/** A backup that a command reads, with the threads for that. */
+public final class OpenBackup implements AutoCloseable {
+    /** The description of the option {@code --backup-key-file}. */
+    public static final String KEY_FILE_HELP = "Key of an encrypted backup (default: $ETCD_BACKUP_KEY_FILE).";
+
+    /** The description of the option {@code --timeline}. */
+    public static final String TIMELINE_HELP = "Timeline of the backup, if several have that point.";
+
+    private static final int THREAD_COUNT = 8;
+
+    private final BackupTarget target;
+    private final BackupKey key;
+    private final ExecutorService threads;
+    private final ReadOptions options;
+    private final Instant openedAt = Instant.now();
+
+    /**
+     * @param keyFile empty for that of the variable that members read, too
+     * @param progress gets a line now and then while files are read
+     */
+    public OpenBackup(String url, String keyFile, PrintStream progress) throws IOException {
+        key = keyOf(keyFile);
+        target = urlOf(url).open();
+        threads = Executors.newFixedThreadPool(THREAD_COUNT, task -> {
+            Thread thread = new Thread(task, "backup-reader");
+            thread.setDaemon(true);
+            return thread;
+        });
+        options = new ReadOptions(
+                threads, new ConsoleProgress(progress, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime())));
+    }
+
+    public static BackupKey keyOf(String file) throws IOException {
+        return BackupKey.read(file.isEmpty() ? System.getenv().getOrDefault("ETCD_BACKUP_KEY_FILE", "") : file);
+    }
+
+    /** Whether the argument is the URL of a backup, or the path of a directory with one. */
+    public static boolean isBackup(String argument) {
+        return BackupUrl.isUrl(argument) || new File(argument, "timelines").isDirectory();
+    }
+
+    /** On the command line, a directory may also have a relative path. */
+    public static BackupUrl urlOf(String argument) throws IOException {
+        try {
+            return BackupUrl.parse(argument.contains(":/") ? argument : new File(argument).getAbsolutePath());
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** In the zone of this machine, unless the text has one. */
+    public static Instant timeOf(String option, String text) throws IOException {
+        try {
+            return Times.parse(text, Instant.now(), ZoneId.systemDefault());
+        } catch (IllegalArgumentException e) {
+            throw new IOException(option + ": " + e.getMessage(), e);
+        }
+    }
+
+    public Instant openedAt() {
+        return openedAt;
+    }
+
+    public BackupTarget target() {
+        return target;
+    }
+
+    public BackupKey key() {
+        return key;
+    }
+
+    public ReadOptions options() {
+        return options;
+    }
+
+    public Catalog readCatalog() throws IOException {
+        return Catalog.read(target, key);
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        target.close();
+    }
+}

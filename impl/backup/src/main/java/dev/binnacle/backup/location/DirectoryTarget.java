@@ -1,0 +1,174 @@
+package dev.binnacle.backup.location;
+
+import dev.binnacle.backend.file.DurableFiles;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** A directory whose files only their owner may read. Several machines may share it. */
+final class DirectoryTarget implements BackupTarget {
+    /** More than a member needs on its own disk, which may be this one. */
+    private static final long RESERVE_BYTES_MAX = 2L << 30;
+
+    private static final String UNFINISHED = ".unfinished";
+    private static final Duration UNFINISHED_AGE_MAX = Duration.ofHours(1);
+    private static final FileAttribute<?> PRIVATE =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+
+    private final BackupUrl url;
+    private final Path root;
+    private volatile boolean hasExisted;
+
+    DirectoryTarget(BackupUrl url) {
+        this.url = url;
+        this.root = Path.of(url.path());
+    }
+
+    @Override
+    public String url() {
+        return url.toString();
+    }
+
+    /** A directory that disappears is most likely a disk that is no longer mounted, so it is not created again. */
+    private void requireRoot() throws IOException {
+        if (Files.isDirectory(root)) {
+            hasExisted = true;
+        } else if (Files.exists(root)) {
+            throw new IOException(root + " is not a directory");
+        } else if (hasExisted) {
+            throw new IOException("the directory " + root + " is gone; mount or create it again");
+        }
+    }
+
+    @Override
+    public void put(String name, byte[] bytes) throws IOException {
+        requireRoot();
+        try {
+            DurableFiles.DISK.createDirectories(root.resolve(UNFINISHED), PRIVATE);
+            requireSpace(bytes.length);
+            write(root.resolve(name), bytes);
+        } catch (FileSystemException e) {
+            throw explain("write", e);
+        }
+    }
+
+    private void requireSpace(long sizeBytes) throws IOException {
+        long reserveBytes = Math.min(root.toFile().getTotalSpace() / 4, RESERVE_BYTES_MAX);
+        if (root.toFile().getTotalSpace() > 0 && root.toFile().getUsableSpace() < reserveBytes + sizeBytes) {
+            throw new IOException("the disk of " + root + " is nearly full, and the backup leaves "
+                    + (reserveBytes >> 20) + " MiB free; free space, or shorten the retention");
+        }
+    }
+
+    private void write(Path file, byte[] bytes) throws IOException {
+        Path unfinished = Files.createTempFile(root.resolve(UNFINISHED), null, null); // private from the start
+        try {
+            Files.write(unfinished, bytes);
+            DurableFiles.DISK.force(unfinished);
+            Path folder = Objects.requireNonNull(file.getParent());
+            DurableFiles.DISK.createDirectories(folder, PRIVATE);
+            DurableFiles.DISK.rename(unfinished, file);
+            DurableFiles.DISK.forceDirectory(folder);
+        } finally {
+            Files.deleteIfExists(unfinished);
+        }
+    }
+
+    @Override
+    public byte[] get(String name) throws IOException {
+        requireRoot();
+        try {
+            return Files.readAllBytes(root.resolve(name));
+        } catch (NoSuchFileException e) {
+            throw e;
+        } catch (FileSystemException e) {
+            throw explain("read", e);
+        }
+    }
+
+    @Override
+    public List<String> list(String folder, String startAfter) throws IOException {
+        requireRoot();
+        List<String> names = new ArrayList<>();
+        try {
+            collect(folder, startAfter, names);
+        } catch (FileSystemException e) {
+            throw explain("read", e);
+        }
+        names.sort(null);
+        return names;
+    }
+
+    private void collect(String folder, String startAfter, List<String> names) throws IOException {
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(root.resolve(folder))) {
+            for (Path entry : entries) {
+                String name = folder + entry.getFileName();
+                if (name.compareTo(startAfter) <= 0 && !startAfter.startsWith(name + "/")) {
+                    continue;
+                }
+                if (Files.isDirectory(entry)) {
+                    collect(name + "/", startAfter, names);
+                } else {
+                    names.add(name);
+                }
+            }
+        } catch (NoSuchFileException e) {
+            requireRoot(); // otherwise the folder has no files yet, or no more
+        } catch (DirectoryIteratorException e) {
+            throw e.getCause();
+        }
+    }
+
+    @Override
+    public void delete(List<String> names) throws IOException {
+        requireRoot();
+        try {
+            Set<Path> folders = new TreeSet<>(Comparator.reverseOrder());
+            for (String name : names) {
+                Path file = root.resolve(name);
+                Files.deleteIfExists(file);
+                for (Path folder = file.getParent();
+                        folder != null && !folder.equals(root);
+                        folder = folder.getParent()) {
+                    folders.add(folder);
+                }
+            }
+            // This fails for a folder that is not empty.
+            folders.forEach(folder -> folder.toFile().delete());
+            deleteUnfinished();
+        } catch (FileSystemException e) {
+            throw explain("delete", e);
+        }
+    }
+
+    /** A writer that is killed leaves its file behind. */
+    private void deleteUnfinished() throws IOException {
+        long limitMs = System.currentTimeMillis() - UNFINISHED_AGE_MAX.toMillis();
+        for (String name : list(UNFINISHED + "/", "")) {
+            if (root.resolve(name).toFile().lastModified() < limitMs) {
+                Files.deleteIfExists(root.resolve(name));
+            }
+        }
+    }
+
+    private static IOException explain(String verb, FileSystemException cause) {
+        String reason = cause instanceof AccessDeniedException
+                ? "permission denied; only the user of the members may use the files of a backup"
+                : Objects.requireNonNullElse(cause.getReason(), cause.getClass().getSimpleName());
+        return new IOException("cannot " + verb + " " + cause.getFile() + ": " + reason, cause);
+    }
+}

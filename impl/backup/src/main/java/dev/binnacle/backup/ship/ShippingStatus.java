@@ -1,0 +1,153 @@
+package dev.binnacle.backup.ship;
+
+import dev.binnacle.backend.BackendException;
+import dev.binnacle.backup.format.BackupFile;
+import dev.binnacle.backup.format.Point;
+import dev.binnacle.backup.format.Timeline;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** How the backup is doing, for the log and for metrics. The {@link Shipper} writes it, and any thread reads it. */
+public final class ShippingStatus {
+    private static final Logger LOG = LoggerFactory.getLogger(ShippingStatus.class);
+    /** The name of the metric of {@link #ageSeconds}. */
+    public static final String AGE = "binnacle_backup_age_seconds";
+
+    private static final long LOG_INTERVAL_MS = 60_000;
+
+    private final ShippingContext context;
+    private final AtomicLong failureCount = new AtomicLong();
+    private final AtomicLong gapCount = new AtomicLong();
+    private volatile Point restorable;
+    private volatile boolean isHeadRestorable;
+    private volatile long verifiedMs;
+    private volatile @Nullable IOException refusal;
+    private boolean isFailing;
+    private long nextLogMs;
+
+    ShippingStatus(ShippingContext context) {
+        this.context = context;
+        this.verifiedMs = context.clock().wallTimeMs();
+        this.restorable = new Point(0, 0, verifiedMs);
+        this.nextLogMs = context.nowMs();
+    }
+
+    /** Creates a metric that is read at each scrape. */
+    public interface Metrics {
+        void add(String name, String help, LongSupplier value);
+    }
+
+    public void register(Metrics gauges, Metrics counters) {
+        gauges.add("binnacle_backup_revision", "Newest revision that the backup can restore.", this::revision);
+        gauges.add(
+                AGE,
+                "Age of the oldest change that the backup cannot restore yet; 0 if there is none.",
+                this::ageSeconds);
+        gauges.add(
+                "binnacle_backup_verified_age_seconds",
+                "Age of the newest state that 'backup verify' has restored and compared.",
+                this::verifiedAgeSeconds);
+        counters.add("binnacle_backup_failures_total", "Failed attempts to write the backup.", this::failureCount);
+        counters.add("binnacle_backup_gaps_total", "Gaps that this member has left in the backup.", this::gapCount);
+    }
+
+    /** The newest revision that can be restored, as far as this member knows; 0 for none. */
+    public long revision() {
+        return restorable.revision();
+    }
+
+    /** How long the oldest change has waited that cannot be restored yet; 0 if there is none. */
+    public long ageSeconds() {
+        Optional<Point> oldest = isHeadRestorable ? context.journal().oldest() : Optional.of(restorable);
+        return oldest.map(point -> secondsSince(point.timeMs())).orElse(0L);
+    }
+
+    /** The age of the newest verified point; without one, that of the timeline. */
+    public long verifiedAgeSeconds() {
+        return secondsSince(verifiedMs);
+    }
+
+    private long secondsSince(long timeMs) {
+        return Math.max(0, context.clock().wallTimeMs() - timeMs) / 1000;
+    }
+
+    public long failureCount() {
+        return failureCount.get();
+    }
+
+    public long gapCount() {
+        return gapCount.get();
+    }
+
+    /** Why nothing is written, if the target belongs to another cluster. */
+    public Optional<IOException> refusal() {
+        return Optional.ofNullable(refusal);
+    }
+
+    /** @param head null if it cannot be restored */
+    void setHead(@Nullable Point head) {
+        if (head != null) {
+            restorable = head;
+        } else if (isHeadRestorable) { // the store may have been idle until now
+            restorable = new Point(
+                    restorable.index(),
+                    restorable.revision(),
+                    context.journal()
+                            .oldest()
+                            .map(Point::timeMs)
+                            .orElse(context.clock().wallTimeMs()));
+        }
+        isHeadRestorable = head != null;
+    }
+
+    /** A store that has not changed since a verification was verified as it was at that time. */
+    void setVerifications(Timeline timeline, List<BackupFile.Verification> verifications, Point newest) {
+        verifiedMs = verifications.stream()
+                .mapToLong(each -> each.point().index() >= newest.index()
+                        ? each.verifiedAtMs()
+                        : each.point().timeMs())
+                .max()
+                .orElse(timeline.createdAtMs());
+    }
+
+    void onGap(Point before, Point after) {
+        gapCount.incrementAndGet();
+        LOG.atWarn()
+                .addKeyValue("url", context.target().url())
+                .addKeyValue("after-revision", before.revision())
+                .addKeyValue("before-revision", after.revision())
+                .log("the backup has a gap: no member had these changes any more, so it goes on with a new base");
+    }
+
+    void onSuccess() {
+        refusal = null;
+        if (isFailing && isHeadRestorable) {
+            isFailing = false;
+            LOG.atInfo().addKeyValue("url", context.target().url()).log("the backup works again");
+        }
+    }
+
+    void onFailure(Exception cause) {
+        failureCount.incrementAndGet();
+        boolean wasRefused = refusal != null;
+        refusal = cause instanceof ForeignBackupException foreign ? foreign : null;
+        if (context.nowMs() >= nextLogMs || (refusal != null && !wasRefused)) {
+            isFailing = true;
+            nextLogMs = context.nowMs() + LOG_INTERVAL_MS;
+            boolean isExpected = cause instanceof IOException
+                    || cause instanceof UncheckedIOException
+                    || cause instanceof BackendException;
+            (refusal != null ? LOG.atError() : LOG.atWarn())
+                    .addKeyValue("url", context.target().url())
+                    .setCause(isExpected ? null : cause)
+                    .log("cannot write the backup, and will try again: {}", cause.getMessage());
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package dev.binnacle.node.backup;
+
+import dev.binnacle.backup.format.Point;
+import dev.binnacle.backup.format.StateHash;
+import dev.binnacle.backup.journal.ChangeJournal;
+import dev.binnacle.backup.journal.JournaledBackend;
+import dev.binnacle.backup.ship.BackupSource;
+import dev.binnacle.backup.ship.Shipper;
+import dev.binnacle.backup.ship.ShippingClock;
+import dev.binnacle.backup.ship.ShippingSetup;
+import dev.binnacle.etcd.rpc.MetricFactory;
+import dev.binnacle.node.agent.Clock;
+import dev.binnacle.node.agent.Worker;
+import dev.binnacle.node.consensus.ConsensusClient;
+import dev.binnacle.node.storage.DataDirRecord;
+import dev.binnacle.node.storage.StoreAgent;
+import dev.binnacle.node.storage.StoreObserver;
+import dev.binnacle.store.mvcc.View;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.Snapshot;
+
+/** The continuous backup of one run of a member: it feeds the journal, and runs the {@link Shipper} on two workers. */
+public final class MemberBackup implements BackupSource, StoreObserver {
+    private static final Duration LAST_ROUND_TIMEOUT = Duration.ofSeconds(3);
+
+    private final ChangeJournal journal;
+    private final StoreAgent store;
+    private final ConsensusClient consensus;
+    private final Standing standing;
+    private final Clock clock;
+    private @Nullable Running running;
+    private volatile boolean isStopped;
+
+    /** What the member is in its cluster. Thread-safe. */
+    public record Standing(
+            long clusterId, Supplier<DataDirRecord> dataDir, BooleanSupplier isLeader, BooleanSupplier isHealing) {}
+
+    private record Running(Shipper shipper, Worker worker, Worker slowWorker) {}
+
+    /** @param store has a {@link JournaledBackend} with this journal */
+    public MemberBackup(ChangeJournal journal, StoreAgent store, ConsensusClient consensus, Standing standing) {
+        this.journal = journal;
+        this.store = store;
+        this.consensus = consensus;
+        this.standing = standing;
+        this.clock = store.clock();
+        snapshotInstalled(store.view());
+        published(store.view(), 0);
+        store.addObserver(this);
+    }
+
+    public void start(
+            ShippingSetup setup, Function<String, Worker> workers, RandomGenerator random, MetricFactory metrics) {
+        Worker slowWorker = workers.apply("backup-base");
+        ShippingClock shippingClock =
+                new ShippingClock(() -> TimeUnit.NANOSECONDS.toMillis(clock.nowNs()), clock::wallTimeMs);
+        Running started = new Running(
+                new Shipper(this, setup, shippingClock, slowWorker, random), workers.apply("backup"), slowWorker);
+        started.shipper.status().register(metrics::gauge, metrics::counter);
+        running = started;
+        started.worker.execute(() -> round(started));
+    }
+
+    private void round(Running started) {
+        if (!isStopped) {
+            started.worker.schedule(started.shipper.round(), () -> round(started));
+        }
+    }
+
+    /**
+     * Completes on {@code caller}, also if the target hangs.
+     *
+     * @param isGraceful whether the last changes are shipped first
+     */
+    public CompletableFuture<Boolean> stop(Worker caller, boolean isGraceful) {
+        Running started = running;
+        isStopped = true;
+        if (started == null) {
+            return CompletableFuture.completedFuture(true);
+        }
+        CompletableFuture<Boolean> ended = new CompletableFuture<>();
+        started.worker.execute(() -> {
+            if (isGraceful) {
+                started.shipper.lastRound();
+            }
+            started.shipper.close();
+            started.slowWorker.shutDown();
+            started.worker.shutDown();
+            ended.complete(true);
+        });
+        return caller.await(ended, isGraceful ? LAST_ROUND_TIMEOUT : Duration.ZERO);
+    }
+
+    // ---- the thread of the store
+
+    @Override
+    public void snapshotInstalled(View view) {
+        ((JournaledBackend) store.backend()).setRevision(view.revision());
+    }
+
+    @Override
+    public void published(View view, long appliedTerm) {
+        journal.add(pointOf(view));
+    }
+
+    private Point pointOf(View view) {
+        return new Point(view.appliedIndex(), view.revision(), clock.wallTimeMs());
+    }
+
+    // ---- the workers
+
+    @Override
+    public Identity identity() {
+        DataDirRecord dataDir = standing.dataDir.get();
+        Set<Long> ids = new TreeSet<>(Set.of(dataDir.id()));
+        dataDir.peers().values().stream()
+                .map(DataDirRecord.KnownDataDir::id)
+                .filter(id -> id != 0)
+                .forEach(ids::add);
+        return new Identity(
+                standing.clusterId, false, dataDir.id(), ids, dataDir.origin() == DataDirRecord.Origin.RESTORED);
+    }
+
+    @Override
+    public ChangeJournal journal() {
+        return journal;
+    }
+
+    @Override
+    public boolean isReady() {
+        return !store.view().members().isEmpty() && !standing.isHealing.getAsBoolean();
+    }
+
+    @Override
+    public boolean isLeader() {
+        return standing.isLeader.getAsBoolean();
+    }
+
+    @Override
+    public CompletableFuture<Long> readIndex() {
+        CompletableFuture<Long> index = new CompletableFuture<>();
+        consensus.read((view, failure) -> {
+            if (view != null) {
+                index.complete(view.appliedIndex());
+            } else {
+                index.completeExceptionally(new IOException(String.valueOf(failure)));
+            }
+        });
+        return index;
+    }
+
+    @Override
+    public CompletableFuture<Snapshot> openSnapshot() {
+        CompletableFuture<CompletableFuture<Snapshot>> requested = new CompletableFuture<>();
+        boolean isQueued = store.tryExecute(agent -> {
+            Point point = pointOf(agent.keySpace().view());
+            journal.add(point);
+            requested.complete(agent.backend().openState().thenApply(contents -> new Snapshot(point, contents)));
+        });
+        return isQueued
+                ? requested.thenCompose(Function.identity())
+                : CompletableFuture.failedFuture(new IOException("the member is too busy for a base"));
+    }
+
+    @Override
+    public Optional<StateHash> hash() {
+        return StateHash.of(store.view(), clock.wallTimeMs());
+    }
+
+    @Override
+    public long sizeBytes() {
+        return store.backend().size().usedBytes();
+    }
+}

@@ -1,0 +1,97 @@
+package dev.binnacle.recovery;
+
+import dev.binnacle.backup.console.OpenBackup;
+import dev.binnacle.backup.format.Point;
+import dev.binnacle.backup.read.Catalog;
+import dev.binnacle.backup.read.Moment;
+import dev.binnacle.backup.read.Replay;
+import dev.binnacle.backup.read.ReplayException;
+import dev.binnacle.backup.read.Run;
+import dev.binnacle.backup.read.StateBuilder;
+import dev.binnacle.node.config.StartException;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code restore} that select a state of a backup, and the reading of that state. */
+final class BackupRestore {
+    /** A backup whose last file is this new may still grow. */
+    private static final Duration RECENT = Duration.ofSeconds(5);
+
+    @Option(
+            names = "--time",
+            paramLabel = "<time>",
+            description = "The state at this time: RFC 3339, local time such as '2026-03-04 09:15', or '15m ago'.")
+    private @Nullable String time;
+
+    @Option(names = "--revision", paramLabel = "<n>", description = "The last state with this revision.")
+    private @Nullable Long revision;
+
+    @Option(names = "--timeline", paramLabel = "<n>", description = OpenBackup.TIMELINE_HELP)
+    private String timeline = "";
+
+    boolean selectsPoint() {
+        return time != null || revision != null || !timeline.isEmpty();
+    }
+
+    private Moment moment() throws IOException {
+        if (time != null && revision != null) {
+            throw new IOException("give either --time or --revision");
+        }
+        if (time != null) {
+            return new Moment.AtTime(OpenBackup.timeOf("--time", time));
+        }
+        return revision == null ? new Moment.Newest() : new Moment.AtRevision(revision);
+    }
+
+    SnapshotRestore.Copied restore(
+            String url, RestoreCommand.Output output, String keyFile, PrintStream out, PrintStream err)
+            throws StartException {
+        try (OpenBackup backup = new OpenBackup(url, keyFile, err)) {
+            Moment moment = moment();
+            Catalog catalog = backup.readCatalog();
+            Run run = catalog.find(moment, timeline);
+            catalog.laterThan(run, moment)
+                    .ifPresent(later -> err.println(
+                            "warning: the backup goes on to " + later.describe() + ", but has no base for that yet"));
+            Point[] reached = {run.last()};
+            SnapshotRestore.Copied copied = replay(Replay.to(run, moment, backup.options()), output, reached, err);
+            out.println("timeline " + catalog.labelOf(run.folder()) + " of " + catalog.url() + " at "
+                    + reached[0].describe());
+            if (revision == null
+                    && Instant.ofEpochMilli(reached[0].timeMs()).plus(RECENT).isAfter(backup.openedAt())) {
+                err.println("The backup may still grow. For the other members, use --revision " + reached[0].revision()
+                        + ".");
+            }
+            return copied;
+        } catch (IOException | IllegalArgumentException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** A damaged base is replaced by the one before it, and the changes in between. */
+    private static SnapshotRestore.Copied replay(
+            Replay first, RestoreCommand.Output output, Point[] reached, PrintStream err)
+            throws IOException, StartException {
+        Replay replay = first;
+        while (true) {
+            Replay attempt = replay;
+            try {
+                return output.write(database -> {
+                    StateBuilder builder = new StateBuilder(database);
+                    reached[0] = attempt.passOn(builder);
+                    return new SnapshotRestore.Copied(
+                            builder.recordCount(), reached[0].revision(), reached[0].index(), 1);
+                });
+            } catch (ReplayException e) {
+                replay = attempt.fromEarlierBase()
+                        .filter(earlier -> e.file().equals(attempt.base()))
+                        .orElseThrow(() -> e);
+                err.println("warning: " + e.getMessage() + "; beginning with the base before it");
+            }
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package dev.binnacle.recovery;
+
+import dev.binnacle.backend.BackendException;
+import dev.binnacle.backend.CopyStream;
+import dev.binnacle.cli.ExitCodes;
+import dev.binnacle.cli.Subcommand;
+import dev.binnacle.node.config.ConfigException;
+import dev.binnacle.node.config.ConfigLoader;
+import dev.binnacle.node.config.DataDir;
+import dev.binnacle.node.config.FlagOptions;
+import dev.binnacle.node.config.MemberConfig;
+import dev.binnacle.node.config.StartException;
+import dev.binnacle.node.log.LogSetup;
+import dev.binnacle.node.migration.EtcdReturn;
+import dev.binnacle.node.storage.StoppedMember;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** {@code binnacle export}: writes the data of a stopped member as a snapshot or a data dir for etcd. */
+@Command(
+        name = "export",
+        description = {
+            "Writes the data of a stopped member into a snapshot, as 'etcdctl snapshot save' does with a running one.",
+            "Both 'etcdutl snapshot restore' and 'binnacle restore' read it.",
+            "With --to-etcd, it turns the data dir itself into one of etcd.",
+            ""
+        },
+        footer = {
+            "",
+            "Members can stop at different revisions. If all were stopped, export each and use the newest.",
+            "",
+            "Examples:",
+            "  binnacle export backup.db --data-dir /var/lib/binnacle",
+            "  etcdutl snapshot restore backup.db --data-dir /var/lib/etcd",
+            "  binnacle export --to-etcd --data-dir /var/lib/etcd"
+        })
+public final class ExportCommand extends Subcommand {
+    private static final Set<String> LISTED_FLAGS = Set.of("name", "data-dir", "wal-dir");
+
+    @Parameters(paramLabel = "FILE", arity = "0..1", description = "The snapshot to write; it must not exist.")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--to-etcd",
+            description = "Write no FILE, but let etcd start on the data dir, with the same ids and flags. Stop all"
+                    + " members first, and do this for each.")
+    private boolean returnsToEtcd;
+
+    @Option(
+            names = "--without-later-writes",
+            description = "With --to-etcd: go back to the files that etcd had before the move to Binnacle.")
+    private boolean dropsLaterWrites;
+
+    @Override
+    protected CommandLine createCommandLine() {
+        CommandLine commandLine = super.createCommandLine();
+        FlagOptions.addTo(commandLine.getCommandSpec(), LISTED_FLAGS::contains);
+        return commandLine.setOverwrittenOptionsAllowed(true);
+    }
+
+    @Override
+    protected int reportUsageError(ParameterException exception) {
+        return reportInvalidConfig(FlagOptions.errorOf(exception));
+    }
+
+    private int reportInvalidConfig(ConfigException exception) {
+        err().println("binnacle export: " + exception.getMessage());
+        return exception.exitCode();
+    }
+
+    @Override
+    public Integer call() {
+        Path target = file;
+        if (returnsToEtcd == (target != null) || (dropsLaterWrites && !returnsToEtcd)) {
+            throw new ParameterException(
+                    commandLine(), "give either FILE or --to-etcd; --without-later-writes needs --to-etcd");
+        }
+        LogSetup.applyForTool();
+        try {
+            MemberConfig config = ConfigLoader.load(
+                            FlagOptions.values(commandLine().getParseResult()), System.getenv())
+                    .config();
+            if (target == null) {
+                returnToEtcd(config);
+            } else {
+                out().printf("exported revision %d into %s%n", export(config, target), target);
+            }
+            return ExitCodes.SUCCESS;
+        } catch (ConfigException e) {
+            return reportInvalidConfig(e);
+        } catch (StartException | BackendException | IOException e) {
+            err().println("binnacle export: " + e.getMessage());
+            return ExitCodes.FAILURE;
+        }
+    }
+
+    private void returnToEtcd(MemberConfig config) throws StartException, IOException {
+        DataDir dataDir = DataDir.of(config);
+        EtcdReturn toEtcd = new EtcdReturn(dataDir);
+        String state;
+        if (toEtcd.isUnfinished()) {
+            toEtcd.finish();
+            state = "as the interrupted command had prepared it";
+        } else if (Files.isDirectory(dataDir.etcdSnap()) && !Files.exists(dataDir.database())) {
+            out().printf("%s is already a data dir of etcd%n", dataDir.root());
+            return;
+        } else if (dropsLaterWrites) {
+            toEtcd.withoutLaterWrites();
+            state = "as it was before the move";
+        } else {
+            EtcdReturn.RaftState raftState;
+            try (StoppedMember member = StoppedMember.open(config)) {
+                raftState = member.raftStateForEtcd();
+                state = "at revision " + member.view().revision();
+            }
+            toEtcd.withLaterWrites(raftState);
+        }
+        out().printf(
+                        "%s is a data dir of etcd, %s; Binnacle's files are in %s and %s%n",
+                        dataDir.root(),
+                        state,
+                        DataDir.setAsideByReturn(dataDir.member()),
+                        DataDir.setAsideByReturn(dataDir.wal()));
+    }
+
+    /** Returns the revision of the snapshot. */
+    private static long export(MemberConfig config, Path file) throws StartException, IOException {
+        SnapshotFile.requireAbsent(file);
+        try (StoppedMember member = StoppedMember.open(config);
+                CopyStream database = member.openEtcdDatabase()) {
+            SnapshotFile.write(database, file);
+            return member.view().revision();
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package dev.binnacle.recovery;
+
+import dev.binnacle.backup.console.OpenBackup;
+import dev.binnacle.backup.format.BackupFile;
+import dev.binnacle.backup.format.EffectReader;
+import dev.binnacle.backup.format.FileKind;
+import dev.binnacle.backup.format.Timeline;
+import dev.binnacle.backup.format.TimelineFolder;
+import dev.binnacle.backup.read.Catalog;
+import dev.binnacle.backup.read.Run;
+import dev.binnacle.cli.ExitCodes;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+
+/** {@code binnacle backup list}. */
+@Command(name = "list", description = "Shows what can be restored, and when that was last verified.")
+final class ListCommand extends BackupTask {
+    @Override
+    int run(OpenBackup backup, PrintStream out, PrintStream err) throws IOException {
+        Catalog catalog = backup.readCatalog();
+        for (TimelineFolder folder : catalog.timelines()) {
+            Timeline timeline = folder.timeline();
+            out.println("timeline " + catalog.labelOf(folder) + ": cluster " + Long.toHexString(timeline.clusterId())
+                    + " of " + (timeline.isOfEtcd() ? "etcd" : "Binnacle") + ", begun "
+                    + Instant.ofEpochMilli(timeline.createdAtMs())
+                    + (timeline.keyId() == 0 ? ", not encrypted" : ", encrypted"));
+            List<Run> runs = catalog.runsOf(folder);
+            for (int i = 0; i < runs.size(); i++) {
+                if (i > 0) {
+                    out.println("  "
+                            + runs.get(i)
+                                    .missingFiles()
+                                    .map(missing -> "DAMAGED: " + missing)
+                                    .orElse("gap: the changes in between were not backed up"));
+                }
+                out.println("  " + describe(runs.get(i)));
+            }
+            out.println("  "
+                    + folder.list(FileKind.VERIFICATIONS).stream()
+                            .max(Comparator.comparingLong(BackupFile.Verification::verifiedAtMs))
+                            .map(last -> "last verified " + Instant.ofEpochMilli(last.verifiedAtMs()) + ", through "
+                                    + last.point().describe())
+                            .orElse("never verified"));
+        }
+        return ExitCodes.SUCCESS;
+    }
+
+    private static String describe(Run run) {
+        String range = run.first().describe() + " to " + run.last().describe();
+        if (!run.isRestorable()) {
+            return "without a base, so not restorable: " + range;
+        }
+        long sizeBytes = Stream.concat(run.bases().stream(), run.changes().stream())
+                .mapToLong(EffectReader::sizeOf)
+                .sum();
+        return String.format(
+                Locale.ROOT,
+                "restorable: %s; bases: %d, files of changes: %d, %,.1f MB before compression",
+                range,
+                run.bases().size(),
+                run.changes().size(),
+                sizeBytes / 1e6);
+    }
+}

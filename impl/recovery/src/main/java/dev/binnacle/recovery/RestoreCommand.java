@@ -1,0 +1,221 @@
+package dev.binnacle.recovery;
+
+import dev.binnacle.backend.BackendException;
+import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.backup.console.OpenBackup;
+import dev.binnacle.cli.ExitCodes;
+import dev.binnacle.cli.Subcommand;
+import dev.binnacle.node.config.ConfigException;
+import dev.binnacle.node.config.ConfigLoader;
+import dev.binnacle.node.config.DataDir;
+import dev.binnacle.node.config.FlagOptions;
+import dev.binnacle.node.config.MemberConfig;
+import dev.binnacle.node.config.StartException;
+import dev.binnacle.node.log.LogSetup;
+import dev.binnacle.node.membership.Bootstrap;
+import dev.binnacle.node.membership.Bootstrap.InitialState;
+import dev.binnacle.node.migration.DirectoryTree;
+import dev.binnacle.node.migration.EtcdGuard;
+import dev.binnacle.node.storage.DiskFiles;
+import dev.binnacle.recovery.SnapshotRestore.Copied;
+import dev.binnacle.recovery.SnapshotRestore.RevisionBump;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** {@code binnacle restore}: creates the data dir of a member of a new cluster from a backup or a snapshot. */
+@Command(
+        name = "restore",
+        description = {
+            "Creates the data dir of a member of a new cluster from a backup or a snapshot, of Binnacle or of etcd.",
+            "It reads a continuous backup, a file of 'etcdctl snapshot save', or the database of a stopped member"
+                    + " (DATA_DIR/member/kv).",
+            "Restore the same file or revision for each member, then start the members with the same flags.",
+            ""
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  binnacle restore s3://bucket/cluster-a --time '15m ago' --data-dir restored",
+            "  binnacle restore file:///mnt/backup --revision 4711 --snapshot-file for-etcd.db",
+            "  binnacle restore backup.db --data-dir restored",
+            "  binnacle server --data-dir restored",
+            "  binnacle restore backup.db --name n1 --data-dir n1 --initial-advertise-peer-urls http://10.0.0.1:2380 \\",
+            "      --initial-cluster n1=http://10.0.0.1:2380,n2=http://10.0.0.2:2380,n3=http://10.0.0.3:2380"
+        })
+public final class RestoreCommand extends Subcommand {
+    private static final Set<String> LISTED_FLAGS = Set.of(
+            "name",
+            "data-dir",
+            "initial-cluster",
+            "initial-advertise-peer-urls",
+            "initial-cluster-token",
+            "backup-key-file");
+
+    @Parameters(paramLabel = "SOURCE", description = "The URL of a backup, or the snapshot or database file.")
+    private String source = "";
+
+    @ArgGroup(exclusive = false, heading = "%nFrom a backup; by default its newest state:%n")
+    private BackupRestore fromBackup = new BackupRestore();
+
+    @Option(
+            names = "--snapshot-file",
+            paramLabel = "<file>",
+            description = "Write a snapshot for 'etcdutl snapshot restore' in place of a data dir.")
+    private @Nullable Path snapshotFile;
+
+    @Option(
+            names = "--skip-hash-check",
+            description = "Accept a file without a hash at its end, such as the database of a member of etcd.")
+    private boolean skipsHashCheck;
+
+    @Option(
+            names = "--bump-revision",
+            paramLabel = "<n>",
+            description = "Raise the revision by this number, above all revisions that clients have seen.")
+    private String revisionBump = "0";
+
+    @Option(
+            names = "--mark-compacted",
+            description =
+                    "Mark all revisions of the snapshot as compacted, so that watches that start there are cancelled.")
+    private boolean marksCompacted;
+
+    @Override
+    protected CommandLine createCommandLine() {
+        CommandLine commandLine = super.createCommandLine();
+        FlagOptions.addTo(commandLine.getCommandSpec(), LISTED_FLAGS::contains);
+        return commandLine.setOverwrittenOptionsAllowed(true);
+    }
+
+    @Override
+    protected int reportUsageError(ParameterException exception) {
+        return reportInvalidConfig(FlagOptions.errorOf(exception));
+    }
+
+    private int reportInvalidConfig(ConfigException exception) {
+        err().println("binnacle restore: " + exception.getMessage());
+        return exception.exitCode();
+    }
+
+    @Override
+    public Integer call() {
+        LogSetup.applyForTool();
+        try {
+            RevisionBump bump = new RevisionBump(revisionCount(), marksCompacted);
+            Map<String, String> flags = FlagOptions.values(commandLine().getParseResult());
+            MemberConfig config = ConfigLoader.load(flags, System.getenv()).config();
+            Path file = snapshotFile;
+            if (file != null && flags.containsKey("data-dir")) {
+                throw usageError("give either --snapshot-file or --data-dir");
+            }
+            Output output =
+                    contents -> file == null ? toDataDir(contents, config, bump) : toSnapshot(contents, file, bump);
+            Copied restored = restore(output, flags);
+            out().printf(
+                            "restored %,d records up to revision %d into %s%n",
+                            restored.recordCount(),
+                            restored.revision(),
+                            file == null ? config.directories().dataDir() : file);
+            return ExitCodes.SUCCESS;
+        } catch (ConfigException e) {
+            return reportInvalidConfig(e);
+        } catch (StartException | BackendException e) {
+            err().println("binnacle restore: " + e.getMessage());
+            return ExitCodes.FAILURE;
+        }
+    }
+
+    /** Where the contents go. After a failure, nothing of them is left there. */
+    interface Output {
+        Copied write(SnapshotRestore.Contents contents) throws IOException, StartException;
+    }
+
+    private Copied restore(Output output, Map<String, String> flags) throws StartException {
+        if (OpenBackup.isBackup(source) || source.contains("://")) {
+            return fromBackup.restore(source, output, flags.getOrDefault("backup-key-file", ""), out(), err());
+        }
+        if (fromBackup.selectsPoint()) {
+            throw usageError(
+                    "--time, --revision and --timeline need the URL of a backup; a snapshot has only one state");
+        }
+        return restoreFile(Path.of(source), skipsHashCheck, output);
+    }
+
+    private long revisionCount() throws StartException {
+        if (!revisionBump.matches("[0-9]{1,18}")) {
+            throw new StartException("--bump-revision takes a number of revisions, not '" + revisionBump + "'");
+        }
+        long revisionCount = Long.parseLong(revisionBump);
+        if (marksCompacted && revisionCount == 0) {
+            throw new StartException("--mark-compacted needs --bump-revision: the newest revision cannot be compacted");
+        }
+        return revisionCount;
+    }
+
+    /** Restores as the command does without options, but leaves the log and the output of this process alone. */
+    public static void restoreFile(Path file, MemberConfig config) throws StartException {
+        restoreFile(file, false, contents -> toDataDir(contents, config, RevisionBump.NONE));
+    }
+
+    private static Copied restoreFile(Path file, boolean skipsHashCheck, Output output) throws StartException {
+        try {
+            return output.write(new SnapshotFile(file, skipsHashCheck));
+        } catch (NoSuchFileException e) {
+            throw new StartException("there is no file " + e.getFile());
+        } catch (IOException | IllegalArgumentException e) {
+            throw StartException.of("cannot restore " + file + ": ", e);
+        }
+    }
+
+    private static Copied toSnapshot(SnapshotRestore.Contents contents, Path file, RevisionBump bump)
+            throws IOException, StartException {
+        SnapshotFile.requireAbsent(file);
+        return SnapshotRestore.toSnapshot(contents, file, bump);
+    }
+
+    private static Copied toDataDir(SnapshotRestore.Contents contents, MemberConfig config, RevisionBump bump)
+            throws IOException, StartException {
+        InitialState initialState = Bootstrap.stateOfNewCluster(config);
+        DataDir dataDir = DataDir.of(config);
+        DataDir unfinished = dataDir.whileRestoring();
+        DirectoryTree.delete(unfinished.root()); // of a restore that was killed
+        requireEmpty(dataDir.root());
+        requireEmpty(dataDir.wal());
+        DiskFiles.createPrivateDirectory(dataDir.root());
+        DiskFiles.createPrivateDirectory(unfinished.member());
+        try {
+            Copied restored = SnapshotRestore.toDatabase(
+                    contents, unfinished.database(), DiskFiles.backendConfig(config), initialState.members(), bump);
+            EtcdGuard.install(unfinished);
+            Files.move(unfinished.member(), dataDir.member(), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.DISK.forceDirectory(dataDir.root());
+            return restored;
+        } finally {
+            DirectoryTree.delete(unfinished.root());
+        }
+    }
+
+    private static void requireEmpty(Path directory) throws IOException, StartException {
+        if (Files.exists(directory)) {
+            try (Stream<Path> entries = Files.list(directory)) {
+                if (entries.findAny().isPresent()) {
+                    throw new StartException("data dir " + directory
+                            + " is not empty: choose another with --data-dir, or move its files away");
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package dev.binnacle.recovery;
+
+import dev.binnacle.backup.console.OpenBackup;
+import dev.binnacle.backup.console.Times;
+import dev.binnacle.backup.journal.ChangeJournal;
+import dev.binnacle.backup.ship.Shipper;
+import dev.binnacle.backup.ship.ShippingClock;
+import dev.binnacle.backup.ship.ShippingPolicy;
+import dev.binnacle.backup.ship.ShippingSetup;
+import dev.binnacle.cli.ExitCodes;
+import dev.binnacle.inspect.ConnectionOptions;
+import dev.binnacle.node.config.MemberConfig;
+import dev.binnacle.node.log.LogSetup;
+import dev.binnacle.recovery.etcd.EtcdSource;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code binnacle backup run}. */
+@Command(
+        name = "run",
+        sortOptions = false,
+        description = "Writes a continuous backup of a cluster of etcd 3.4 to 3.7, until it is stopped.")
+final class RunCommand extends BackupTask {
+    private static final long LAST_ROUND_TIMEOUT_MS = 5_000;
+
+    /** The last file of a cluster that was just stopped makes its timeline look busy for some seconds. */
+    private static final int REFUSALS_MAX = 8;
+
+    @Option(
+            names = "--backup-retention",
+            paramLabel = "<duration>",
+            description = "How far back every moment stays restorable (default: 14d).")
+    private @Nullable String retention;
+
+    @Option(
+            names = "--backup-base-interval",
+            paramLabel = "<duration>",
+            description = "Time between two snapshots (default: 6h).")
+    private @Nullable String baseInterval;
+
+    @Option(
+            names = "--new-timeline",
+            description = "The cluster was restored, and may go on at the URL of the former one.")
+    private boolean isRestored;
+
+    @Option(names = "--listen-metrics", paramLabel = "<host:port>", description = "Serve /metrics at this address.")
+    private @Nullable String metricsAddress;
+
+    @ArgGroup(exclusive = false, heading = "%nConnection, also from the variables ETCDCTL_...:%n")
+    private ConnectionOptions connection = new ConnectionOptions();
+
+    @Override
+    int run(OpenBackup backup, PrintStream out, PrintStream err) throws IOException, InterruptedException {
+        ShippingPolicy policy = ShippingPolicy.of(
+                durationOf("--backup-retention", retention, ShippingPolicy.RETENTION),
+                durationOf("--backup-base-interval", baseInterval, ShippingPolicy.BASE_INTERVAL),
+                Runtime.getRuntime().maxMemory());
+        LogSetup.apply(new MemberConfig.LogSettings("info", false, List.of("stderr"), Optional.empty()));
+        ExecutorService slowThread = Executors.newSingleThreadExecutor();
+        try (EtcdSource source = EtcdSource.connect(
+                connection.client(System.getenv(), null),
+                new ChangeJournal(policy.journalBytesMax()),
+                isRestored,
+                slowThread)) {
+            ShippingClock clock = new ShippingClock(
+                    () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), System::currentTimeMillis);
+            Shipper shipper = new Shipper(
+                    source,
+                    new ShippingSetup(backup.target(), backup.key(), policy),
+                    clock,
+                    slowThread,
+                    new SecureRandom());
+            if (metricsAddress != null) {
+                MetricsPort.open(metricsAddress, shipper.status(), source::silentSeconds);
+            }
+            ship(shipper);
+            return ExitCodes.SUCCESS;
+        } finally {
+            slowThread.shutdownNow();
+        }
+    }
+
+    private static void ship(Shipper shipper) throws IOException, InterruptedException {
+        CountDownLatch stop = new CountDownLatch(1);
+        CompletableFuture<Boolean> stopped = new CompletableFuture<>();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            stop.countDown();
+            stopped.completeOnTimeout(false, LAST_ROUND_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                    .join();
+        }));
+        try {
+            int refusalCount = 0;
+            while (!stop.await(shipper.round().toMillis(), TimeUnit.MILLISECONDS)) {
+                Optional<IOException> refusal = shipper.status().refusal();
+                refusalCount = refusal.isPresent() ? refusalCount + 1 : 0;
+                if (refusal.isPresent() && refusalCount == REFUSALS_MAX) {
+                    throw refusal.get();
+                }
+            }
+            shipper.lastRound();
+        } finally {
+            shipper.close();
+            stopped.complete(true);
+        }
+    }
+
+    private static Duration durationOf(String option, @Nullable String text, Duration fallback) throws IOException {
+        return text == null
+                ? fallback
+                : Times.parseDuration(text)
+                        .filter(duration -> duration.toSeconds() > 0)
+                        .orElseThrow(() ->
+                                new IOException(option + " takes a duration such as 12h or 30d, not '" + text + "'"));
+    }
+}

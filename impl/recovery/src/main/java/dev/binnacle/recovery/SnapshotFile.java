@@ -1,0 +1,103 @@
+package dev.binnacle.recovery;
+
+import dev.binnacle.backend.CopyStream;
+import dev.binnacle.backend.DataFileReader;
+import dev.binnacle.backend.bolt.BoltReader;
+import dev.binnacle.backend.bolt.BucketSource;
+import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.backend.file.TableEntry;
+import dev.binnacle.node.config.StartException;
+import dev.binnacle.node.migration.EtcdDatabase;
+import dev.binnacle.store.storage.StorageBackend;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.util.Arrays;
+
+/** A file of {@code etcdctl snapshot save}: a database of etcd and its SHA-256 hash. Or the database of a member. */
+record SnapshotFile(Path file, boolean skipsHashCheck) implements SnapshotRestore.Contents {
+    private static final int HASH_BYTES = 32;
+
+    /** A database has whole pages; with a hash at its end, the size is not a multiple of this. */
+    private static final int PAGE_BYTES_MIN = 512;
+
+    /** The file appears whole or not at all, and only its owner may read it. */
+    static void write(CopyStream database, Path file) throws IOException {
+        Path unfinished = Path.of(file + ".part");
+        try {
+            Files.deleteIfExists(unfinished);
+            Files.createFile(
+                    unfinished, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            try (OutputStream out = Files.newOutputStream(unfinished)) {
+                DigestOutputStream hashed = new DigestOutputStream(out, TableEntry.sha256());
+                database.transferTo(hashed);
+                out.write(hashed.getMessageDigest().digest());
+            }
+            DurableFiles.DISK.force(unfinished);
+            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(unfinished);
+        }
+    }
+
+    static void requireAbsent(Path file) throws StartException {
+        if (Files.exists(file)) {
+            throw new StartException(file + " exists; choose another file, or delete it");
+        }
+    }
+
+    @Override
+    public SnapshotRestore.Copied copyTo(StorageBackend database) throws IOException {
+        try (EtcdDatabase snapshot = new EtcdDatabase(open())) {
+            EtcdDatabase.CopiedRecords copied = snapshot.copyTo(database);
+            return new SnapshotRestore.Copied(
+                    copied.count(), copied.lastRevision(), snapshot.appliedIndex(), snapshot.appliedTerm());
+        }
+    }
+
+    private BucketSource open() throws IOException {
+        if (Files.isDirectory(file) && !DataFileReader.accepts(file)) {
+            throw new IOException("it is a directory, but not the database of a member, which is DATA_DIR/member/kv");
+        }
+        return DataFileReader.accepts(file) ? DataFileReader.open(file) : new BoltReader(file, databaseSizeBytes());
+    }
+
+    /** The size of the file without the hash at its end. Checks the hash. */
+    private long databaseSizeBytes() throws IOException {
+        long sizeBytes = Files.size(file);
+        if (sizeBytes % PAGE_BYTES_MIN != HASH_BYTES) {
+            if (!skipsHashCheck) {
+                throw new IOException(
+                        "it has no hash at its end: either it is incomplete, or it was copied from a data dir"
+                                + " and needs --skip-hash-check");
+            }
+            return sizeBytes;
+        }
+        if (!skipsHashCheck) {
+            checkHash(sizeBytes - HASH_BYTES);
+        }
+        return sizeBytes - HASH_BYTES;
+    }
+
+    private void checkHash(long databaseSizeBytes) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            MessageDigest hash = TableEntry.sha256();
+            byte[] buffer = new byte[1 << 16];
+            long remaining = databaseSizeBytes;
+            while (remaining > 0) {
+                int count = in.readNBytes(buffer, 0, (int) Math.min(buffer.length, remaining));
+                hash.update(buffer, 0, count);
+                remaining -= count;
+            }
+            if (!Arrays.equals(hash.digest(), in.readNBytes(HASH_BYTES))) {
+                throw new IOException("it is damaged: its hash is wrong; use another copy");
+            }
+        }
+    }
+}

@@ -1,0 +1,289 @@
+package dev.binnacle.simulation.machine;
+
+import dev.binnacle.backup.format.BackupFile;
+import dev.binnacle.backup.format.BackupKey;
+import dev.binnacle.backup.format.FileKind;
+import dev.binnacle.backup.format.Point;
+import dev.binnacle.backup.format.StateHash;
+import dev.binnacle.backup.format.TableChange;
+import dev.binnacle.backup.format.TimelineFolder;
+import dev.binnacle.backup.location.BackupTarget;
+import dev.binnacle.backup.location.MemoryTarget;
+import dev.binnacle.backup.read.Catalog;
+import dev.binnacle.backup.read.Moment;
+import dev.binnacle.backup.read.ReadOptions;
+import dev.binnacle.backup.read.Replay;
+import dev.binnacle.backup.read.Run;
+import dev.binnacle.backup.read.StateBuilder;
+import dev.binnacle.backup.read.Verifier;
+import dev.binnacle.backup.ship.ShippingPolicy;
+import dev.binnacle.backup.ship.ShippingSetup;
+import dev.binnacle.simulation.invariant.InvariantViolation;
+import dev.binnacle.simulation.scenario.ActionType;
+import dev.binnacle.simulation.scenario.SimulationRandom;
+import dev.binnacle.simulation.scenario.SimulationScenario;
+import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.mvcc.KeySpace;
+import dev.binnacle.store.mvcc.StoreConfig;
+import dev.binnacle.store.storage.MemoryBackend;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** The target of the continuous backup of a run, its faults, and the checks of what it can restore. */
+public final class SimulatedBackup {
+    private static final int SHORT_RETENTION = 1;
+    private static final int TINY_JOURNAL = 2;
+    private static final int RESTORE_COUNT = 5;
+    private static final int PART_BYTES = 1_500;
+
+    private final MemoryTarget files = new MemoryTarget();
+    private final EventQueue events;
+    private final ReplicatedState state;
+    private final SimulationRandom random;
+    private final Optional<Long> limits;
+    private final Map<Integer, Long> failingUntilMs = new HashMap<>();
+
+    /** By machine: the journal may lack the changes through this index, or this revision. */
+    private final Map<Integer, Long> forgottenIndexes = new HashMap<>();
+
+    private final Map<Integer, Long> forgottenRevisions = new HashMap<>();
+    private final Set<String> deletedFrom = new HashSet<>(); // timelines that have lost a base
+    private long wallTimeMsMax;
+
+    public SimulatedBackup(SimulationScenario scenario, EventQueue events, ReplicatedState state) {
+        this.events = events;
+        this.state = state;
+        this.random = new SimulationRandom(31 * scenario.seed()).split();
+        this.limits = scenario.actions().stream()
+                .filter(action -> action.type() == ActionType.BACK_UP)
+                .map(action -> action.argument(0))
+                .findFirst();
+    }
+
+    public boolean isUsed() {
+        return limits.isPresent();
+    }
+
+    private ShippingPolicy policy() {
+        long kind = limits.orElse(0L);
+        return new ShippingPolicy(
+                kind == SHORT_RETENTION ? Duration.ofSeconds(4) : ShippingPolicy.RETENTION,
+                Duration.ofSeconds(2),
+                PART_BYTES,
+                kind == TINY_JOURNAL ? 1_000 : 1 << 24);
+    }
+
+    /** A member that starts has lost the records that a compaction has removed. */
+    Optional<ShippingSetup> setupOf(SimulatedProcess process) {
+        forgottenRevisions.put(
+                process.machine().number(),
+                state.compactions().isEmpty() ? 0 : state.compactions().last());
+        return limits.map(kind -> new ShippingSetup(new Connection(process), BackupKey.NONE, policy()));
+    }
+
+    void onSnapshot(int machine, long index) {
+        forgottenIndexes.put(machine, index);
+        forgottenRevisions.put(machine, state.revision());
+    }
+
+    public void failFor(int machine, long durationMs) {
+        failingUntilMs.put(machine, events.nowMs() + durationMs);
+    }
+
+    public void heal() {
+        failingUntilMs.clear();
+    }
+
+    /** The target as one process sees it. */
+    private final class Connection implements BackupTarget {
+        private final SimulatedProcess process;
+
+        Connection(SimulatedProcess process) {
+            this.process = process;
+        }
+
+        private boolean isFailing() {
+            return events.nowMs()
+                    < failingUntilMs.getOrDefault(process.machine().number(), 0L);
+        }
+
+        private void failIfDue() throws IOException {
+            wallTimeMsMax = Math.max(wallTimeMsMax, process.wallTimeMs());
+            if (isFailing()) {
+                throw new IOException("the target does not answer");
+            }
+        }
+
+        @Override
+        public String url() {
+            return files.url();
+        }
+
+        @Override
+        public void put(String name, byte[] bytes) throws IOException {
+            if (!isFailing() || random.nextBoolean(0.3)) {
+                String[] words = name.split("/", 2);
+                FileKind.CHANGES
+                        .parse(words[1])
+                        .ifPresent(file ->
+                                checkNew(words[0], file, process.machine().number()));
+                files.put(name, bytes);
+            }
+            failIfDue();
+        }
+
+        @Override
+        public byte[] get(String name) throws IOException {
+            failIfDue();
+            return files.get(name);
+        }
+
+        @Override
+        public List<String> list(String folder, String startAfter) throws IOException {
+            failIfDue();
+            return files.list(folder, startAfter);
+        }
+
+        @Override
+        public void delete(List<String> names) throws IOException {
+            List<String> deleted = isFailing() ? names.subList(0, random.between(0, names.size())) : names;
+            deleted.stream()
+                    .filter(name -> name.contains(FileKind.BASES.folder()))
+                    .forEach(name -> deletedFrom.add(name.split("/", 2)[0]));
+            files.delete(deleted);
+            failIfDue();
+        }
+    }
+
+    // ---- checks
+
+    private void checkNew(String timeline, BackupFile.Changes file, int machine) {
+        if (file.point().index() > state.appliedIndex() || file.point().revision() > state.revision()) {
+            events.fail(new InvariantViolation(
+                    "BackupIsCommitted",
+                    "m" + machine + " ships entry " + file.point().index()));
+        }
+        List<String> names = files.list(timeline + "/" + FileKind.CHANGES.folder(), "");
+        Optional<Point> head = names.isEmpty()
+                ? Optional.empty()
+                : FileKind.CHANGES
+                        .parse(names.get(names.size() - 1).split("/", 2)[1])
+                        .map(BackupFile::point);
+        if (head.isPresent() && file.fromIndex() > head.get().index()) {
+            boolean hasForgotten = limits.orElse(0L) == TINY_JOURNAL
+                    || forgottenIndexes.getOrDefault(machine, 0L) > head.get().index()
+                    || forgottenRevisions.getOrDefault(machine, 0L) > head.get().revision();
+            if (!file.isStart() || !hasForgotten) {
+                events.fail(new InvariantViolation(
+                        "BackupHasNoGap",
+                        "m" + machine + " leaves out the entries after "
+                                + head.get().index() + " through " + file.fromIndex()));
+            }
+        }
+    }
+
+    public boolean canRestore(long index) {
+        try {
+            return Catalog.read(files, BackupKey.NONE)
+                            .find(new Moment.Newest(), "")
+                            .last()
+                            .index()
+                    >= index;
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+
+    /** Every timeline passes its verification, and random revisions are restored as the cluster had them. */
+    public void check() {
+        try {
+            Catalog catalog = Catalog.read(files, BackupKey.NONE);
+            for (TimelineFolder folder : catalog.timelines()) {
+                Verifier.Result result = Verifier.verify(
+                        catalog,
+                        folder,
+                        Long.MIN_VALUE,
+                        new Verifier.Scratch() {
+                            @Override
+                            public <T> T withDatabase(Verifier.Use<T> use) throws IOException {
+                                return use.apply(new MemoryBackend());
+                            }
+                        },
+                        ReadOptions.ON_THIS_THREAD);
+                require(
+                        result.problems().isEmpty(),
+                        "BackupIsExact",
+                        result.problems().toString());
+                for (Run run : catalog.runsOf(folder)) {
+                    for (int i = 0; i < RESTORE_COUNT && run.isRestorable(); i++) {
+                        checkRevision(run, random.between((int) run.first().revision(), (int)
+                                run.last().revision()));
+                    }
+                }
+                checkRetention(catalog, folder);
+            }
+        } catch (IOException e) {
+            throw new InvariantViolation("BackupIsExact", String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** If the first base of a timeline is gone, the one that is now the first is older than the retention. */
+    private void checkRetention(Catalog catalog, TimelineFolder folder) {
+        OptionalLong firstMs = catalog.runsOf(folder).stream()
+                .flatMap(run -> run.bases().stream())
+                .mapToLong(base -> base.point().timeMs())
+                .findFirst();
+        require(
+                !deletedFrom.contains(folder.timeline().name())
+                        || firstMs.orElse(0)
+                                <= wallTimeMsMax - policy().retention().toMillis(),
+                "BackupIsKept",
+                "a base is deleted that a point within the retention needs");
+    }
+
+    private void checkRevision(Run run, long revision) throws IOException {
+        MemoryBackend restored = new MemoryBackend();
+        Replay replay = Replay.to(run, new Moment.AtRevision(revision), ReadOptions.ON_THIS_THREAD);
+        replay.passOn(new StateBuilder(restored));
+        MemoryBackend expected = new MemoryBackend();
+        StateBuilder builder = new StateBuilder(expected);
+        int sub = 0;
+        long previous = 0;
+        for (MvccKeyValue record : state.records()) {
+            sub = record.modRevision() == previous ? sub + 1 : 0;
+            previous = record.modRevision();
+            if (previous <= revision) {
+                builder.onRecord(sub, record);
+            }
+        }
+        state.tableChanges().stream()
+                .filter(change -> change.revision() <= revision
+                        && change.index() <= run.last().index()
+                        && TableChange.isInChanges(change.table(), change.key()))
+                .forEach(builder::onTableChange);
+        require(
+                hashOf(restored).equals(hashOf(expected)),
+                "BackupIsExact",
+                "revision " + revision + " is restored as " + hashOf(restored) + ", not as " + hashOf(expected));
+    }
+
+    /** After the compaction, because HashKV of a store without keys depends on how far that has come. */
+    private static Optional<StateHash> hashOf(MemoryBackend database) {
+        KeySpace keySpace = KeySpace.open(database, StoreConfig.DEFAULT);
+        keySpace.compactStep(Integer.MAX_VALUE - 1);
+        return StateHash.of(keySpace.view(), 0);
+    }
+
+    private static void require(boolean holds, String property, String detail) {
+        if (!holds) {
+            throw new InvariantViolation(property, detail);
+        }
+    }
+}
