@@ -5,9 +5,11 @@ import dev.binnacle.faults.cluster.ContainerBackend;
 import dev.binnacle.faults.cluster.SystemUnderTest;
 import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.host.ClusterReservation;
+import dev.binnacle.faults.injection.BackupTargetFault;
 import dev.binnacle.faults.nemesis.CampaignScenario;
 import dev.binnacle.faults.nemesis.FaultRecord;
 import dev.binnacle.faults.nemesis.ScenarioParser;
+import dev.binnacle.faults.nemesis.ScheduledFault;
 import dev.binnacle.faults.nemesis.SwarmScenarioGenerator;
 import dev.binnacle.faults.workload.Workloads;
 import dev.binnacle.reports.run.RunVerdict;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 
 /** Runs a list of scenarios one after the other and prints one verdict for all of them. */
 final class Campaign {
@@ -75,7 +78,9 @@ final class Campaign {
             return new SimulatedCampaign(out).run(options.seedOrElse(1), options.runs());
         }
         TestEnvironment environment = new TestEnvironment(system(), backend, checkout);
-        List<PlannedRun> plan = plan(environment.missingCapabilities());
+        List<PlannedRun> plan = plan(environment.missingCapabilities()).stream()
+                .map(run -> options.hasBackup() ? withFailingBackup(run) : run)
+                .toList();
         print(environment, plan.size());
         List<RunVerdict> verdicts = new ArrayList<>();
         for (int i = 0; i < plan.size(); i++) {
@@ -177,6 +182,19 @@ final class Campaign {
                             : new PlannedRun("scenario " + file.getFileName(), read(file, defaults)));
         }
         return plan;
+    }
+
+    /** The target fails for a quarter of the run, at a time that the seed decides. */
+    private static PlannedRun withFailingBackup(PlannedRun run) {
+        CampaignScenario scenario = run.scenario();
+        long quarterMs = TimeUnit.NANOSECONDS.toMillis(scenario.durationNs()) / 4;
+        long atMs = quarterMs / 2 + Math.floorMod(7_919 * scenario.seed(), 2 * quarterMs + 1);
+        List<ScheduledFault> faults = new ArrayList<>(scenario.faults());
+        faults.add(new ScheduledFault(
+                TimeUnit.MILLISECONDS.toNanos(atMs),
+                List.of(BackupTargetFault.NAME),
+                TimeUnit.MILLISECONDS.toNanos(quarterMs)));
+        return new PlannedRun(run.title(), scenario.withFaults(faults));
     }
 
     private static CampaignScenario read(Path file, CampaignScenario defaults) throws IOException {

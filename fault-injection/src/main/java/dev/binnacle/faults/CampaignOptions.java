@@ -84,6 +84,9 @@ final class CampaignOptions {
     @Option(names = "--out", paramLabel = "DIR", description = "directory for the runs (default: target/campaigns)")
     private @Nullable Path out;
 
+    @Option(names = "--backup", description = "write a continuous backup whose target fails once, and check it")
+    private boolean hasBackup;
+
     @Option(names = "--no-report", description = "write no report pages")
     private boolean isWithoutReport;
 
@@ -168,6 +171,10 @@ final class CampaignOptions {
     @Nullable
     Path out() {
         return out;
+    }
+
+    boolean hasBackup() {
+        return hasBackup;
     }
 
     boolean wantsReport() {

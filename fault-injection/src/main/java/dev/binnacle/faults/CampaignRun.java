@@ -1,5 +1,6 @@
 package dev.binnacle.faults;
 
+import dev.binnacle.faults.checks.BackupCheck;
 import dev.binnacle.faults.checks.HistoryCheck;
 import dev.binnacle.faults.checks.LeaseCheck;
 import dev.binnacle.faults.checks.MemberFailureChecks;
@@ -8,9 +9,11 @@ import dev.binnacle.faults.checks.RunChecks;
 import dev.binnacle.faults.cluster.CampaignCluster;
 import dev.binnacle.faults.cluster.CampaignClusterConfig;
 import dev.binnacle.faults.cluster.ClusterBackend;
+import dev.binnacle.faults.cluster.SystemUnderTest;
 import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.host.ClusterReservation;
 import dev.binnacle.faults.host.HostCapabilities;
+import dev.binnacle.faults.injection.BackupTargetFault;
 import dev.binnacle.faults.injection.FaultContext;
 import dev.binnacle.faults.injection.FaultKinds;
 import dev.binnacle.faults.injection.FaultParser;
@@ -40,6 +43,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -156,8 +160,13 @@ final class CampaignRun {
                 needs(Capability.DISKS) && !missing.containsKey(Capability.DISKS),
                 needs(Capability.CLOCKS) && !missing.containsKey(Capability.CLOCKS),
                 directory.resolve("logs"));
-        try (CampaignCluster cluster =
-                new CampaignCluster(environment.system(), backend, config, reservation.directory())) {
+        Optional<String> backupUrl = prepareBackup(reservation.directory());
+        SystemUnderTest system = environment
+                .system()
+                .withExtraFlags(backupUrl
+                        .map(url -> List.of("--backup-url=" + url, "--backup-base-interval=10s"))
+                        .orElse(List.of()));
+        try (CampaignCluster cluster = new CampaignCluster(system, backend, config, reservation.directory())) {
             cluster.start();
             ClusterStartup.awaitServing(cluster);
             List<String> initialMembers = cluster.members();
@@ -168,6 +177,10 @@ final class CampaignRun {
             long durationMs = TimeUnit.NANOSECONDS.toMillis(runClock.nowNs());
             List<FaultRecord> faultRecords = Objects.requireNonNull(nemesis).faultRecords();
             results.addAll(0, checkHistory());
+            if (backupUrl.isPresent()) {
+                results.add(
+                        new BackupCheck(readHistory().history()).check(backupUrl.get(), new Random(scenario.seed())));
+            }
             var failures =
                     new MemberFailureChecks(faultRecords, environment.system().promisesHealing());
             results.add(failures.logs(config.logs()));
@@ -305,10 +318,26 @@ final class CampaignRun {
     }
 
     private List<ValidatorResult> checkHistory() throws IOException {
+        return readHistory().check();
+    }
+
+    private HistoryCheck readHistory() throws IOException {
         try {
-            return HistoryCheck.read(directory).check();
+            return HistoryCheck.read(directory);
         } catch (MalformedHistoryException e) {
             throw new IOException("the recorded history is malformed: " + e.getMessage(), e);
         }
+    }
+
+    /** Returns the URL of the backup, if the scenario has a fault of its target. */
+    private Optional<String> prepareBackup(Path clusterDirectory) throws IOException {
+        if (scenario.faults().stream().noneMatch(fault -> fault.words().contains(BackupTargetFault.NAME))) {
+            return Optional.empty();
+        }
+        if (environment.backend().equals("testcontainers")
+                || !environment.system().promisesHealing()) {
+            throw new IOException(BackupTargetFault.NAME + " needs members of Binnacle, and --backend netns or proxy");
+        }
+        return Optional.of(BackupTargetFault.prepare(clusterDirectory));
     }
 }

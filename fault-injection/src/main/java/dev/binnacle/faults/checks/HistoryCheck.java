@@ -75,6 +75,10 @@ public final class HistoryCheck {
                         combined.evidence()));
     }
 
+    public History history() {
+        return history;
+    }
+
     private boolean isWatch(int operation) {
         return history.shape(operation).argument() instanceof Watch;
     }

@@ -27,7 +27,7 @@ public final class PaddedValue {
         return ByteString.copyFromUtf8(value + String.valueOf(PADDING).repeat(Math.max(0, sizeBytes - value.length())));
     }
 
-    static String fromBytes(ByteString bytes) {
+    public static String fromBytes(ByteString bytes) {
         String value = bytes.toStringUtf8();
         int sizeMarkIndex = value.indexOf(SIZE_MARK);
         int end = value.indexOf(PADDING, sizeMarkIndex + 1);

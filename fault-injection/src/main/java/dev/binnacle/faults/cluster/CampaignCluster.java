@@ -138,6 +138,10 @@ public final class CampaignCluster implements AutoCloseable {
         return system;
     }
 
+    public Path directory() {
+        return directory;
+    }
+
     public ClusterBackend backend() {
         return backend;
     }

@@ -35,6 +35,7 @@ public final class FaultParser {
             replace TARGET                   shrink TARGET                  shrink concurrently TARGET
             rolling-restart                  small-disk TARGET              small-heap TARGET
             suspend-clients TARGET           other-flags TARGET             kill-during-grants TARGET
+            fail-backup                      (with it, the members write a continuous backup, which is checked)
             TARGET is leader, follower, one, minority, majority, all, a name such as n2, or a list: leader,n3.
             FILES is log, database or metadata. Without it, flip-bit changes one of the newest records of the log.
             """;
@@ -91,6 +92,7 @@ public final class FaultParser {
             case "wipe" -> parseWipe(remaining);
             case "transfer" -> AdminOperations.transfer();
             case "defragment" -> AdminOperations.defragment(parseTarget(remaining));
+            case BackupTargetFault.NAME -> new BackupTargetFault();
             case "compact" -> AdminOperations.compact();
             case "rolling-restart" -> AdminOperations.rollingRestart();
             case "small-disk" -> PressureFaults.smallDisk(parseTarget(remaining));
