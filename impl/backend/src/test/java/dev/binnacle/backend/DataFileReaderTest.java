@@ -49,7 +49,7 @@ class DataFileReaderTest {
     private static List<String> contentsOf(BucketSource source) throws IOException {
         List<String> entries = new ArrayList<>();
         List<String> buckets = new ArrayList<>(List.of(EtcdRecordCodec.RECORDS));
-        Arrays.stream(Table.values()).map(Table::bucket).forEach(buckets::add);
+        Table.REPLICATED.stream().map(Table::bucket).forEach(buckets::add);
         for (String bucket : buckets) {
             source.forEach(
                     bucket, (key, value) -> entries.add(bucket + " " + hex(key) + " = " + Arrays.hashCode(value)));

@@ -106,7 +106,7 @@ class RocksBackendProperties {
         }
 
         private void changeTable() {
-            Table table = Table.values()[random.nextInt(Table.values().length)];
+            Table table = Table.REPLICATED.get(random.nextInt(Table.REPLICATED.size()));
             byte[] key = key();
             byte[] value = new byte[VALUE_SIZES[random.nextInt(VALUE_SIZES.length)]];
             random.nextBytes(value);
