@@ -38,7 +38,7 @@ public final class BackupTargetFault implements Fault {
 
     @Override
     public Set<Capability> requiredCapabilities() {
-        return Set.of();
+        return Set.of(Capability.FILES);
     }
 
     @Override
