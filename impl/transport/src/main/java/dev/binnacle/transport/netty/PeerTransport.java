@@ -24,6 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.agrona.collections.Hashing;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -43,11 +44,16 @@ public final class PeerTransport implements Transport {
     private final DnsResolver dnsResolver;
     private final PeerConnector connector;
     private final PeerServer server;
-    private volatile Long2ObjectHashMap<PeerChannels> peers = new Long2ObjectHashMap<>(); // replaced, never modified
+    private volatile Long2ObjectHashMap<PeerChannels> peers = newPeerMap(); // replaced, never modified
     private volatile List<Long> memberIds = List.of(); // the keys of peers
     private boolean isClosed; // guarded by this
 
     private record PeerChannels(PeerChannel messages, PeerChannel snapshots) {}
+
+    /** By default, this kind of map has one iterator for all callers, so that even reading it is not thread-safe. */
+    private static Long2ObjectHashMap<PeerChannels> newPeerMap() {
+        return new Long2ObjectHashMap<>(0, Hashing.DEFAULT_LOAD_FACTOR, false);
+    }
 
     private PeerTransport(TransportConfig config, PeerHandler handler) throws IOException {
         SocketType sockets = SocketType.available();
@@ -100,7 +106,7 @@ public final class PeerTransport implements Transport {
             return;
         }
         Long2ObjectHashMap<PeerChannels> before = peers;
-        Long2ObjectHashMap<PeerChannels> after = new Long2ObjectHashMap<>();
+        Long2ObjectHashMap<PeerChannels> after = newPeerMap();
         addresses.forEach((memberId, urls) -> {
             if (memberId == transportContext.config.memberId()) {
                 return;
@@ -196,7 +202,7 @@ public final class PeerTransport implements Transport {
             }
             isClosed = true;
             closedPeers = new HashMap<>(peers);
-            peers = new Long2ObjectHashMap<>();
+            peers = newPeerMap();
         }
         closedPeers.values().forEach(peer -> close(peer).awaitUninterruptibly(1, TimeUnit.SECONDS));
         server.close();

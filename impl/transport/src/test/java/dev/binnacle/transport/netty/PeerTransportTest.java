@@ -17,8 +17,11 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -317,6 +320,18 @@ class PeerTransportTest {
         assertThat(alice.transport.peerStats()).isEmpty();
         assertThat(bob.messages.poll(50, TimeUnit.MILLISECONDS)).isNull();
         assertThat(alice.unreachable).isEmpty();
+    }
+
+    @Test
+    void several_threads_may_read_the_statistics_at_once() {
+        alice.setPeers(bob);
+        Supplier<Boolean> reader = () -> IntStream.range(0, 300_000)
+                .allMatch(turn -> alice.transport.peerStats().containsKey(bob.id));
+
+        CompletableFuture<Boolean> other = CompletableFuture.supplyAsync(reader, task -> new Thread(task).start());
+
+        assertThat(reader.get()).isTrue();
+        assertThat(other.join()).isTrue();
     }
 
     @Test
