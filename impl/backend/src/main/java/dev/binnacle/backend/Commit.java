@@ -1,5 +1,7 @@
 package dev.binnacle.backend;
 
+import java.util.ArrayList;
+import java.util.List;
 import dev.binnacle.backend.RocksFiles.Family;
 import dev.binnacle.backend.file.AppliedPosition;
 import dev.binnacle.backend.file.RecordCodec;
@@ -15,9 +17,13 @@ import org.rocksdb.WriteBatch;
 
 /** Writes that reach the database together or not at all. It keeps the count of the bytes in use. */
 final class Commit implements AutoCloseable {
+    private static final int REMOVALS_PER_READ = 256;
+    private static final int HEADS_BYTES_MAX = 1 << 20;
+
     private final RocksFiles files;
     private final WriteBatch batch = new WriteBatch();
     private final Map<ByteBuffer, Integer> entrySizes = new HashMap<>(); // of the table entries in this commit
+    private final List<Revision> removalsOfUnknownSize = new ArrayList<>();
     private long usedBytes;
     private long removedBytes;
 
@@ -36,10 +42,27 @@ final class Commit implements AutoCloseable {
 
     /** Removes a record of an earlier commit, if it exists. */
     void remove(Revision at) {
-        byte[] head = files.get(Family.HEADS, at.encode());
-        if (head != null) {
-            remove(at, RecordCodec.sizeBytes(head));
+        removalsOfUnknownSize.add(at);
+        if (removalsOfUnknownSize.size() == REMOVALS_PER_READ) {
+            finishRemovals();
         }
+    }
+
+    /** A compaction removes neighbouring records, whose heads are read much quicker together. */
+    private void finishRemovals() {
+        if (removalsOfUnknownSize.isEmpty()) {
+            return;
+        }
+        List<byte[]> keys = removalsOfUnknownSize.stream().map(Revision::encode).toList();
+        List<byte @Nullable []> heads = files.getMany(Family.HEADS, keys, HEADS_BYTES_MAX);
+        for (int i = 0; i < keys.size(); i++) {
+            byte[] head = heads.get(i);
+            head = head != null ? head : files.get(Family.HEADS, keys.get(i));
+            if (head != null) {
+                remove(removalsOfUnknownSize.get(i), RecordCodec.sizeBytes(head));
+            }
+        }
+        removalsOfUnknownSize.clear();
     }
 
     /** Removes a record that exists with this size, in this commit or an earlier one. */
@@ -80,13 +103,14 @@ final class Commit implements AutoCloseable {
         return usedBytes;
     }
 
-    /** The size of the records that this commit removes. */
+    /** The size of the records that this commit has removed, after {@link #finish}. */
     long removedBytes() {
         return removedBytes;
     }
 
     /** Makes the writes visible. They are durable after the next {@link RocksFiles#flush}. */
     StoredState finish(AppliedPosition applied, Revision lastRecord) {
+        finishRemovals();
         StoredState state = new StoredState(applied, lastRecord, usedBytes);
         set(Family.TABLES, StoredState.KEY, state.encode());
         try {

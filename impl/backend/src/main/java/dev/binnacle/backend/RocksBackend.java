@@ -1,5 +1,6 @@
 package dev.binnacle.backend;
 
+import java.util.ArrayList;
 import dev.binnacle.backend.RocksFiles.Family;
 import dev.binnacle.backend.bolt.BoltWriter;
 import dev.binnacle.backend.file.AppliedPosition;
@@ -151,6 +152,38 @@ public final class RocksBackend implements DurableBackend {
         Revision at = new Revision(main, sub);
         byte[] stored = readStored(Family.RECORDS, at.encode());
         return stored == null ? null : RecordCodec.decode(at, database.files().verified(at, stored));
+    }
+
+    @Override
+    public @Nullable MvccKeyValue[] readMany(long[] mains, int[] subs, long sizeBytesMax) {
+        @Nullable MvccKeyValue[] records = new MvccKeyValue[mains.length];
+        int[] positions = new int[mains.length]; // of the keys in the result
+        List<byte[]> keys = new ArrayList<>(mains.length);
+        for (int i = 0; i < mains.length; i++) {
+            BufferedWrite.RecordWrite buffered = writeBuffer.find(mains[i], subs[i]);
+            if (buffered != null) {
+                records[i] = buffered.record;
+            } else {
+                positions[keys.size()] = i;
+                keys.add(new Revision(mains[i], subs[i]).encode());
+            }
+        }
+        if (keys.isEmpty()) {
+            return records;
+        }
+        RocksFiles files = database.files();
+        files.acquire();
+        try {
+            int next = 0;
+            for (byte[] stored : files.getMany(Family.RECORDS, keys, sizeBytesMax)) {
+                int i = positions[next++];
+                Revision at = new Revision(mains[i], subs[i]);
+                records[i] = stored == null ? null : RecordCodec.decode(at, files.verified(at, stored));
+            }
+            return records;
+        } finally {
+            files.release();
+        }
     }
 
     private byte @Nullable [] readStored(Family family, byte[] key) {

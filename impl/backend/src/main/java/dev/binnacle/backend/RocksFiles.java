@@ -1,5 +1,7 @@
 package dev.binnacle.backend;
 
+import java.util.Collections;
+import org.rocksdb.ReadOptions;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.binnacle.backend.file.RecordCodec;
@@ -90,6 +92,18 @@ final class RocksFiles {
     byte @Nullable [] get(Family family, byte[] key) {
         try {
             return db.get(family(family), key);
+        } catch (RocksDBException e) {
+            throw failed("read", e);
+        }
+    }
+
+    /**
+     * Leaves the cache to single reads. An element of the result is null if the key is missing, if reading it has
+     * failed, or if {@code sizeBytesMax} were read before it.
+     */
+    List<byte @Nullable []> getMany(Family family, List<byte[]> keys, long sizeBytesMax) {
+        try (ReadOptions read = new ReadOptions().setFillCache(false).setValueSizeSoftLimit(sizeBytesMax)) {
+            return db.multiGetAsList(read, Collections.nCopies(keys.size(), family(family)), keys);
         } catch (RocksDBException e) {
             throw failed("read", e);
         }

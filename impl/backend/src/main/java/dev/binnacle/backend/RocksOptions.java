@@ -24,6 +24,7 @@ final class RocksOptions implements AutoCloseable {
 
     private static final long BLOCK_SIZE_BYTES = 8 << 10;
     private static final long MEMTABLE_SIZE_BYTES_MIN = 1 << 20;
+    private static final int KEYS_PER_RESTART = 4; // a read searches these one by one
     private static final int FILTER_BITS_PER_KEY = 10;
     private static final int CACHE_SHARD_BITS = 2;
 
@@ -53,6 +54,7 @@ final class RocksOptions implements AutoCloseable {
         write = own(new WriteOptions()).setDisableWAL(true); // Raft's log has the writes that are not flushed
         BlockBasedTableConfig format = new BlockBasedTableConfig()
                 .setBlockSize(BLOCK_SIZE_BYTES)
+.setBlockRestartInterval(KEYS_PER_RESTART)
                 .setBlockCache(own(new LRUCache(config.cacheSizeBytes(), CACHE_SHARD_BITS)))
                 .setFilterPolicy(own(new BloomFilter(FILTER_BITS_PER_KEY)));
         long bufferBytes = config.writeBufferSizeBytesMax();

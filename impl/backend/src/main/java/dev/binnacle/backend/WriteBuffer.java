@@ -1,5 +1,7 @@
 package dev.binnacle.backend;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import dev.binnacle.backend.file.AppliedPosition;
 import dev.binnacle.backend.file.RecordCodec;
 import dev.binnacle.backend.file.Revision;
@@ -21,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * buffer only after it is committed. With this order, a reader needs no lock and cannot miss a write.
  */
 final class WriteBuffer {
-    private final ConcurrentNavigableMap<Revision, BufferedWrite.RecordWrite> records = new ConcurrentSkipListMap<>();
+    private final AppendedRecords appended = new AppendedRecords();
+    private final ConcurrentNavigableMap<Revision, BufferedWrite.RecordWrite> removals = new ConcurrentSkipListMap<>();
     private final Map<Table, ConcurrentNavigableMap<byte[], BufferedWrite.TableWrite>> tables =
             new EnumMap<>(Table.class);
 
@@ -56,7 +59,9 @@ final class WriteBuffer {
         lastRevision = Math.max(lastRevision, revision.main());
         lastRecord = revision;
         appendedBytes += RecordCodec.sizeBytes(record);
-        add(new BufferedWrite.RecordWrite(revision, record));
+        var write = new BufferedWrite.RecordWrite(revision, record);
+link(write, write.sizeBytes());
+appended.add(write);
     }
 
     Revision lastRecord() {
@@ -65,13 +70,12 @@ final class WriteBuffer {
 
     void remove(Revision revision) {
         hasOnlyAppended = false;
-        add(new BufferedWrite.RecordWrite(revision, records.get(revision)));
+        var write = new BufferedWrite.RecordWrite(revision, find(revision.main(), revision.sub()));
+link(write, write.sizeBytes());
+removals.put(revision, write);
     }
 
-    private void add(BufferedWrite.RecordWrite write) {
-        link(write, write.sizeBytes());
-        records.put(write.revision, write);
-    }
+
 
     void add(BufferedWrite.TableWrite write) {
         hasOnlyAppended = false;
@@ -136,7 +140,11 @@ final class WriteBuffer {
     }
 
     void evict(BufferedWrite.RecordWrite write) {
-        records.remove(write.revision, write);
+        if (write.record != null) {
+appended.evictOldest(write);
+} else {
+removals.remove(write.revision, write);
+}
     }
 
     void evict(BufferedWrite.TableWrite write) {
@@ -157,8 +165,11 @@ final class WriteBuffer {
         return lastBoundary.bytesSince(from);
     }
 
+    /** Looks at the removals first, because a removal is evicted after the record that it hides. */
     BufferedWrite.@Nullable RecordWrite find(long main, int sub) {
-        return records.get(new Revision(main, sub));
+        Revision revision = new Revision(main, sub);
+BufferedWrite.RecordWrite removal = removals.get(revision);
+return removal != null ? removal : appended.find(revision);
     }
 
     BufferedWrite.@Nullable TableWrite find(Table table, byte[] key) {
@@ -167,7 +178,17 @@ final class WriteBuffer {
 
     /** The buffered writes of the records from {@code start} on and before {@code end}, ascending. */
     List<BufferedWrite.RecordWrite> records(Revision start, Revision end) {
-        return new ArrayList<>(records.subMap(start, end).values());
+        Deque<BufferedWrite.RecordWrite> removed = new ArrayDeque<>(removals.subMap(start, end).values());
+        List<BufferedWrite.RecordWrite> writes = new ArrayList<>();
+        appended.forEach(start, end, write -> {
+            while (!removed.isEmpty() && removed.element().revision.compareTo(write.revision) < 0) {
+                writes.add(removed.remove());
+            }
+            boolean isRemoved = !removed.isEmpty() && removed.element().revision.equals(write.revision);
+            writes.add(isRemoved ? removed.remove() : write);
+        });
+        writes.addAll(removed);
+        return writes;
     }
 
     List<BufferedWrite.TableWrite> entries(Table table) {

@@ -1,5 +1,7 @@
 package dev.binnacle.backend;
 
+import java.util.stream.LongStream;
+import dev.binnacle.store.MvccKeyValue;
 import static dev.binnacle.backend.BackendFixtures.applyEntry;
 import static dev.binnacle.backend.BackendFixtures.bytes;
 import static dev.binnacle.backend.BackendFixtures.contentsAfter;
@@ -226,6 +228,29 @@ public abstract class DurableBackendContract {
         assertThatThrownBy(() -> receive(changed)).isInstanceOf(IOException.class);
         assertThatThrownBy(() -> receive(Arrays.copyOf(whole, whole.length - 1)))
                 .isInstanceOf(IOException.class);
+    }
+
+    @Test
+    final void records_that_are_read_together_are_those_that_are_read_singly() {
+        applyThrough(backend, 600);
+        await(backend.flushAsync());
+        applyThrough(backend, 610); // appends and removals that are not committed
+        long[] mains = LongStream.range(0, 620).map(each -> each * 7 % 620).toArray();
+        int[] subs = new int[mains.length];
+
+        assertThat(backend.readMany(mains, subs, Long.MAX_VALUE))
+                .usingRecursiveComparison()
+                .isEqualTo(LongStream.of(mains).mapToObj(main -> backend.read(main, 0)).toArray(MvccKeyValue[]::new));
+    }
+
+    @Test
+    final void reading_together_ends_soon_after_the_limit() {
+        applyThrough(backend, 400);
+        await(backend.flushAsync());
+
+        var records = backend.readMany(LongStream.rangeClosed(1, 400).toArray(), new int[400], 10_000);
+
+        assertThat(Arrays.stream(records).filter(Objects::nonNull)).hasSizeBetween(2, 40);
     }
 
     @Test

@@ -178,6 +178,11 @@ public final class JournaledBackend implements DurableBackend {
     }
 
     @Override
+    public @Nullable MvccKeyValue[] readMany(long[] mains, int[] subs, long sizeBytesMax) {
+        return database.readMany(mains, subs, sizeBytesMax);
+    }
+
+    @Override
     public void scan(long fromMain, long throughMain, RecordVisitor visitor) {
         database.scan(fromMain, throughMain, visitor);
     }

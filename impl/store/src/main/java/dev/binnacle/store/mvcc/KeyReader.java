@@ -29,6 +29,10 @@ record KeyReader(KeyTree<KeyHistory> tree, StorageBackend backend, long revision
     static final long NEVER_COMPACTED = -1;
 
     private static final byte[] NO_VALUE = {};
+    private static final @Nullable MvccKeyValue[] NO_BATCH = {};
+    private static final int BATCH_COUNT_MIN = 16;
+    private static final int BATCH_COUNT_MAX = 1024;
+    private static final int BATCH_BYTES_MAX = 4 << 20;
 
     /** A key that exists at the requested revision. */
     private record LiveKey(byte[] key, KeyHistory.Change change) {}
@@ -136,14 +140,37 @@ record KeyReader(KeyTree<KeyHistory> tree, StorageBackend backend, long revision
 
     private List<MvccKeyValue> readAll(List<LiveKey> keys, boolean isKeysOnly, long at, ResponseBudget budget) {
         List<MvccKeyValue> kvs = new ArrayList<>(keys.size());
-        for (LiveKey key : keys) {
-            MvccKeyValue kv = isKeysOnly ? keyOnly(key) : read(key.change.main(), key.change.sub(), at);
+        @Nullable MvccKeyValue[] batch = NO_BATCH;
+        int batchStart = 0;
+        for (int i = 0; i < keys.size(); i++) {
+            LiveKey key = keys.get(i);
+            MvccKeyValue kv = i - batchStart < batch.length ? batch[i - batchStart] : null;
+            if (kv == null) {
+                kv = isKeysOnly ? keyOnly(key) : read(key.change.main(), key.change.sub(), at);
+            }
             if (!budget.add(kv)) {
                 return new ArrayList<>();
             }
             kvs.add(kv);
+            int next = i + 1;
+            boolean isBatchUsed = next >= batchStart + batch.length;
+            if (isBatchUsed && !isKeysOnly && keys.size() - next >= BATCH_COUNT_MIN && isSmall(kv)) {
+                batchStart = next;
+                batch = readBatch(keys.subList(next, Math.min(keys.size(), next + BATCH_COUNT_MAX)));
+            }
         }
         return kvs;
+    }
+
+    /** After a large value more are likely. A batch would gain nothing for them, and hold many outside the heap. */
+    private static boolean isSmall(MvccKeyValue kv) {
+        return kv.value().length <= BATCH_BYTES_MAX / 64;
+    }
+
+    private @Nullable MvccKeyValue[] readBatch(List<LiveKey> keys) {
+        long[] mains = keys.stream().mapToLong(key -> key.change.main()).toArray();
+        int[] subs = keys.stream().mapToInt(key -> key.change.sub()).toArray();
+        return backend.readMany(mains, subs, BATCH_BYTES_MAX);
     }
 
     /** Built from the index, which does not contain the lease of older changes. etcd omits the lease, too. */

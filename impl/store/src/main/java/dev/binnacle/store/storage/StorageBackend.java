@@ -41,6 +41,22 @@ public interface StorageBackend {
     MvccKeyValue read(long main, int sub);
 
     /**
+     * Reads the records of (mains[i], subs[i]) together, which may be quicker than one by one. It ends soon after
+     * {@code sizeBytesMax} were read. An element of the result is null if its record was not read, for whatever reason;
+     * {@link #read} then has the answer. Thread-safe.
+     */
+    default @Nullable MvccKeyValue[] readMany(long[] mains, int[] subs, long sizeBytesMax) {
+        @Nullable MvccKeyValue[] records = new MvccKeyValue[mains.length];
+        long sizeBytes = 0;
+        for (int i = 0; i < records.length && sizeBytes < sizeBytesMax; i++) {
+            MvccKeyValue record = read(mains[i], subs[i]);
+            records[i] = record;
+            sizeBytes += record == null ? 0 : record.value().length;
+        }
+        return records;
+    }
+
+    /**
      * Visits the records from (fromMain, 0) through main revision {@code throughMain} in ascending order, until the
      * visitor returns false. Thread-safe.
      */
