@@ -1,5 +1,6 @@
 package dev.binnacle.faults.bench;
 
+import java.util.concurrent.TimeUnit;
 import dev.binnacle.reports.run.LatencyHistogram;
 import dev.binnacle.reports.run.Measurement;
 import dev.binnacle.reports.run.RunWriter;
@@ -19,6 +20,9 @@ import java.util.stream.Collectors;
 final class Bench {
     /** For each operation, before the first round. */
     private static final long WARM_UP_NS = 10_000_000_000L;
+
+    private static final long IDLE_CHECK_NS = 200_000_000L;
+    private static final int IDLE_CHECKS_MAX = 100;
 
     private final List<BenchSystem> systems;
     private final BenchPlan plan;
@@ -83,7 +87,21 @@ final class Bench {
         }
         for (Experiment experiment : experiments) {
             for (BenchCluster cluster : clusters) {
+                awaitIdle(clusters);
                 measure(experiment, cluster, round);
+            }
+        }
+    }
+
+    /** Members go on working after a compaction or a load, which must not count for the next case. */
+    private static void awaitIdle(List<BenchCluster> clusters) throws IOException, InterruptedException {
+        List<Long> pids =
+                clusters.stream().flatMap(cluster -> cluster.pids().stream()).toList();
+        for (int check = 0; check < IDLE_CHECKS_MAX; check++) {
+            long beforeNs = ResourceUsage.of(pids).cpuNs();
+            TimeUnit.NANOSECONDS.sleep(IDLE_CHECK_NS);
+            if (ResourceUsage.of(pids).cpuNs() - beforeNs <= IDLE_CHECK_NS / 4) {
+                return;
             }
         }
     }
