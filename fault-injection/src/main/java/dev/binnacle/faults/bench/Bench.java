@@ -1,6 +1,5 @@
 package dev.binnacle.faults.bench;
 
-import java.util.concurrent.TimeUnit;
 import dev.binnacle.reports.run.LatencyHistogram;
 import dev.binnacle.reports.run.Measurement;
 import dev.binnacle.reports.run.RunWriter;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 

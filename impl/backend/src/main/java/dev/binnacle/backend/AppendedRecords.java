@@ -1,10 +1,11 @@
 package dev.binnacle.backend;
 
+import dev.binnacle.backend.file.Revision;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import dev.binnacle.backend.file.Revision;
+
 /**
  * The appended records that are not committed yet, ascending, in a ring that grows. One thread adds, another one evicts
  * the oldest, and all may read. A linked structure would cost the collector much: a node that reached the old

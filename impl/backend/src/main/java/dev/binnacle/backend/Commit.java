@@ -1,7 +1,5 @@
 package dev.binnacle.backend;
 
-import java.util.ArrayList;
-import java.util.List;
 import dev.binnacle.backend.RocksFiles.Family;
 import dev.binnacle.backend.file.AppliedPosition;
 import dev.binnacle.backend.file.RecordCodec;
@@ -9,7 +7,9 @@ import dev.binnacle.backend.file.Revision;
 import dev.binnacle.backend.file.TableEntry;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;

@@ -1,6 +1,5 @@
 package dev.binnacle.backend;
 
-import java.util.ArrayList;
 import dev.binnacle.backend.RocksFiles.Family;
 import dev.binnacle.backend.bolt.BoltWriter;
 import dev.binnacle.backend.file.AppliedPosition;
@@ -14,6 +13,7 @@ import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;

@@ -1,7 +1,5 @@
 package dev.binnacle.backend;
 
-import java.util.Collections;
-import org.rocksdb.ReadOptions;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.binnacle.backend.file.RecordCodec;
@@ -11,6 +9,7 @@ import dev.binnacle.store.storage.StorageBackend.Table;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,6 +17,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;

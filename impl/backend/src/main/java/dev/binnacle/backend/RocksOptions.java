@@ -54,7 +54,7 @@ final class RocksOptions implements AutoCloseable {
         write = own(new WriteOptions()).setDisableWAL(true); // Raft's log has the writes that are not flushed
         BlockBasedTableConfig format = new BlockBasedTableConfig()
                 .setBlockSize(BLOCK_SIZE_BYTES)
-.setBlockRestartInterval(KEYS_PER_RESTART)
+                .setBlockRestartInterval(KEYS_PER_RESTART)
                 .setBlockCache(own(new LRUCache(config.cacheSizeBytes(), CACHE_SHARD_BITS)))
                 .setFilterPolicy(own(new BloomFilter(FILTER_BITS_PER_KEY)));
         long bufferBytes = config.writeBufferSizeBytesMax();

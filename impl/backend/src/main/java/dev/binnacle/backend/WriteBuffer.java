@@ -1,14 +1,14 @@
 package dev.binnacle.backend;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import dev.binnacle.backend.file.AppliedPosition;
 import dev.binnacle.backend.file.RecordCodec;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.StorageBackend.Table;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -60,8 +60,8 @@ final class WriteBuffer {
         lastRecord = revision;
         appendedBytes += RecordCodec.sizeBytes(record);
         var write = new BufferedWrite.RecordWrite(revision, record);
-link(write, write.sizeBytes());
-appended.add(write);
+        link(write, write.sizeBytes());
+        appended.add(write);
     }
 
     Revision lastRecord() {
@@ -71,11 +71,9 @@ appended.add(write);
     void remove(Revision revision) {
         hasOnlyAppended = false;
         var write = new BufferedWrite.RecordWrite(revision, find(revision.main(), revision.sub()));
-link(write, write.sizeBytes());
-removals.put(revision, write);
+        link(write, write.sizeBytes());
+        removals.put(revision, write);
     }
-
-
 
     void add(BufferedWrite.TableWrite write) {
         hasOnlyAppended = false;
@@ -141,10 +139,10 @@ removals.put(revision, write);
 
     void evict(BufferedWrite.RecordWrite write) {
         if (write.record != null) {
-appended.evictOldest(write);
-} else {
-removals.remove(write.revision, write);
-}
+            appended.evictOldest(write);
+        } else {
+            removals.remove(write.revision, write);
+        }
     }
 
     void evict(BufferedWrite.TableWrite write) {
@@ -168,8 +166,8 @@ removals.remove(write.revision, write);
     /** Looks at the removals first, because a removal is evicted after the record that it hides. */
     BufferedWrite.@Nullable RecordWrite find(long main, int sub) {
         Revision revision = new Revision(main, sub);
-BufferedWrite.RecordWrite removal = removals.get(revision);
-return removal != null ? removal : appended.find(revision);
+        BufferedWrite.RecordWrite removal = removals.get(revision);
+        return removal != null ? removal : appended.find(revision);
     }
 
     BufferedWrite.@Nullable TableWrite find(Table table, byte[] key) {
@@ -178,7 +176,8 @@ return removal != null ? removal : appended.find(revision);
 
     /** The buffered writes of the records from {@code start} on and before {@code end}, ascending. */
     List<BufferedWrite.RecordWrite> records(Revision start, Revision end) {
-        Deque<BufferedWrite.RecordWrite> removed = new ArrayDeque<>(removals.subMap(start, end).values());
+        Deque<BufferedWrite.RecordWrite> removed =
+                new ArrayDeque<>(removals.subMap(start, end).values());
         List<BufferedWrite.RecordWrite> writes = new ArrayList<>();
         appended.forEach(start, end, write -> {
             while (!removed.isEmpty() && removed.element().revision.compareTo(write.revision) < 0) {

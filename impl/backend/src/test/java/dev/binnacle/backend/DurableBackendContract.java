@@ -1,7 +1,5 @@
 package dev.binnacle.backend;
 
-import java.util.stream.LongStream;
-import dev.binnacle.store.MvccKeyValue;
 import static dev.binnacle.backend.BackendFixtures.applyEntry;
 import static dev.binnacle.backend.BackendFixtures.bytes;
 import static dev.binnacle.backend.BackendFixtures.contentsAfter;
@@ -10,6 +8,7 @@ import static dev.binnacle.backend.BackendFixtures.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -240,7 +240,9 @@ public abstract class DurableBackendContract {
 
         assertThat(backend.readMany(mains, subs, Long.MAX_VALUE))
                 .usingRecursiveComparison()
-                .isEqualTo(LongStream.of(mains).mapToObj(main -> backend.read(main, 0)).toArray(MvccKeyValue[]::new));
+                .isEqualTo(LongStream.of(mains)
+                        .mapToObj(main -> backend.read(main, 0))
+                        .toArray(MvccKeyValue[]::new));
     }
 
     @Test

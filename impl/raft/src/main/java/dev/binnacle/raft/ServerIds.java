@@ -16,6 +16,11 @@ public final class ServerIds {
         return memberId + ((long) generation << SHIFT);
     }
 
+    /** The inverse of {@link #of}. */
+    public static int generationOf(long serverId, long memberId) {
+        return (int) ((serverId - memberId) >>> SHIFT);
+    }
+
     /** Whether two ids, each of a server or a member, belong to the same member. */
     public static boolean areOfOneMember(long one, long other) {
         return (one - other) << (Long.SIZE - SHIFT) == 0;

@@ -6,6 +6,7 @@ import dev.binnacle.simulation.invariant.CheckedInvariants;
 import dev.binnacle.simulation.invariant.InvariantChecker;
 import dev.binnacle.simulation.invariant.InvariantViolation;
 import dev.binnacle.simulation.machine.EventQueue;
+import dev.binnacle.simulation.machine.LostCluster;
 import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.machine.ReplicatedState;
 import dev.binnacle.simulation.machine.SimulatedBackup;
@@ -44,6 +45,7 @@ public final class Simulation {
     private static final int EVENT_COUNT_MAX = 5_000_000;
 
     private static final int SEEDS_PER_PROOF_CHECK = 16;
+    private static final int SEEDS_PER_RECOVERY = 8;
     private static final int PROBE_MS = 200;
     private static final Pattern MEMBER_ID = Pattern.compile("-?\\d{12,}");
 
@@ -52,6 +54,7 @@ public final class Simulation {
     private final ReplicatedState state;
     private final SimulatedBackup backup;
     private final SimulatedCluster cluster;
+    private final boolean isTraced;
 
     private Simulation(
             SimulationScenario scenario,
@@ -59,6 +62,7 @@ public final class Simulation {
             Timeline timeline,
             @Nullable Consumer<String> traceLines) {
         this.scenario = scenario;
+        this.isTraced = traceLines != null;
         this.state = new ReplicatedState(checked);
         this.backup = new SimulatedBackup(scenario, events, state);
         SimulationRandom random = new SimulationRandom(scenario.seed());
@@ -135,6 +139,9 @@ public final class Simulation {
                 await("the backup lacks changes", () -> backup.canRestore(index));
                 backup.check();
             }
+            if (scenario.seed() % SEEDS_PER_RECOVERY == 1 && !isTraced) {
+                recoverFromOneMember();
+            }
         } catch (RuntimeException | AssertionError e) {
             violation = e; // a violation, a failed invariant of the core, or a bug that would stop a member
         }
@@ -176,6 +183,22 @@ public final class Simulation {
                 () -> current().allMatch(machine -> machine.appliedIndex() == state.appliedIndex()));
         current().forEach(Machine::compareState);
         await("a watch lacks events", cluster.clients()::haveWatchesCaughtUp);
+    }
+
+    /** A trace cannot show this, because the member changes its log outside the rules of Raft. */
+    private void recoverFromOneMember() {
+        long revision = state.revision();
+        runUntil(events.nowMs() + 2L * PROBE_MS); // until the logs have it
+        List<Machine> intact = current()
+                .filter(machine -> machine.isRunning() && machine.appliedIndex() == state.appliedIndex())
+                .toList();
+        if (!intact.isEmpty()) {
+            SimulationRandom random = new SimulationRandom(scenario.seed());
+            LostCluster lost = new LostCluster(state, random.pick(intact), revision);
+            lost.begin(cluster.machines(), random.nextBoolean(0.5));
+            await("the last member does not serve alone", lost::isRecovered);
+            lost.check();
+        }
     }
 
     private Stream<Machine> current() {

@@ -116,7 +116,7 @@ public final class RangeStreamHandler {
                 stream.close(EtcdErrors.of(error.get()));
             } else {
                 context.member().countRanges(1);
-                read(new RangeCursor(view, query));
+                read(new RangeCursor(identity, view, query));
             }
         }
 
@@ -173,7 +173,14 @@ public final class RangeStreamHandler {
                 return;
             }
             if (storeResponse.result() instanceof Result.Refused refused) {
-                stream.close(EtcdErrors.of(refused.error()));
+                View newest = context.member().view();
+                boolean isViewCompacted = refused.error() == StoreError.COMPACTED
+                        && newest.compactRevision() > cursor.view.compactRevision();
+                if (isViewCompacted && cursor.sentCount == 0) {
+                    start(cursor.identity, cursor.fullQuery, newest); // as KvService.readNewest
+                } else {
+                    stream.close(EtcdErrors.of(refused.error()));
+                }
                 return;
             }
             Result.Range chunk = (Result.Range) storeResponse.result();
@@ -214,6 +221,7 @@ public final class RangeStreamHandler {
      * ReadExecutor}.
      */
     private static final class RangeCursor {
+        private final VerifiedIdentity identity;
         private final View view;
         private final RangeQuery fullQuery;
         private byte[] nextKey;
@@ -223,7 +231,8 @@ public final class RangeStreamHandler {
         private boolean isDone;
         private Result.@Nullable Range sorted; // the whole range, if it is not sorted by key
 
-        RangeCursor(View view, RangeQuery fullQuery) {
+        RangeCursor(VerifiedIdentity identity, View view, RangeQuery fullQuery) {
+            this.identity = identity;
             this.view = view;
             this.fullQuery = fullQuery;
             this.nextKey = fullQuery.keys().key();

@@ -55,7 +55,14 @@ public final class MembershipMonitor implements StoreObserver {
         onChange.accept(newMembers);
         boolean wasMember = isMember;
         isMember = ReconfigurationRules.find(newMembers, memberId) != null;
-        if (wasMember && !isMember) {
+        if (!wasMember || isMember) {
+            return;
+        }
+        if (newMembers.stream().filter(member -> !member.isLearner()).count() == 1) {
+            // The last voter may need the vote of this member. Once it has applied the removal, it refuses the
+            // connection, and that stops this member.
+            LOG.info("this member was removed from the cluster and will stop when the last voter knows that");
+        } else {
             LOG.info("this member was removed from the cluster and will stop");
             isRemoved = true;
             stopNs = clock.nowNs() + STOP_DELAY_NS;

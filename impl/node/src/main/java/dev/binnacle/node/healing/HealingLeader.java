@@ -67,15 +67,22 @@ public final class HealingLeader implements DataDirApi, StoreObserver {
         return isAdmitted;
     }
 
+    @Override
+    public void onMessageFor(long serverId) {
+        if (ServerIds.areOfOneMember(serverId, consensus.memberId())) {
+            admission.onAddressedAs(ServerIds.generationOf(serverId, consensus.memberId()));
+        }
+    }
+
     /**
      * The change needs a quorum without the member, so it is made only while a majority has its data. A member that is
      * still connected is not replaced: the request then comes from a second process with its flags.
      */
     @Override
-    public void replaceDataDir(long memberId, ResponseCallback<List<ClusterMember>> callback) {
+    public void replaceDataDir(long memberId, boolean isKnownToOther, ResponseCallback<List<ClusterMember>> callback) {
         List<ClusterMember> members = store.view().members();
         ClusterMember member = ReconfigurationRules.find(members, memberId);
-        if (member == null || !admission.knows(memberId)) {
+        if (member == null || !(isKnownToOther || admission.knows(memberId))) {
             callback.fail(RequestFailure.MEMBER_NOT_FOUND);
         } else if (!state.isLeader()) {
             callback.fail(RequestFailure.NOT_LEADER);

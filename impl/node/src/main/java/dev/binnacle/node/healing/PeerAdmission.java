@@ -68,7 +68,7 @@ public final class PeerAdmission {
         }
         boolean knowsDataDirs = peer.own().id() != 0;
         if (knowsDataDirs && hasForgotten(own(), isNew(), peer.expected(), peer.hasReceiverStarted())) {
-            giveUp(peerId, peer);
+            giveUp("member " + Long.toHexString(peerId) + " knows this member with another data dir", urlsOf(peer));
             return false;
         }
         return peer.own().equals(record.peers().get(peerId)) || store(known -> known.withPeer(peerId, peer.own()));
@@ -85,12 +85,21 @@ public final class PeerAdmission {
         return actual.generation() == 0 && isNew && hasStarted; // nobody publishes itself without contact
     }
 
+    /**
+     * A request for a new generation may be committed after the member has started again with its former files. Its
+     * connections are open by then, so no handshake tells it.
+     */
+    void onAddressedAs(int generation) {
+        if (generation > record.generation() && !isLost) {
+            giveUp("the cluster has replaced the data dir of this member", List.of());
+        }
+    }
+
     /** An operator who restores members one after the other does not want the others to bring the old data back. */
-    private void giveUp(long peerId, Introduction peer) {
+    private void giveUp(String reason, List<URI> witnesses) {
         if (record.origin() != DataDirRecord.Origin.RESTORED) {
             isLost = true;
-            onLoss.accept(new DataLostException(
-                    "member " + Long.toHexString(peerId) + " knows this member with another data dir", urlsOf(peer)));
+            onLoss.accept(new DataLostException(reason, witnesses));
         }
     }
 

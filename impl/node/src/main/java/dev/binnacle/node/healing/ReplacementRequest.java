@@ -50,6 +50,7 @@ public final class ReplacementRequest {
     private final CompletableFuture<Optional<Granted>> result = new CompletableFuture<>();
     private volatile String obstacle = NO_MAJORITY;
     private long nextReportNs;
+    private boolean isKnownToOther; // the leader may never have met this member
 
     /** With this the member creates a new data dir. */
     public record Granted(InitialState state, int generation) {}
@@ -119,7 +120,11 @@ public final class ReplacementRequest {
             long memberId = self.get().memberId();
             urls.addAll(DataDirRecord.urlsOfOthers(cluster.members(), memberId));
             client.replaceDataDir(
-                    url, memberId, TIMEOUT, (granted, failure) -> onAnswer(url, memberId, granted, failure));
+                    url,
+                    memberId,
+                    isKnownToOther,
+                    TIMEOUT,
+                    (granted, failure) -> onAnswer(url, memberId, granted, failure));
         }
     }
 
@@ -136,6 +141,8 @@ public final class ReplacementRequest {
             result.complete(Optional.empty());
         } else if (failure == RequestFailure.MEMBER_NOT_FOUND && memberId == 0) {
             obstacle = "the member at " + url + " knows no member with the URLs of --initial-advertise-peer-urls";
+        } else if (failure == RequestFailure.NOT_LEADER) {
+            isKnownToOther = true;
         } else if (failure == RequestFailure.MEMBER_ID_EXISTS) {
             obstacle = "another process runs as this member";
         } else if (failure == RequestFailure.UNHEALTHY_CLUSTER) {

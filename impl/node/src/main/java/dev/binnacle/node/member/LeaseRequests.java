@@ -62,7 +62,7 @@ public final class LeaseRequests {
     }
 
     void timeToLive(long leaseId, boolean wantsKeys, ResponseCallback<LeaseTimes> callback) {
-        byte[] request = PeerRpcCodec.encodeTimeToLiveRequest(leaseId, wantsKeys);
+        byte[] request = PeerRpcCodec.encodeIdAndFlag(leaseId, wantsKeys);
         leaderRequests.run(
                 (leadership, attemptCallback) -> {
                     if (isLeader(leadership)) {

@@ -12,6 +12,9 @@ public interface DataDirApi {
     /** As {@link dev.binnacle.transport.PeerHandler#admits}. */
     boolean admits(long memberId, byte[] introduction);
 
+    /** Sees the receiver of each message of Raft. */
+    void onMessageFor(long serverId);
+
     /** Serves {@link PeerRpcCodec#REPLACE_DATA_DIR}. The result is the members after the change. */
-    void replaceDataDir(long memberId, ResponseCallback<List<ClusterMember>> callback);
+    void replaceDataDir(long memberId, boolean isKnownToOther, ResponseCallback<List<ClusterMember>> callback);
 }

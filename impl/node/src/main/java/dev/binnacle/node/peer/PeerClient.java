@@ -56,8 +56,13 @@ public final class PeerClient implements AutoCloseable {
 
     /** Asks the member at {@code url}, which must be the leader, to give this member a new generation. */
     public void replaceDataDir(
-            URI url, long memberId, Duration timeout, ResponseCallback<PeerRpcCodec.NewGeneration> callback) {
-        var unused = request(url, PeerRpcCodec.REPLACE_DATA_DIR, PeerRpcCodec.encodeLong(memberId), timeout)
+            URI url,
+            long memberId,
+            boolean isKnownToOther,
+            Duration timeout,
+            ResponseCallback<PeerRpcCodec.NewGeneration> callback) {
+        byte[] body = PeerRpcCodec.encodeIdAndFlag(memberId, isKnownToOther);
+        var unused = request(url, PeerRpcCodec.REPLACE_DATA_DIR, body, timeout)
                 .thenApply(PeerRpcCodec.NewGeneration::decode)
                 .whenComplete((reply, failure) ->
                         callback.accept(reply, failure == null ? null : PeerNetwork.failureOf(failure)));

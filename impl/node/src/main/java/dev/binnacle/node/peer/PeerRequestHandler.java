@@ -51,6 +51,7 @@ public final class PeerRequestHandler implements PeerHandler {
 
     @Override
     public void onMessage(Message message) {
+        dataDirs.onMessageFor(message.to());
         if (!consensus.offerInput(new Input.Received(message))) {
             LOG.debug("the consensus agent is overloaded; dropped a message from {}", Long.toHexString(message.from()));
         }
@@ -84,7 +85,7 @@ public final class PeerRequestHandler implements PeerHandler {
             case PeerRpcCodec.MEMBERS ->
                 responder.succeed(PeerRpcCodec.encode(
                         new ClusterMembers(member.clusterId(), member.view().members())));
-            case PeerRpcCodec.REPLACE_DATA_DIR -> replaceDataDir(PeerRpcCodec.decodeLong(body), responder);
+            case PeerRpcCodec.REPLACE_DATA_DIR -> replaceDataDir(ByteBuffer.wrap(body), responder);
             case PeerRpcCodec.HASH_KV -> hashKv(PeerRpcCodec.decodeLong(body), responder);
             case PeerRpcCodec.HAS_DISK_SPACE ->
                 responder.succeed(PeerRpcCodec.encodeLong(member.hasAmpleDiskSpace() ? 1 : 0));
@@ -98,8 +99,10 @@ public final class PeerRequestHandler implements PeerHandler {
         }
     }
 
-    private void replaceDataDir(long memberId, Responder responder) {
-        dataDirs.replaceDataDir(memberId, replyCallback(responder, members -> {
+    private void replaceDataDir(ByteBuffer request, Responder responder) {
+        long memberId = request.getLong();
+        boolean isKnownToOther = request.hasRemaining() && request.get() != 0;
+        dataDirs.replaceDataDir(memberId, isKnownToOther, replyCallback(responder, members -> {
             int generation = members.stream()
                     .filter(each -> each.memberId() == memberId)
                     .mapToInt(ClusterMember::generation)

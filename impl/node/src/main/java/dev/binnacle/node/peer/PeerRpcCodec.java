@@ -33,7 +33,8 @@ public final class PeerRpcCodec {
     public static final int PROPOSALS_REFUSED = 6;
 
     /**
-     * Member id (8) of a member that has lost its data → its new generation (4), then the reply to {@link #MEMBERS}.
+     * Member id (8) of a member that has lost its data, and 1 if another member knows that it has run (1) → its new
+     * generation (4), then the reply to {@link #MEMBERS}.
      */
     public static final int REPLACE_DATA_DIR = 7;
 
@@ -119,10 +120,10 @@ public final class PeerRpcCodec {
         return ByteBuffer.wrap(body).getLong();
     }
 
-    public static byte[] encodeTimeToLiveRequest(long leaseId, boolean wantsKeys) {
+    public static byte[] encodeIdAndFlag(long id, boolean flag) {
         return ByteBuffer.allocate(Long.BYTES + 1)
-                .putLong(leaseId)
-                .put((byte) (wantsKeys ? 1 : 0))
+                .putLong(id)
+                .put((byte) (flag ? 1 : 0))
                 .array();
     }
 

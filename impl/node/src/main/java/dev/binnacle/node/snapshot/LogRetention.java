@@ -1,11 +1,12 @@
 package dev.binnacle.node.snapshot;
 
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** The entries that the log keeps for a follower that receives a snapshot. Thread-safe. */
+/** The entries that the log keeps for the followers that receive a snapshot. Thread-safe. */
 final class LogRetention {
     private final long durationNs;
-    private volatile @Nullable RetainedEntries retained;
+    private final Map<Long, RetainedEntries> retained = new ConcurrentHashMap<>(); // by follower
 
     private record RetainedEntries(long afterIndex, long untilNs) {}
 
@@ -14,20 +15,23 @@ final class LogRetention {
         this.durationNs = durationNs;
     }
 
-    void onSnapshotOpened(long index, long nowNs) {
-        retained = new RetainedEntries(index, nowNs + durationNs);
+    void onSnapshotOpened(long followerId, long index, long nowNs) {
+        retained.put(followerId, new RetainedEntries(index, nowNs + durationNs));
     }
 
     /** The first chunk is not progress: a follower without disk space requests it again and again. */
-    void onChunkRequested(long index, long offset, long nowNs) {
+    void onChunkRequested(long followerId, long index, long offset, long nowNs) {
         if (offset > 0) {
-            retained = new RetainedEntries(index, nowNs + durationNs);
+            retained.put(followerId, new RetainedEntries(index, nowNs + durationNs));
         }
     }
 
     /** {@link Long#MAX_VALUE} if no entry must be kept. */
     long retainedAfterIndex(long nowNs) {
-        RetainedEntries current = retained;
-        return current != null && current.untilNs - nowNs > 0 ? current.afterIndex : Long.MAX_VALUE;
+        retained.values().removeIf(entries -> entries.untilNs - nowNs <= 0);
+        return retained.values().stream()
+                .mapToLong(RetainedEntries::afterIndex)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 }

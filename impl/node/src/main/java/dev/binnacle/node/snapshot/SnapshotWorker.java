@@ -150,7 +150,7 @@ public final class SnapshotWorker {
         OutgoingSnapshot snapshot = snapshotFor(request);
         if (snapshot != null) {
             try {
-                retention.onChunkRequested(snapshot.index(), request.offset(), clock.nowNs());
+                retention.onChunkRequested(request.followerId(), snapshot.index(), request.offset(), clock.nowNs());
                 boolean wasComplete = snapshot.isComplete();
                 Input.SnapshotChunkRead chunk = snapshot.read(request, clock.nowNs());
                 if (!wasComplete && snapshot.isComplete()) {
@@ -190,7 +190,7 @@ public final class SnapshotWorker {
     }
 
     private void openSnapshot(StoreAgent agent, long followerId) {
-        retention.onSnapshotOpened(agent.keySpace().appliedIndex(), clock.nowNs());
+        retention.onSnapshotOpened(followerId, agent.keySpace().appliedIndex(), clock.nowNs());
         Membership membership =
                 MembershipCodec.membershipOf(agent.keySpace().view().members());
         StorageBackend.Size size = agent.backend().size();

@@ -39,7 +39,12 @@ public final class StoppedMember implements AutoCloseable {
     }
 
     public static StoppedMember open(MemberConfig config) throws StartException {
-        StoppedMember member = new StoppedMember(openStorage(config));
+        return of(openStorage(config));
+    }
+
+    /** Takes over the open files, and closes them at the end. */
+    public static StoppedMember of(MemberStorage storage) {
+        StoppedMember member = new StoppedMember(storage);
         try {
             member.applyCommitted();
             return member;
@@ -66,9 +71,10 @@ public final class StoppedMember implements AutoCloseable {
     private void applyCommitted() {
         storage.backend().clear(StorageBackend.Table.BACKUP_JOURNAL);
         RecoveredLog log = storage.recovered();
-        long commitIndex = isOnlyVoter() ? log.lastIndex() : log.hardState().commitIndex();
         for (Entry entry : log.entries()) {
-            if (entry.index() > keySpace.appliedIndex() && entry.index() <= commitIndex) {
+            // The entries may change the voters, so this is decided for each of them.
+            boolean isNext = entry.index() == keySpace.appliedIndex() + 1;
+            if (isNext && (entry.index() <= log.hardState().commitIndex() || isOnlyVoter())) {
                 apply(entry);
             }
         }

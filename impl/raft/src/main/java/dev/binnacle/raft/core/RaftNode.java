@@ -242,7 +242,7 @@ final class RaftNode {
 
     /** spec: Membership!Apply. Membership changes take effect here, at the same index on every member. */
     private void applyCommitted() {
-        while (log.applyingIndex() < log.maxAppliableIndex() && isTermDurable() && !incomingSnapshot.isRestoring()) {
+        while (log.applyingIndex() < log.maxAppliableIndex() && mayApply()) {
             List<Entry> entries = log.entriesBetween(log.applyingIndex() + 1, log.maxAppliableIndex());
             log.markApplyingThrough(log.maxAppliableIndex());
             emit(new Output.Apply(entries));
@@ -252,6 +252,17 @@ final class RaftNode {
                 }
             }
         }
+    }
+
+    /**
+     * One of two voters applies a change only when its commit index is durable. If the change removes the other voter,
+     * that one then stops, and nobody could tell this member again that the change is committed.
+     */
+    private boolean mayApply() {
+        boolean awaitsCommitIndex = committedChangeIndex > log.applyingIndex()
+                && membership.voters().size() == 2
+                && !isHardStateDurable();
+        return !awaitsCommitIndex && isTermDurable() && !incomingSnapshot.isRestoring();
     }
 
     private void changeMembership(Membership next, long index) {

@@ -248,6 +248,21 @@ class MembershipPaperTest {
         assertLearnsThatItIsAlone(2);
     }
 
+    /** The removed voter stops once the other one has applied its removal, and cannot be asked after a crash. */
+    @Test
+    void one_of_two_voters_applies_a_removal_only_when_its_commit_index_is_durable() {
+        var log = List.of(Messages.entry(1, 1), Messages.change(1, 2, REMOVE, 2));
+        TestNode voter = TestNode.restarted(1, new HardState(1, 0, 0), log, 1L, 2L);
+        voter.tick(2 * TestNode.ELECTION_TICKS);
+        voter.pauseDisk();
+
+        voter.receive(new Message.VoteReply(Messages.header(1, 2), false, true, 2, 1));
+        assertThat(voter.status().membership().voters()).containsExactly(1L, 2L);
+
+        voter.resumeDisk();
+        assertThat(voter.status().membership().voters()).containsExactly(1L);
+    }
+
     private static void assertLearnsThatItIsAlone(long term) {
         var log = List.of(Messages.entry(1, 1), Messages.change(1, 2, REMOVE, 2));
         TestNode voter = TestNode.restarted(1, new HardState(term, 0, 0), log, 1L, 2L);

@@ -58,6 +58,10 @@ public final class SimulatedCluster implements Majorities {
         return machine;
     }
 
+    public List<Machine> machines() {
+        return machines;
+    }
+
     public SimulatedClients clients() {
         return clients;
     }
@@ -202,8 +206,8 @@ public final class SimulatedCluster implements Majorities {
     }
 
     /**
-     * Only a minority loses data, and only if the others have met it before. A run either loses data or changes the
-     * membership, because a change can take the majority away.
+     * Only a minority loses data, and only if the others have met it before and know that the last healing has ended. A
+     * run either loses data or changes the membership, because a change can take the majority away.
      */
     private void ifTolerable(Machine machine, Runnable loss) {
         Map<Machine, ClusterMember> members = members();
@@ -217,7 +221,11 @@ public final class SimulatedCluster implements Majorities {
         boolean isKnown = victim != null
                 && members.keySet().stream()
                         .allMatch(other -> other == machine || other.hasLostData() || other.hasMet(victim.memberId()));
-        if (isKnown && !isChangingMembers && 2 * intactCount > members.size()) {
+        boolean isHealingOver = members.keySet().stream()
+                .allMatch(other -> other == machine
+                        || other.hasLostData()
+                        || other.knowsCommitOf(context.state().promotionIndex()));
+        if (isKnown && isHealingOver && !isChangingMembers && 2 * intactCount > members.size()) {
             hasLostData = true;
             loss.run();
         }

@@ -234,7 +234,7 @@ final class RaftInvariant {
         while (kept > baseIndex && !isSame(reader.entryAt(kept), kept, log.entries.get(kept))) {
             kept--;
         }
-        if (kept < baseIndex) {
+        if (kept < baseIndex || (kept == baseIndex && log.entries.get(kept) != committedAt(kept))) {
             kept = 0; // a restored snapshot; an entry may be the same
         }
         if (kept == last && last == lastIndex) {

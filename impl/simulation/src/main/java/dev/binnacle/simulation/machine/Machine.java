@@ -4,9 +4,12 @@ import dev.binnacle.node.Member;
 import dev.binnacle.node.Termination;
 import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.config.StartException;
+import dev.binnacle.node.storage.StoppedMember;
+import dev.binnacle.node.storage.StorageOpener;
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.simulation.invariant.InvariantViolation;
+import dev.binnacle.simulation.invariant.LogContents;
 import dev.binnacle.simulation.scenario.SimulationConfig;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.store.mvcc.View;
@@ -269,7 +272,7 @@ public final class Machine {
 
     /** NoForgottenServer: a server that may have forgotten exchanges no message with one that has not. */
     void requireNoForgottenServer(Machine receiver, Message message) {
-        if (dataDir.server().isForgetful() && receiver.dataDir.server().isUp()) {
+        if (dataDir.server().isForgetful() && receiver.dataDir.server().isUp() && !receiver.dataDir.hasLostRecord()) {
             context.events()
                     .fail(new InvariantViolation(
                             "NoForgottenServer",
@@ -304,6 +307,31 @@ public final class Machine {
         start();
     }
 
+    // ---- after the loss of the cluster
+
+    /** The power fails, and the member is not started again. */
+    void switchOff() {
+        crashFor(0);
+        isRetired = true;
+    }
+
+    /** Opens the files as {@code binnacle export} does. Only after {@link #switchOff}. */
+    StoppedMember openStopped() throws IOException, StartException {
+        dataDir.leaveCluster();
+        MemberConfig config = flags.config(List.of(number), false);
+        SimulatedProcess tool = new SimulatedProcess(this, config, random.split());
+        return StoppedMember.of(
+                new StorageOpener(config, tool.files(), tool.random()).open().orElseThrow());
+    }
+
+    /** Starts the member with {@code --force-new-cluster}. Only after {@link #switchOff}. */
+    void forceNewCluster() {
+        dataDir.leaveCluster();
+        flags.forceNewCluster();
+        isRetired = false;
+        start();
+    }
+
     // ---- clients
 
     /** Whether a call would reach the services. */
@@ -328,7 +356,7 @@ public final class Machine {
         }
     }
 
-    private SimulatedClientPort clientPort() {
+    SimulatedClientPort clientPort() {
         return Objects.requireNonNull(Objects.requireNonNull(process).clientPort());
     }
 
@@ -370,6 +398,12 @@ public final class Machine {
     /** Whether data was lost that the member has not replaced. It need not have noticed. */
     public boolean hasLostData() {
         return dataDir.hasLostData();
+    }
+
+    /** Whether its disk says that the entry with this index is committed. */
+    public boolean knowsCommitOf(long index) {
+        LogContents log = dataDir.server().durableLog();
+        return Math.max(log.hardState().commitIndex(), log.base().index()) >= index;
     }
 
     /** Whether it has had contact with that member, and remembers. */

@@ -104,6 +104,10 @@ final class MemberFlags {
         }
     }
 
+    void forceNewCluster() {
+        set("force-new-cluster", true);
+    }
+
     boolean hasSmallQueues() {
         return pendingSizeBytesMax < 1 << 20;
     }

@@ -44,6 +44,7 @@ public final class ReplicatedState {
     private Runnable leaderListener = () -> {};
     private List<ClusterMember> members = List.of();
     private long membersIndex;
+    private long promotionIndex;
     private long appliedIndex;
 
     public ReplicatedState(CheckedInvariants checked) {
@@ -78,6 +79,15 @@ public final class ReplicatedState {
 
     public List<ClusterMember> members() {
         return members;
+    }
+
+    /** An index at or after the last promotion of a member that had lost its data; 0 if there was none. */
+    public long promotionIndex() {
+        return promotionIndex;
+    }
+
+    private static long healingCount(List<ClusterMember> members) {
+        return members.stream().filter(ClusterMember::isHealing).count();
     }
 
     /** The number of the machine of a Raft server. Any other number stays as it is. */
@@ -166,6 +176,8 @@ public final class ReplicatedState {
                 process.machine().setView(view);
                 if (view.appliedIndex() > membersIndex) {
                     membersIndex = view.appliedIndex();
+                    boolean hasHealed = healingCount(view.members()) < healingCount(members);
+                    promotionIndex = hasHealed ? membersIndex : promotionIndex;
                     members = view.members();
                 }
                 if (view.appliedIndex() % ENTRIES_PER_COMPARISON == 0 && view.appliedIndex() != comparedIndex) {

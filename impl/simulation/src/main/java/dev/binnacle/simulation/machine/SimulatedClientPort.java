@@ -11,6 +11,7 @@ import dev.binnacle.node.EtcdServerFactory;
 import dev.binnacle.node.Network;
 import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.config.StartException;
+import dev.binnacle.store.mvcc.View;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
@@ -29,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 /** Stands in for the client port: calls go to the production services as etcd's messages, without HTTP/2. */
 final class SimulatedClientPort implements Network.ClientPort {
     private final SimulatedProcess process;
+    private final MemberApi member;
     private final PrometheusRegistry registry;
     private final SimulatedExecutor loop;
     private final EtcdServices services;
@@ -41,6 +43,7 @@ final class SimulatedClientPort implements Network.ClientPort {
     SimulatedClientPort(SimulatedProcess process, MemberConfig config, MemberApi member, PrometheusRegistry registry)
             throws StartException {
         this.process = process;
+        this.member = member;
         this.registry = registry;
         this.loop = process.newExecutor("clients");
         AuthenticationConfig flags = AuthenticationFactory.create(config);
@@ -59,6 +62,10 @@ final class SimulatedClientPort implements Network.ClientPort {
             service.getMethods()
                     .forEach(method -> methods.put(method.getMethodDescriptor().getFullMethodName(), method));
         }
+    }
+
+    View view() {
+        return member.view();
     }
 
     boolean acceptsCalls() {

@@ -21,6 +21,7 @@ final class SimulatedDataDir {
     private ObservedServer server;
     private byte @Nullable [] record;
     private boolean hasLostData;
+    private boolean hasLostRecord;
     private boolean isFull;
 
     SimulatedDataDir(Machine machine) {
@@ -65,6 +66,11 @@ final class SimulatedDataDir {
         hasLostData = true;
     }
 
+    /** From now on the history of this data dir is its own, and the invariants of the cluster do not apply to it. */
+    void leaveCluster() {
+        server = new ObservedServer(machine.context(), log);
+    }
+
     void wipeDatabase() {
         database = new SimulatedDatabase();
         hasLostData = true;
@@ -76,6 +82,7 @@ final class SimulatedDataDir {
             record[record.length / 2] ^= 1;
         }
         record = isDeleted ? null : record;
+        hasLostRecord = true;
         hasLostData = true;
     }
 
@@ -91,6 +98,11 @@ final class SimulatedDataDir {
     /** Whether data was lost that the member has not replaced. It need not have noticed. */
     boolean hasLostData() {
         return hasLostData;
+    }
+
+    /** Whether it has forgotten the data dirs of the others, and they refuse it for its new id. */
+    boolean hasLostRecord() {
+        return hasLostRecord;
     }
 
     /** Whether the member has stored the data dir id of that member. */
@@ -193,6 +205,7 @@ final class SimulatedDataDir {
             }
             wipeDatabase();
             hasLostData = false;
+            hasLostRecord = false;
         }
 
         @Override
