@@ -1,5 +1,6 @@
 package dev.binnacle.distribution;
 
+import java.util.Objects;
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.ByteString;
 import dev.binnacle.etcd.api.Compare;
@@ -40,6 +41,8 @@ import java.util.concurrent.ExecutionException;
 final class TrainingRequests implements AutoCloseable {
     private static final int ROUND_COUNT = 100;
     private static final int PUTS_PER_ROUND = 50;
+    private static final int UPDATES_PER_ROUND = 30;
+    private static final ByteString OBJECT = ByteString.copyFrom(new byte[4000]);
     private static final ByteString VALUE = ByteString.copyFrom(new byte[256]);
 
     private final String httpUrl;
@@ -63,7 +66,9 @@ final class TrainingRequests implements AutoCloseable {
     void send() throws IOException, InterruptedException, ExecutionException, StatusException {
         makeLeader(members.get(1));
         sendLoad(withTls);
+        sendUpdates(withTls);
         makeLeader(members.get(0));
+        sendUpdates(withTls);
         sendLoad(members.get(0));
         sendLoad(members.get(0));
         for (String path : List.of("/health", "/livez", "/readyz", "/metrics", "/version")) {
@@ -141,6 +146,41 @@ final class TrainingRequests implements AutoCloseable {
         }
         watch.cancel("done", null);
         keepAlive.cancel("done", null);
+    }
+
+    /** As Kubernetes does: large objects are swapped, and watched with their previous values. */
+    private static void sendUpdates(ManagedChannel channel) throws InterruptedException, ExecutionException, StatusException {
+        KVGrpc.KVFutureStub keyValue = KVGrpc.newFutureStub(channel);
+        var watch = WatchGrpc.newBlockingV2Stub(channel).watch();
+        watch.write(WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder()
+                        .setKey(key(1))
+                        .setRangeEnd(ByteString.copyFromUtf8("/registry/pods0"))
+                        .setPrevKv(true))
+                .build());
+        watch.read();
+        for (int round = 0; round < ROUND_COUNT; round++) {
+            List<ListenableFuture<?>> responses = new ArrayList<>();
+            for (int number = 1; number <= UPDATES_PER_ROUND; number++) {
+                responses.add(keyValue.txn(TxnRequest.newBuilder()
+                        .addCompare(Compare.newBuilder()
+                                .setKey(key(number))
+                                .setTarget(Compare.CompareTarget.MOD)
+                                .setResult(Compare.CompareResult.NOT_EQUAL)
+                                .setModRevision(1))
+                        .addSuccess(RequestOp.newBuilder().setRequestPut(put(number).toBuilder().setValue(OBJECT)))
+                        .addFailure(RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key(number))))
+                        .build()));
+            }
+            for (ListenableFuture<?> response : responses) {
+                response.get();
+            }
+            int eventCount = 0;
+            while (eventCount < UPDATES_PER_ROUND) {
+                eventCount += Objects.requireNonNull(watch.read()).getEventsCount();
+            }
+        }
+        watch.cancel("done", null);
     }
 
     private static PutRequest put(int number) {

@@ -26,6 +26,8 @@ import org.slf4j.LoggerFactory;
 public final class LogCompactor implements StoreObserver {
     private static final Logger LOG = LoggerFactory.getLogger(LogCompactor.class);
     private static final int KEPT_INTERVAL_COUNT = 16;
+    private static final int DEFAULT_INTERVAL_COUNT = 10_000;
+    private static final long PAUSE_NS = 5_000_000_000L;
 
     private final StoreAgent store;
     private final WalAgent wal;
@@ -35,6 +37,7 @@ public final class LogCompactor implements StoreObserver {
     private final Deque<Long> lastIndexes = new ArrayDeque<>(); // of the last compactions, oldest first
     private long lastIndex;
     private long lastWrittenBytes;
+    private long lastNs;
 
     /**
      * When to compact, and how much.
@@ -57,6 +60,7 @@ public final class LogCompactor implements StoreObserver {
         this.lastIndex = recovered.snapshot().index();
         this.lastWrittenBytes =
                 -recovered.entries().stream().mapToLong(Entry::sizeBytes).sum();
+        this.lastNs = store.clock().nowNs() - PAUSE_NS;
         this.policy = policy;
     }
 
@@ -70,12 +74,13 @@ public final class LogCompactor implements StoreObserver {
 
     @Override
     public void published(View view, long appliedTerm) {
-        boolean isDue = view.appliedIndex() - lastIndex >= policy.intervalCount
+        boolean isDue = (view.appliedIndex() - lastIndex >= policy.intervalCount && !isTooSoon())
                 || wal.writtenBytes() - lastWrittenBytes >= policy.intervalSizeBytes;
         if (isDue && view.appliedIndex() > lastIndex && isRunning.compareAndSet(false, true)) {
             long keptAfterIndex = keptAfterIndex(view.appliedIndex());
             lastIndex = view.appliedIndex();
             lastWrittenBytes = wal.writtenBytes();
+ lastNs = store.clock().nowNs();
             SnapshotMeta meta = new SnapshotMeta(lastIndex, appliedTerm, MembershipCodec.membershipOf(view.members()));
             CompletionStage<Long> flushed = store.backend().flushAsync();
             flushed.whenComplete((flushedIndex, failure) -> {
@@ -85,6 +90,14 @@ public final class LogCompactor implements StoreObserver {
                 isRunning.set(false); // Node stops the member when the disk fails
             });
         }
+    }
+
+    /**
+     * Many small writes reach the default count several times a second. Each flush would then leave small files, which
+     * the database must merge again. A lower count is a wish of the operator, and is followed exactly.
+     */
+    private boolean isTooSoon() {
+        return policy.intervalCount >= DEFAULT_INTERVAL_COUNT && store.clock().nowNs() - lastNs < PAUSE_NS;
     }
 
     /** A slow follower finds the entries after this index in the log. */

@@ -23,6 +23,9 @@ import java.util.Optional;
 
 /** A data dir in the file system of the machine. */
 public final class DiskFiles implements MemberFiles {
+    /** Small commits find their writes in the processor's cache, and leave the collector little to copy. */
+    private static final int COMMIT_WRITES_MAX = 256;
+
     private static final int RECORD_BYTES_MAX = 1 << 20;
 
     private final MemberConfig config;
@@ -130,7 +133,7 @@ public final class DiskFiles implements MemberFiles {
         long bufferBytes = MemoryLimits.ofHeap(Runtime.getRuntime().maxMemory()).writeBufferSizeBytesMax();
         return new BackendConfig(
                 config.storage().backend().commitIntervalMs(),
-                config.storage().backend().commitCount(),
+                Math.min(config.storage().backend().commitCount(), COMMIT_WRITES_MAX),
                 BackendConfig.DEFAULT.flushIntervalMs(),
                 bufferBytes,
                 2 * bufferBytes,
