@@ -739,6 +739,8 @@
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
                 <compilerArgs combine.children="append">
+                  <arg>-Xdoclint:all,-missing</arg>
+                  <arg>-Xdoclint/package:dev.binnacle.*</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <!-- Disabled checks:
@@ -794,6 +796,7 @@
             <configuration>
               <jarOutputDirectory>${project.build.directory}/release</jarOutputDirectory>
               <sourcepath>${project.build.sourceDirectory}:${project.build.directory}/generated-sources/protobuf</sourcepath>
+              <!-- The profile lint checks the comments. -->
               <doclint>none</doclint>
               <quiet>true</quiet>
               <detectOfflineLinks>false</detectOfflineLinks>

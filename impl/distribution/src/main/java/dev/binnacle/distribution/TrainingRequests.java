@@ -1,6 +1,5 @@
 package dev.binnacle.distribution;
 
-import java.util.Objects;
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.ByteString;
 import dev.binnacle.etcd.api.Compare;
@@ -32,6 +31,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 
 /**
@@ -149,7 +149,8 @@ final class TrainingRequests implements AutoCloseable {
     }
 
     /** As Kubernetes does: large objects are swapped, and watched with their previous values. */
-    private static void sendUpdates(ManagedChannel channel) throws InterruptedException, ExecutionException, StatusException {
+    private static void sendUpdates(ManagedChannel channel)
+            throws InterruptedException, ExecutionException, StatusException {
         KVGrpc.KVFutureStub keyValue = KVGrpc.newFutureStub(channel);
         var watch = WatchGrpc.newBlockingV2Stub(channel).watch();
         watch.write(WatchRequest.newBuilder()
@@ -168,8 +169,10 @@ final class TrainingRequests implements AutoCloseable {
                                 .setTarget(Compare.CompareTarget.MOD)
                                 .setResult(Compare.CompareResult.NOT_EQUAL)
                                 .setModRevision(1))
-                        .addSuccess(RequestOp.newBuilder().setRequestPut(put(number).toBuilder().setValue(OBJECT)))
-                        .addFailure(RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key(number))))
+                        .addSuccess(RequestOp.newBuilder()
+                                .setRequestPut(put(number).toBuilder().setValue(OBJECT)))
+                        .addFailure(RequestOp.newBuilder()
+                                .setRequestRange(RangeRequest.newBuilder().setKey(key(number))))
                         .build()));
             }
             for (ListenableFuture<?> response : responses) {

@@ -87,7 +87,6 @@ final class Node {
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(7);
-    private static final long NS_PER_MS = 1_000_000L;
 
     private final MemberConfig config;
     private final MemberStorage storage;
@@ -276,7 +275,7 @@ final class Node {
     }
 
     private long requestTimeoutNs() {
-        return config.timing().requestTimeoutMs() * NS_PER_MS;
+        return TimeUnit.MILLISECONDS.toNanos(config.timing().requestTimeoutMs());
     }
 
     private ConsensusAgent createConsensusAgent(Consensus core) {
@@ -388,7 +387,8 @@ final class Node {
         store.addObserver(corruptionChecks);
         store.addObserver(
                 new AutoCompaction(config.storage().compaction(), consensusState::isLeader, this::proposeAsRoot));
-        store.addObserver(new WatchProgressTimer(store.hub(), config.timing().watchProgressMs() * NS_PER_MS));
+        store.addObserver(new WatchProgressTimer(
+                store.hub(), TimeUnit.MILLISECONDS.toNanos(config.timing().watchProgressMs())));
         store.addObserver(new RequestTimeouts(
                 pendingProposals,
                 transferWaiters,

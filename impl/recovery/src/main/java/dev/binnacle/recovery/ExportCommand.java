@@ -3,7 +3,6 @@ package dev.binnacle.recovery;
 import dev.binnacle.backend.BackendException;
 import dev.binnacle.backend.CopyStream;
 import dev.binnacle.cli.ExitCodes;
-import dev.binnacle.cli.Subcommand;
 import dev.binnacle.node.config.ConfigException;
 import dev.binnacle.node.config.ConfigLoader;
 import dev.binnacle.node.config.DataDir;
@@ -18,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -42,7 +40,7 @@ import picocli.CommandLine.Parameters;
             "  etcdutl snapshot restore backup.db --data-dir /var/lib/etcd",
             "  binnacle export --to-etcd --data-dir /var/lib/etcd"
         })
-public final class ExportCommand extends Subcommand {
+public final class ExportCommand extends DataDirCommand {
     private static final Set<String> LISTED_FLAGS = Set.of("name", "data-dir", "wal-dir");
 
     @Parameters(paramLabel = "FILE", arity = "0..1", description = "The snapshot to write; it must not exist.")
@@ -59,21 +57,8 @@ public final class ExportCommand extends Subcommand {
             description = "With --to-etcd: go back to the files that etcd had before the move to Binnacle.")
     private boolean dropsLaterWrites;
 
-    @Override
-    protected CommandLine createCommandLine() {
-        CommandLine commandLine = super.createCommandLine();
-        FlagOptions.addTo(commandLine.getCommandSpec(), LISTED_FLAGS::contains);
-        return commandLine.setOverwrittenOptionsAllowed(true);
-    }
-
-    @Override
-    protected int reportUsageError(ParameterException exception) {
-        return reportInvalidConfig(FlagOptions.errorOf(exception));
-    }
-
-    private int reportInvalidConfig(ConfigException exception) {
-        err().println("binnacle export: " + exception.getMessage());
-        return exception.exitCode();
+    public ExportCommand() {
+        super(LISTED_FLAGS);
     }
 
     @Override
@@ -97,7 +82,7 @@ public final class ExportCommand extends Subcommand {
         } catch (ConfigException e) {
             return reportInvalidConfig(e);
         } catch (StartException | BackendException | IOException e) {
-            err().println("binnacle export: " + e.getMessage());
+            report(e);
             return ExitCodes.FAILURE;
         }
     }

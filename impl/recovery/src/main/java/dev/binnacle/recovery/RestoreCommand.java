@@ -4,7 +4,6 @@ import dev.binnacle.backend.BackendException;
 import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backup.console.OpenBackup;
 import dev.binnacle.cli.ExitCodes;
-import dev.binnacle.cli.Subcommand;
 import dev.binnacle.node.config.ConfigException;
 import dev.binnacle.node.config.ConfigLoader;
 import dev.binnacle.node.config.DataDir;
@@ -28,11 +27,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** {@code binnacle restore}: creates the data dir of a member of a new cluster from a backup or a snapshot. */
@@ -55,7 +52,7 @@ import picocli.CommandLine.Parameters;
             "  binnacle restore backup.db --name n1 --data-dir n1 --initial-advertise-peer-urls http://10.0.0.1:2380 \\",
             "      --initial-cluster n1=http://10.0.0.1:2380,n2=http://10.0.0.2:2380,n3=http://10.0.0.3:2380"
         })
-public final class RestoreCommand extends Subcommand {
+public final class RestoreCommand extends DataDirCommand {
     private static final Set<String> LISTED_FLAGS = Set.of(
             "name",
             "data-dir",
@@ -93,21 +90,8 @@ public final class RestoreCommand extends Subcommand {
                     "Mark all revisions of the snapshot as compacted, so that watches that start there are cancelled.")
     private boolean marksCompacted;
 
-    @Override
-    protected CommandLine createCommandLine() {
-        CommandLine commandLine = super.createCommandLine();
-        FlagOptions.addTo(commandLine.getCommandSpec(), LISTED_FLAGS::contains);
-        return commandLine.setOverwrittenOptionsAllowed(true);
-    }
-
-    @Override
-    protected int reportUsageError(ParameterException exception) {
-        return reportInvalidConfig(FlagOptions.errorOf(exception));
-    }
-
-    private int reportInvalidConfig(ConfigException exception) {
-        err().println("binnacle restore: " + exception.getMessage());
-        return exception.exitCode();
+    public RestoreCommand() {
+        super(LISTED_FLAGS);
     }
 
     @Override
@@ -133,7 +117,7 @@ public final class RestoreCommand extends Subcommand {
         } catch (ConfigException e) {
             return reportInvalidConfig(e);
         } catch (StartException | BackendException e) {
-            err().println("binnacle restore: " + e.getMessage());
+            report(e);
             return ExitCodes.FAILURE;
         }
     }

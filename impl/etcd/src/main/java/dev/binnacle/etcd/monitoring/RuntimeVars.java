@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The variables of {@code /debug/vars}. Those below {@code memstats} have the names of Go's where the Java process has
@@ -18,7 +19,6 @@ import java.util.List;
  */
 final class RuntimeVars {
     private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
-    private static final long NS_PER_MS = 1_000_000;
 
     private RuntimeVars() {}
 
@@ -63,7 +63,7 @@ final class RuntimeVars {
         memory.addProperty("HeapSys", heap.getCommitted());
         memory.addProperty("Sys", heap.getCommitted() + other.getCommitted());
         memory.addProperty("NumGC", count);
-        memory.addProperty("PauseTotalNs", pauseMs * NS_PER_MS);
+        memory.addProperty("PauseTotalNs", TimeUnit.MILLISECONDS.toNanos(pauseMs));
         return memory;
     }
 }

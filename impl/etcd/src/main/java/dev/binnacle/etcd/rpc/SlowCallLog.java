@@ -16,6 +16,7 @@ import io.grpc.Grpc;
 import io.grpc.ServerCall;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +28,6 @@ final class SlowCallLog {
     private static final Logger LOG = LoggerFactory.getLogger(SlowCallLog.class);
     private static final int UNKNOWN = -1;
     private static final int CONTENT_CHARS_MAX = 1_000;
-    private static final long NS_PER_MS = 1_000_000;
 
     private SlowCallLog() {}
 
@@ -39,7 +39,7 @@ final class SlowCallLog {
                 || request instanceof TxnRequest;
         LOG.atWarn()
                 .addKeyValue("start time", Instant.now().minusNanos(durationNs))
-                .addKeyValue("time spent", durationNs / NS_PER_MS + "ms")
+                .addKeyValue("time spent", TimeUnit.NANOSECONDS.toMillis(durationNs) + "ms")
                 .addKeyValue("remote", call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR))
                 .addKeyValue("response type", "/" + call.getMethodDescriptor().getFullMethodName())
                 .addKeyValue("request count", isKnown ? requestCount(request, response) : UNKNOWN)

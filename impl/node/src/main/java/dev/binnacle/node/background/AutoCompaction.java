@@ -6,6 +6,7 @@ import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.View;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -18,7 +19,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class AutoCompaction implements StoreObserver {
     private static final Logger LOG = LoggerFactory.getLogger(AutoCompaction.class);
-    private static final long NS_PER_MS = 1_000_000L;
     private static final long HOUR_MS = 3_600_000L;
     private static final long REVISION_PERIOD_MS = 300_000L;
     private static final int SAMPLES_PER_PERIOD = 10;
@@ -37,7 +37,7 @@ public final class AutoCompaction implements StoreObserver {
         this.isLeader = isLeader;
         this.proposer = proposer;
         long periodMs = config.isPeriodic() ? Math.min(config.retentionMs(), HOUR_MS) : REVISION_PERIOD_MS;
-        this.intervalNs = periodMs * NS_PER_MS / (config.isPeriodic() ? SAMPLES_PER_PERIOD : 1);
+        this.intervalNs = TimeUnit.MILLISECONDS.toNanos(periodMs) / (config.isPeriodic() ? SAMPLES_PER_PERIOD : 1);
     }
 
     private boolean isEnabled() {
@@ -62,8 +62,8 @@ public final class AutoCompaction implements StoreObserver {
     }
 
     private void compactByAge(long nowNs, View view) {
-        long retentionNs = config.retentionMs() * NS_PER_MS;
-        long periodNs = Math.min(config.retentionMs(), HOUR_MS) * NS_PER_MS;
+        long retentionNs = TimeUnit.MILLISECONDS.toNanos(config.retentionMs());
+        long periodNs = TimeUnit.MILLISECONDS.toNanos(Math.min(config.retentionMs(), HOUR_MS));
         long revision = 0;
         while (!samples.isEmpty() && nowNs - samples.element().timeNs >= retentionNs) {
             revision = samples.remove().revision;

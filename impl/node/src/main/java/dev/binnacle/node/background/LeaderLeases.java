@@ -13,6 +13,7 @@ import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.mvcc.View.LeaseInfo;
 import dev.binnacle.store.request.LeaseTimes;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
@@ -26,7 +27,6 @@ import java.util.function.Consumer;
 public final class LeaderLeases implements StoreObserver {
     private static final long SCAN_INTERVAL_NS = 500_000_000L;
     private static final long OVERDUE_NS = 200_000_000L;
-    private static final long NS_PER_MS = 1_000_000L;
     private static final int REVOKES_PER_SCAN_MAX = 500;
 
     private final LeaseClock clock = new LeaseClock();
@@ -208,6 +208,6 @@ public final class LeaderLeases implements StoreObserver {
 
     private long nowMs() {
         long overdueNs = Math.max(0, time.nowNs() - overdueFromNs);
-        return Math.floorDiv(time.leaseTimeNs() - stoodStillNs - overdueNs, NS_PER_MS);
+        return Math.floorDiv(time.leaseTimeNs() - stoodStillNs - overdueNs, TimeUnit.MILLISECONDS.toNanos(1));
     }
 }

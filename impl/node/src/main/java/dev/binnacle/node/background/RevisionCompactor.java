@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -24,7 +25,6 @@ import org.slf4j.spi.LoggingEventBuilder;
  */
 public final class RevisionCompactor implements StoreObserver {
     private static final Logger LOG = LoggerFactory.getLogger(RevisionCompactor.class);
-    private static final long NS_PER_MS = 1_000_000L;
 
     private final StoreAgent store;
     private final int recordsPerSlice;
@@ -42,7 +42,7 @@ public final class RevisionCompactor implements StoreObserver {
     public RevisionCompactor(StoreAgent store, int recordsPerSlice, int pauseMs, CompactionMetrics metrics) {
         this.store = store;
         this.recordsPerSlice = recordsPerSlice;
-        this.pauseNs = pauseMs * NS_PER_MS;
+        this.pauseNs = TimeUnit.MILLISECONDS.toNanos(pauseMs);
         this.metrics = metrics;
     }
 
@@ -93,7 +93,7 @@ public final class RevisionCompactor implements StoreObserver {
         StorageBackend.Size size = store.backend().size();
         LoggingEventBuilder line = LOG.atInfo()
                 .addKeyValue("compact-revision", revision)
-                .addKeyValue("took", String.format(Locale.ROOT, "%.3fms", (double) durationNs / NS_PER_MS));
+                .addKeyValue("took", String.format(Locale.ROOT, "%.3fms", durationNs / 1e6));
         for (View.HashKv hash : store.view().compactionHashes()) {
             if (hash.hashRevision() == revision) {
                 line = line.addKeyValue("hash", Integer.toUnsignedLong(hash.hash()));

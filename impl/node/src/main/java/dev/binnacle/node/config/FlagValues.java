@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 
 /** The values of flags from any source, and the defaults of those that are not set. */
 final class FlagValues {
-    private static final long NS_PER_MS = 1_000_000;
     private static final Set<String> TCP_SCHEMES = Set.of("http", "https");
     private static final Set<String> UNIX_SCHEMES = Set.of("unix", "unixs");
     private static final Map<String, Integer> RADIXES = Map.of("0x", 16, "0o", 8, "0b", 2);
@@ -90,12 +90,12 @@ final class FlagValues {
     }
 
     long durationMs(String name) throws ConfigException {
-        return durationNs(name, text(name)) / NS_PER_MS;
+        return TimeUnit.NANOSECONDS.toMillis(durationNs(name, text(name)));
     }
 
     /** For flags of which 0 means the default. */
     long durationMsOrDefault(String name) throws ConfigException {
-        return durationNsOrDefault(name) / NS_PER_MS;
+        return TimeUnit.NANOSECONDS.toMillis(durationNsOrDefault(name));
     }
 
     /** For flags of which 0 means the default. */

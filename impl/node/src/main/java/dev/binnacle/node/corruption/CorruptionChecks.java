@@ -21,6 +21,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -33,7 +34,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class CorruptionChecks implements StoreObserver, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CorruptionChecks.class);
-    private static final long NS_PER_MS = 1_000_000L;
     private static final int WAITING_MAX = 16;
     private static final long AWAITED_SIZE_BYTES_MAX = 128L << 20;
 
@@ -72,7 +72,7 @@ public final class CorruptionChecks implements StoreObserver, AutoCloseable {
     }
 
     private static long next(long nowNs, long intervalMs) {
-        return nowNs + (intervalMs == 0 ? NEVER_NS : intervalMs * NS_PER_MS);
+        return nowNs + (intervalMs == 0 ? NEVER_NS : TimeUnit.MILLISECONDS.toNanos(intervalMs));
     }
 
     /** Runs requests of other members for a hash. Rejects them while too many wait. */

@@ -7,7 +7,6 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Measures how old revisions are removed. */
 public final class CompactionMetrics {
     private static final String PREFIX = "etcd_debugging_mvcc_db_compaction_";
-    private static final double NS_PER_MS = 1e6;
 
     private final DistributionDataPoint slices;
     private final DistributionDataPoint totals;
@@ -23,12 +22,12 @@ public final class CompactionMetrics {
     }
 
     public void recordSlice(long durationNs, long removedRecordCount) {
-        slices.observe(durationNs / NS_PER_MS);
+        slices.observe(durationNs / 1e6);
         removedRecords.addAndGet(removedRecordCount);
     }
 
     public void recordEnd(long durationNs) {
-        totals.observe(durationNs / NS_PER_MS);
+        totals.observe(durationNs / 1e6);
         lastSeconds.set(System.currentTimeMillis() / 1000);
     }
 }

@@ -5,6 +5,7 @@ import dev.binnacle.raft.Message;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -16,7 +17,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class HeartbeatMonitor implements Consumer<Message> {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatMonitor.class);
-    private static final long NS_PER_MS = 1_000_000L;
 
     private final Consumer<Message> next;
     private final long heartbeatMs;
@@ -49,7 +49,7 @@ public final class HeartbeatMonitor implements Consumer<Message> {
         }
         long nowNs = clockNs.getAsLong();
         Long lastNs = lastSentNs.put(header.to(), nowNs);
-        long exceededMs = lastNs == null ? 0 : (nowNs - lastNs) / NS_PER_MS - 2 * heartbeatMs;
+        long exceededMs = lastNs == null ? 0 : TimeUnit.NANOSECONDS.toMillis(nowNs - lastNs) - 2 * heartbeatMs;
         if (exceededMs > 0) {
             failures.inc();
             LOG.atWarn()

@@ -80,7 +80,7 @@ public final class LogCompactor implements StoreObserver {
             long keptAfterIndex = keptAfterIndex(view.appliedIndex());
             lastIndex = view.appliedIndex();
             lastWrittenBytes = wal.writtenBytes();
- lastNs = store.clock().nowNs();
+            lastNs = store.clock().nowNs();
             SnapshotMeta meta = new SnapshotMeta(lastIndex, appliedTerm, MembershipCodec.membershipOf(view.members()));
             CompletionStage<Long> flushed = store.backend().flushAsync();
             flushed.whenComplete((flushedIndex, failure) -> {

@@ -9,13 +9,13 @@ import dev.binnacle.store.command.Command;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Measures commands, and counts and logs batches that take longer to apply than {@code --warning-apply-duration}. */
 public final class SlowApplyMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(SlowApplyMonitor.class);
-    private static final long NS_PER_MS = 1_000_000L;
 
     private final long expectedMs;
     private final CounterDataPoint slowBatches;
@@ -44,10 +44,10 @@ public final class SlowApplyMonitor {
     }
 
     void recordBatch(long durationNs, int entryCount) {
-        if (durationNs > expectedMs * NS_PER_MS) {
+        if (durationNs > TimeUnit.MILLISECONDS.toNanos(expectedMs)) {
             slowBatches.inc();
             LOG.atWarn()
-                    .addKeyValue("took", durationNs / NS_PER_MS + "ms")
+                    .addKeyValue("took", TimeUnit.NANOSECONDS.toMillis(durationNs) + "ms")
                     .addKeyValue("expected-duration", expectedMs + "ms")
                     .addKeyValue("entries", entryCount)
                     .log("apply request took too long");

@@ -34,7 +34,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The environment of one {@link Member}, from its start to its end. After that, nothing of it runs or has an effect.
+ * The environment of one {@link dev.binnacle.node.Member}, from its start to its end. After that, nothing of it runs or
+ * has an effect.
  */
 final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Network {
     private static final Set<String> DISK_THREADS = Set.of("wal", "snapshot", "backend");

@@ -10,6 +10,8 @@ import dev.binnacle.store.StoreError;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.auth.AuthStore;
 import dev.binnacle.store.auth.PermissionCheck;
+import dev.binnacle.store.cluster.Alarms;
+import dev.binnacle.store.cluster.ClusterMembership;
 import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.TxnOp;

@@ -8,8 +8,10 @@ import dev.binnacle.store.StoreError;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.auth.PermissionCheck;
+import dev.binnacle.store.cluster.ClusterMembership;
 import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.command.TxnOp;
+import dev.binnacle.store.mvcc.View.LeaseInfo;
 import dev.binnacle.store.storage.StorageBackend;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,11 +34,8 @@ record StoreView(
             List<Alarm> alarms,
             List<ClusterMember> members,
             Set<Long> removed,
-            Versions versions,
+            ClusterMembership.Versions versions,
             AuthState authState) {}
-
-    /** Each version is empty if it is not set. */
-    record Versions(String cluster, String downgradeTarget) {}
 
     @Override
     public long revision() {
@@ -156,12 +155,12 @@ record StoreView(
 
     @Override
     public String clusterVersion() {
-        return cluster.versions.cluster;
+        return cluster.versions.cluster();
     }
 
     @Override
     public String downgradeTarget() {
-        return cluster.versions.downgradeTarget;
+        return cluster.versions.downgradeTarget();
     }
 
     @Override

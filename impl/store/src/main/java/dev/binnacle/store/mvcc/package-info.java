@@ -1,6 +1,5 @@
 /**
- * The key space with multi-version concurrency control: revisions, transactions, compaction, and the other replicated
- * state (leases, alarms, members).
+ * The key space with multi-version concurrency control: revisions, transactions, compaction and leases.
  */
 @NullMarked
 package dev.binnacle.store.mvcc;

@@ -19,9 +19,9 @@ public record Hello(int version, long clusterId, long fromMemberId, long toMembe
 
     public void write(ByteBuf out) {
         VarintCodec.writeVarint(out, version);
-        VarintCodec.writeId(out, clusterId);
-        VarintCodec.writeId(out, fromMemberId);
-        VarintCodec.writeId(out, toMemberId);
+        VarintCodec.writeFixed64(out, clusterId);
+        VarintCodec.writeFixed64(out, fromMemberId);
+        VarintCodec.writeFixed64(out, toMemberId);
         out.writeBytes(introduction);
     }
 
@@ -29,9 +29,9 @@ public record Hello(int version, long clusterId, long fromMemberId, long toMembe
         int version = (int) Math.min(VarintCodec.readVarint(in, 0, "a protocol version"), Integer.MAX_VALUE);
         return new Hello(
                 version,
-                VarintCodec.readId(in),
-                VarintCodec.readId(in),
-                VarintCodec.readId(in),
+                VarintCodec.readFixed64(in),
+                VarintCodec.readFixed64(in),
+                VarintCodec.readFixed64(in),
                 VarintCodec.readRemaining(in));
     }
 }

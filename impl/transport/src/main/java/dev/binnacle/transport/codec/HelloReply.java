@@ -17,14 +17,15 @@ public record HelloReply(@Nullable HandshakeRefusal refusal, long clusterId, lon
 
     public void write(ByteBuf out) {
         out.writeByte(refusal == null ? 0 : 1 + refusal.ordinal());
-        VarintCodec.writeId(out, clusterId);
-        VarintCodec.writeId(out, memberId);
+        VarintCodec.writeFixed64(out, clusterId);
+        VarintCodec.writeFixed64(out, memberId);
         out.writeBytes(introduction);
     }
 
     public static HelloReply read(ByteBuf in) throws FrameException {
         int code = VarintCodec.readByte(in);
         HandshakeRefusal refusal = code == 0 ? null : VarintCodec.enumConstant(REFUSALS, code - 1);
-        return new HelloReply(refusal, VarintCodec.readId(in), VarintCodec.readId(in), VarintCodec.readRemaining(in));
+        return new HelloReply(
+                refusal, VarintCodec.readFixed64(in), VarintCodec.readFixed64(in), VarintCodec.readRemaining(in));
     }
 }

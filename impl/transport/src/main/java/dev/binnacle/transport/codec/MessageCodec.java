@@ -52,7 +52,7 @@ public final class MessageCodec {
     /** Decodes a message that must take up all of {@code in}. */
     public static Message decode(ByteBuf in) throws FrameException {
         MessageType type = MessageType.fromCode(VarintCodec.readByte(in));
-        Header header = new Header(term(in), VarintCodec.readId(in), VarintCodec.readId(in));
+        Header header = new Header(term(in), VarintCodec.readFixed64(in), VarintCodec.readFixed64(in));
         Message message = switch (type) {
             case VOTE_REQUEST -> readVoteRequest(header, in);
             case VOTE_REPLY -> readVoteReply(header, in);
@@ -117,7 +117,7 @@ public final class MessageCodec {
         int count = VarintCodec.readCount(in, Long.BYTES);
         List<Long> ids = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            ids.add(VarintCodec.readId(in));
+            ids.add(VarintCodec.readFixed64(in));
         }
         return ids;
     }
@@ -139,7 +139,7 @@ public final class MessageCodec {
     private static ForwardedChange readForwardedChange(Header header, ByteBuf in) throws FrameException {
         ConfigurationChange.Kind kind = VarintCodec.enumConstant(CHANGE_KINDS, VarintCodec.readByte(in));
         return new ForwardedChange(
-                header, new ConfigurationChange(kind, VarintCodec.readId(in), VarintCodec.readBytes(in)));
+                header, new ConfigurationChange(kind, VarintCodec.readFixed64(in), VarintCodec.readBytes(in)));
     }
 
     private static ReadIndexRequest readReadIndexRequest(Header header, ByteBuf in) throws FrameException {

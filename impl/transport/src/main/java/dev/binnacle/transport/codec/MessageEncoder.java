@@ -23,8 +23,8 @@ record MessageEncoder(ByteBuf out) implements Message.Handler {
     private void writeHeader(MessageType type, Message message) {
         out.writeByte(type.ordinal());
         VarintCodec.writeVarint(out, message.term());
-        VarintCodec.writeId(out, message.from());
-        VarintCodec.writeId(out, message.to());
+        VarintCodec.writeFixed64(out, message.from());
+        VarintCodec.writeFixed64(out, message.to());
     }
 
     @Override
@@ -87,7 +87,7 @@ record MessageEncoder(ByteBuf out) implements Message.Handler {
     private void writeIds(List<Long> ids) {
         VarintCodec.writeVarint(out, ids.size());
         for (long id : ids) {
-            VarintCodec.writeId(out, id);
+            VarintCodec.writeFixed64(out, id);
         }
     }
 
@@ -123,7 +123,7 @@ record MessageEncoder(ByteBuf out) implements Message.Handler {
     public void onForwardedChange(ForwardedChange message) {
         writeHeader(MessageType.FORWARDED_CHANGE, message);
         out.writeByte(message.change().kind().ordinal());
-        VarintCodec.writeId(out, message.change().memberId());
+        VarintCodec.writeFixed64(out, message.change().memberId());
         VarintCodec.writeBytes(out, message.change().context());
     }
 

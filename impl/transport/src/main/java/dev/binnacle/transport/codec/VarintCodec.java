@@ -61,11 +61,12 @@ public final class VarintCodec {
         return (int) count;
     }
 
-    static void writeId(ByteBuf out, long id) {
-        out.writeLong(id);
+    /** For ids, which are random and would be longer as a varint. */
+    static void writeFixed64(ByteBuf out, long value) {
+        out.writeLong(value);
     }
 
-    public static long readId(ByteBuf in) throws FrameException {
+    public static long readFixed64(ByteBuf in) throws FrameException {
         requireReadable(in, Long.BYTES);
         return in.readLong();
     }

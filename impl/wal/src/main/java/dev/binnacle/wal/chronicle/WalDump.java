@@ -1,5 +1,6 @@
 package dev.binnacle.wal.chronicle;
 
+import dev.binnacle.wal.disk.FileSystemStorage;
 import dev.binnacle.wal.format.RecordCodec;
 import dev.binnacle.wal.format.RecordHeader;
 import dev.binnacle.wal.format.RecordKind;

@@ -1,5 +1,5 @@
 /**
- * The write-ahead log on the file system of the machine, with segments in Chronicle Queue.
+ * The write-ahead log with segments in Chronicle Queue.
  * {@link dev.binnacle.wal.chronicle.ChronicleLog} opens it, and {@link dev.binnacle.wal.chronicle.WalDump} prints it.
  */
 @NullMarked

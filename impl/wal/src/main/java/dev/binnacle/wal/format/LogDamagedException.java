@@ -1,5 +1,6 @@
 package dev.binnacle.wal.format;
 
+import dev.binnacle.wal.format.WalException.Reason;
 import java.nio.file.Path;
 
 /**
@@ -10,8 +11,8 @@ import java.nio.file.Path;
 public final class LogDamagedException extends WalException {
     private static final long serialVersionUID = 1;
     private static final String REMEDY =
-            "do not start this member on this data: remove it from the cluster, delete its data directory and add it"
-                    + " again as a new member (for the only member of a cluster: restore a snapshot)";
+            "when this member starts, it gets its data from the other members (for the only member of a cluster:"
+                    + " restore a backup)";
 
     private final String finding;
 

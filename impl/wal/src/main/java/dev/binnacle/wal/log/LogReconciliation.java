@@ -34,8 +34,7 @@ public final class LogReconciliation {
         if (appliedIndex < recovered.snapshot().index()) {
             throw new IllegalStateException("the database ends at entry " + appliedIndex
                     + " but the log begins after entry "
-                    + recovered.snapshot().index() + ": the database is older than the log; remove this member from the"
-                    + " cluster, delete its data dir and add it again");
+                    + recovered.snapshot().index() + ": the database is older than the log");
         }
         // The index alone is not enough: the log may have diverged from the entries that the state machine applied.
         if (appliedIndex <= recovered.lastIndex() && recovered.termAt(appliedIndex) == state.appliedTerm()) {

@@ -1,5 +1,6 @@
 package dev.binnacle.wal.chronicle;
 
+import dev.binnacle.wal.disk.FileSystemStorage;
 import dev.binnacle.wal.format.WalStorage;
 import java.io.IOException;
 import java.nio.ByteBuffer;

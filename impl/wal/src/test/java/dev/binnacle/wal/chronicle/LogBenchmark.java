@@ -3,6 +3,7 @@ package dev.binnacle.wal.chronicle;
 import com.sun.management.ThreadMXBean;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
+import dev.binnacle.wal.disk.FileSystemStorage;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.WalConfig;
 import dev.binnacle.wal.log.WriteAheadLog;

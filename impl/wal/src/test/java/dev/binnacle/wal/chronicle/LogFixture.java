@@ -3,6 +3,7 @@ package dev.binnacle.wal.chronicle;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.HardState;
+import dev.binnacle.wal.disk.FileSystemStorage;
 import dev.binnacle.wal.format.RecordCodec;
 import dev.binnacle.wal.format.RecordHeader;
 import dev.binnacle.wal.format.RecordKind;

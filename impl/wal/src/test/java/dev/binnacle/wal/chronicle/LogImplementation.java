@@ -1,5 +1,6 @@
 package dev.binnacle.wal.chronicle;
 
+import dev.binnacle.wal.disk.FileSystemStorage;
 import dev.binnacle.wal.format.WalStorage;
 import dev.binnacle.wal.log.PlainFileLog;
 import dev.binnacle.wal.log.PlainSegmentFiles;

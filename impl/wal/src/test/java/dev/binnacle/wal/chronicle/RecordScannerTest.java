@@ -2,6 +2,7 @@ package dev.binnacle.wal.chronicle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.wal.disk.FileSystemStorage;
 import dev.binnacle.wal.format.RecordCodec;
 import dev.binnacle.wal.format.RecordHeader;
 import dev.binnacle.wal.format.RecordKind;

@@ -1,4 +1,4 @@
-package dev.binnacle.store.mvcc;
+package dev.binnacle.store.cluster;
 
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.Result;
@@ -10,24 +10,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The active alarms. The list is replaced on a change, never modified. */
-final class Alarms {
+public final class Alarms {
     private static final byte[] EMPTY = {};
 
     private final StorageBackend backend;
     private List<Alarm> raised;
 
-    Alarms(StorageBackend backend) {
+    public Alarms(StorageBackend backend) {
         this.backend = backend;
         List<Alarm> loaded = new ArrayList<>();
         backend.forEach(Table.ALARM, (key, value) -> loaded.add(EtcdRecordCodec.alarm(key)));
         this.raised = List.copyOf(loaded);
     }
 
-    List<Alarm> raised() {
+    public List<Alarm> raised() {
         return raised;
     }
 
-    boolean has(Alarm.Kind kind) {
+    public boolean has(Alarm.Kind kind) {
         for (Alarm alarm : raised) {
             if (alarm.kind() == kind) {
                 return true;
@@ -40,7 +40,7 @@ final class Alarms {
      * Returns the alarm of the command if it is active now or was deactivated; an empty list if it was already
      * inactive.
      */
-    Result change(Command.AlarmChange change) {
+    public Result change(Command.AlarmChange change) {
         Alarm alarm = change.alarm();
         boolean isKnown = raised.contains(alarm);
         if (alarm.kind() == Alarm.Kind.NONE || (!change.isRaised() && !isKnown)) {

@@ -1,4 +1,4 @@
-package dev.binnacle.store.mvcc;
+package dev.binnacle.store.cluster;
 
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.Invariant;
@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The members of the cluster and the cluster's versions. Collections are replaced on a change, never modified. */
-final class ClusterMembership {
+public final class ClusterMembership {
     private static final byte[] REMOVED = EtcdRecordCodec.text("removed");
     private static final byte[] VERSION_KEY = EtcdRecordCodec.text("clusterVersion");
     private static final byte[] DOWNGRADE_KEY = EtcdRecordCodec.text("downgrade");
@@ -30,9 +30,12 @@ final class ClusterMembership {
     private final int learnersMax;
     private List<ClusterMember> members;
     private Set<Long> removed;
-    private StoreView.Versions versions;
+    private Versions versions;
 
-    ClusterMembership(StorageBackend backend, int learnersMax) {
+    /** Each version is empty if it is not set. */
+    public record Versions(String cluster, String downgradeTarget) {}
+
+    public ClusterMembership(StorageBackend backend, int learnersMax) {
         this.backend = backend;
         this.learnersMax = learnersMax;
         List<ClusterMember> loaded = new ArrayList<>();
@@ -41,42 +44,42 @@ final class ClusterMembership {
         Set<Long> loadedRemoved = new HashSet<>();
         backend.forEach(Table.MEMBERS_REMOVED, (key, value) -> loadedRemoved.add(EtcdRecordCodec.memberId(key)));
         this.removed = Set.copyOf(loadedRemoved);
-        this.versions = new StoreView.Versions(
+        this.versions = new Versions(
                 EtcdRecordCodec.text(backend.get(Table.CLUSTER, VERSION_KEY)),
                 downgradeTarget(EtcdRecordCodec.text(backend.get(Table.CLUSTER, DOWNGRADE_KEY))));
     }
 
-    List<ClusterMember> members() {
+    public List<ClusterMember> members() {
         return members;
     }
 
-    Set<Long> removed() {
+    public Set<Long> removed() {
         return removed;
     }
 
-    StoreView.Versions versions() {
+    public Versions versions() {
         return versions;
     }
 
-    void bootstrap(List<ClusterMember> first) {
+    public void bootstrap(List<ClusterMember> first) {
         Invariant.check(members.isEmpty(), "a new cluster has no members before its bootstrap");
         first.forEach(this::store);
         members = sorted(first);
     }
 
-    Result setClusterVersion(String version) {
+    public Result setClusterVersion(String version) {
         backend.put(Table.CLUSTER, VERSION_KEY, EtcdRecordCodec.text(version));
-        versions = new StoreView.Versions(version, versions.downgradeTarget());
+        versions = new Versions(version, versions.downgradeTarget());
         return new Result.Done();
     }
 
-    Result setDowngradeTarget(String version) {
+    public Result setDowngradeTarget(String version) {
         if (version.isEmpty()) {
             backend.delete(Table.CLUSTER, DOWNGRADE_KEY);
         } else {
             backend.put(Table.CLUSTER, DOWNGRADE_KEY, EtcdRecordCodec.text(DOWNGRADE_START + version + DOWNGRADE_END));
         }
-        versions = new StoreView.Versions(versions.cluster(), version);
+        versions = new Versions(versions.cluster(), version);
         return new Result.Done();
     }
 
@@ -86,7 +89,7 @@ final class ClusterMembership {
                 : stored.substring(DOWNGRADE_START.length(), stored.length() - DOWNGRADE_END.length());
     }
 
-    Result add(ClusterMember added) {
+    public Result add(ClusterMember added) {
         if (removed.contains(added.memberId())) {
             // The id of a removed member is not reused: delayed messages of the removed member could still arrive.
             return new Result.Refused(StoreError.MEMBER_NOT_FOUND);
@@ -108,7 +111,7 @@ final class ClusterMembership {
         return new Result.Members(members);
     }
 
-    Result remove(long memberId) {
+    public Result remove(long memberId) {
         ClusterMember member = find(memberId);
         if (member == null) {
             return new Result.Refused(StoreError.MEMBER_NOT_FOUND);
@@ -122,7 +125,7 @@ final class ClusterMembership {
         return new Result.Members(members);
     }
 
-    Result promote(long memberId) {
+    public Result promote(long memberId) {
         ClusterMember member = find(memberId);
         if (member != null && !member.isLearner()) {
             return new Result.Refused(StoreError.MEMBER_NOT_LEARNER);
@@ -130,11 +133,11 @@ final class ClusterMembership {
         return change(memberId, ClusterMember::promoted);
     }
 
-    Result replaceDataDir(long memberId) {
+    public Result replaceDataDir(long memberId) {
         return change(memberId, ClusterMember::withNewDataDir);
     }
 
-    Result update(Command.UpdateMember update) {
+    public Result update(Command.UpdateMember update) {
         ClusterMember member = find(update.memberId());
         if (member == null) {
             return new Result.Refused(StoreError.MEMBER_NOT_FOUND);
@@ -145,7 +148,7 @@ final class ClusterMembership {
                 : change(update.memberId(), old -> changed);
     }
 
-    Result publish(Command.PublishMember publish) {
+    public Result publish(Command.PublishMember publish) {
         return change(publish.memberId(), old -> old.published(publish.name(), publish.clientUrls()));
     }
 

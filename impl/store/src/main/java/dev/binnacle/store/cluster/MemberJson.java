@@ -1,4 +1,4 @@
-package dev.binnacle.store.mvcc;
+package dev.binnacle.store.cluster;
 
 import dev.binnacle.store.ClusterMember;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.binnacle.wal.chronicle;
+package dev.binnacle.wal.disk;
 
 import dev.binnacle.wal.format.WalException;
 import java.io.Closeable;
@@ -11,14 +11,14 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /** An exclusive lock on the directory of a log. The operating system releases it when the process ends. */
-final class WalDirectoryLock implements Closeable {
+public final class WalDirectoryLock implements Closeable {
     private final FileChannel channel;
 
     private WalDirectoryLock(FileChannel channel) {
         this.channel = channel;
     }
 
-    static WalDirectoryLock acquire(Path directory) throws IOException {
+    public static WalDirectoryLock acquire(Path directory) throws IOException {
         Path file = directory.resolve("LOCK");
         FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
         if (tryLock(channel) == null) {

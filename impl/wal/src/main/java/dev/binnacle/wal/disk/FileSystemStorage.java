@@ -1,4 +1,4 @@
-package dev.binnacle.wal.chronicle;
+package dev.binnacle.wal.disk;
 
 import dev.binnacle.wal.format.WalStorage;
 import java.io.Closeable;
@@ -24,7 +24,7 @@ import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /** Accesses the file system of the machine. */
-final class FileSystemStorage implements WalStorage {
+public final class FileSystemStorage implements WalStorage {
     /** File systems known to overwrite the blocks of a file in place, unlike btrfs or ZFS. */
     private static final Set<String> IN_PLACE_FILE_SYSTEMS = Set.of("ext2", "ext3", "ext4", "xfs", "tmpfs");
 

@@ -1,4 +1,4 @@
-package dev.binnacle.store.mvcc;
+package dev.binnacle.store.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
