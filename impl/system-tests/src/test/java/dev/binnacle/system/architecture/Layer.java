@@ -20,6 +20,7 @@ enum Layer {
     REPORTS,
     WAL_FORMAT,
     WAL_LOG,
+    WAL_DISK,
     WAL_CHRONICLE,
     BACKEND,
     BACKUP,
@@ -45,7 +46,8 @@ enum Layer {
             case RECOVERY -> List.of(CLI, STORE, BACKEND, BACKUP, ETCD, INSPECT, NODE);
             case ETCD -> List.of(STORE, TLS);
             case INSPECT -> List.of(CLI, STORE, BACKEND, BACKUP, TLS, ETCD);
-            case WAL_CHRONICLE -> List.of(RAFT, WAL_FORMAT, WAL_LOG);
+            case WAL_DISK -> List.of(WAL_FORMAT);
+            case WAL_CHRONICLE -> List.of(RAFT, WAL_FORMAT, WAL_LOG, WAL_DISK);
             case TRANSPORT -> List.of(RAFT, TLS);
             case SIMULATION ->
                 List.of(

@@ -57,7 +57,7 @@ class LogDamageTest {
         assertThatThrownBy(() -> indices(implementation, config))
                 .isInstanceOf(LogDamagedException.class)
                 .hasMessageContainingAll(words)
-                .hasMessageContaining("do not start this member on this data")
+                .hasMessageContaining("it gets its data from the other members")
                 .message()
                 .doesNotContain("\n");
     }
