@@ -60,7 +60,10 @@ final class SystemdNotifier {
         if (!sent.isSuccess()) {
             LOG.warn("systemd waits for the readiness of this member, but {} cannot be written", socket, sent.cause());
         }
-        var unused = loop.shutdownGracefully(0, TIMEOUT_S, TimeUnit.SECONDS); // closes the channel
+        if (connected.isSuccess()) {
+            var unused = connected.channel().close();
+        }
+        var unused = loop.shutdownGracefully(0, TIMEOUT_S, TimeUnit.SECONDS);
     }
 
     private static final class IgnoringHandler extends ChannelInboundHandlerAdapter {

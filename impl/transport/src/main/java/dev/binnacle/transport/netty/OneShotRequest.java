@@ -18,8 +18,8 @@ final class OneShotRequest implements OutboundConnection.Listener {
      * Connects to {@code url}, sends {@code request} and closes the connection after the response. Runs on
      * {@code loop}.
      */
-    static void run(PendingRequest request, URI url, PeerConnector dialer, EventLoop loop) {
-        OutboundConnection connection = dialer.openConnection(url, 0, loop, new OneShotRequest(request));
+    static void run(PendingRequest request, URI url, PeerConnector connector, EventLoop loop) {
+        OutboundConnection connection = connector.openConnection(url, 0, loop, new OneShotRequest(request));
         request.response()
                 .whenComplete((body, failure) -> loop.execute(() -> connection.close("the request is complete")));
     }

@@ -9,17 +9,43 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.timeout.IdleStateHandler;
+import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.URI;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Opens connections to other members: DNS lookup, TCP, TLS and handshake. */
-record PeerConnector(TransportContext transportContext, SocketType sockets, DnsResolver dnsResolver) {
+final class PeerConnector {
     /** Frames beyond these limits stay in the queue of their {@link PeerChannel}, where they can still be dropped. */
     static final WriteBufferWaterMark WRITE_BUFFER_LIMITS = new WriteBufferWaterMark(1 << 20, 4 << 20);
+
+    private final TransportContext transportContext;
+    private final SocketType sockets;
+    private final DnsResolver dnsResolver;
+    private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
+
+    PeerConnector(TransportContext transportContext, SocketType sockets, DnsResolver dnsResolver) {
+        this.transportContext = transportContext;
+        this.sockets = sockets;
+        this.dnsResolver = dnsResolver;
+    }
+
+    TransportContext transportContext() {
+        return transportContext;
+    }
+
+    /**
+     * Closes all connections and attempts, also later ones. The end of an event loop is not enough: it leaves its
+     * channels open if the shutdown begins while it runs a task.
+     */
+    void close() {
+        var unused = channels.close();
+    }
 
     /** Starts to connect, on {@code loop}. Never calls the listener before it returns. */
     OutboundConnection openConnection(URI url, long toMemberId, EventLoop loop, OutboundConnection.Listener listener) {
@@ -72,7 +98,7 @@ record PeerConnector(TransportContext transportContext, SocketType sockets, DnsR
                 .handler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channel) {
-                        // Only the channel that connects first gets handlers.
+                        channels.add(channel); // only the channel that connects first gets handlers
                     }
                 });
     }

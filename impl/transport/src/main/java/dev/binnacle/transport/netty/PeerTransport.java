@@ -205,6 +205,7 @@ public final class PeerTransport implements Transport {
             peers = newPeerMap();
         }
         closedPeers.values().forEach(peer -> close(peer).awaitUninterruptibly(1, TimeUnit.SECONDS));
+        connector.close();
         server.close();
         dnsResolver.close();
         group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);

@@ -1,12 +1,17 @@
 package dev.binnacle.transport.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.binnacle.transport.PeerException;
 import dev.binnacle.transport.Responder;
 import dev.binnacle.transport.TransportConfig;
+import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -15,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -167,6 +173,30 @@ class PeerRequestTest {
                     failure(alice.transport.requestUrl(blocked.url(), METHOD, bytes(""), Duration.ofMillis(30)));
 
             assertThat(failure.kind()).isEqualTo(PeerException.Kind.TIMEOUT);
+        }
+    }
+
+    @Test
+    void closing_the_transport_while_its_thread_is_busy_closes_the_connection_of_a_request() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                TestPeer carol = TestPeer.start(3)) {
+            URI url = URI.create("http://127.0.0.1:" + server.getLocalPort());
+            CompletionStage<byte[]> response = carol.transport.requestUrl(url, METHOD, bytes(""), TestPeer.TIMEOUT);
+            try (Socket connection = server.accept()) {
+                connection.setSoTimeout(10_000);
+                assertThat(connection.getInputStream().read()).isNotNegative();
+                EventExecutor loop = (EventExecutor) carol.transport.eventLoop();
+                loop.execute(() -> {
+                    while (!loop.isShuttingDown()) {
+                        LockSupport.parkNanos(1_000_000);
+                    }
+                });
+
+                carol.transport.close();
+
+                assertThatNoException().isThrownBy(connection.getInputStream()::readAllBytes);
+                assertThat(response.toCompletableFuture()).isCompletedExceptionally();
+            }
         }
     }
 
