@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 
 /**
  * Maintenance.Downgrade: checks whether the cluster may go back by one minor version and stores the target version in
- * the replicated state. Storing it has no further effect, because all releases use the same data format.
+ * the replicated state. Storing it has no further effect: the data format does not depend on etcd's version.
  */
 final class DowngradeHandler {
     /** {@code 3.6} or a full version such as {@code 3.6.0-rc.1}, of which only major and minor count. */

@@ -269,7 +269,7 @@ class ConfigLoaderTest {
         assertThat(loaded.config().cluster().memberName()).isEqualTo("n1");
         assertThat(loaded.warnings())
                 .satisfiesExactlyInAnyOrder(
-                        warning -> assertThat(warning).startsWith("--memory-mlock has no effect: The database"),
+                        warning -> assertThat(warning).startsWith("--memory-mlock has no effect: A member"),
                         warning -> assertThat(warning).startsWith("--vv has no effect: "),
                         warning -> assertThat(warning).contains("PriorityRequest=true has no effect: "));
     }

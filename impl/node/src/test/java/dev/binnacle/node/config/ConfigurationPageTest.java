@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,12 @@ class ConfigurationPageTest {
     private static final Path PAGE = Path.of("../../docs/configuration.md");
     private static final Path EXPECTED = Path.of("target/configuration.md");
     private static final String GENERATED = "checks it. -->\n";
+    private static final Map<Gate, String> EFFECTS = Map.of(
+            Gate.CompactHashCheck,
+            "the leader compares the members' hashes of each compaction, and raises the alarm CORRUPT if they differ",
+            Gate.InitialCorruptCheck,
+            "a member compares its data with that of the others at its start, and ends if it differs;"
+                    + " see [storage.md](storage.md#compaction-and-defragmentation) for large stores");
 
     @Test
     void the_page_has_the_flags_of_the_code() throws IOException {
@@ -47,7 +54,7 @@ class ConfigurationPageTest {
         for (Gate gate : Gate.values()) {
             String meaning = gate.reasonForNoEffect()
                     .map(reason -> "no effect: " + reason)
-                    .orElse("see the flags under Features");
+                    .orElseGet(() -> Objects.requireNonNull(EFFECTS.get(gate)));
             page.append(row(code(gate.toString()), gate.stage().name().toLowerCase(Locale.ROOT), meaning));
         }
         page.append("\n## Keys of a file within maps\n\n| key | flag |\n|---|---|\n");
