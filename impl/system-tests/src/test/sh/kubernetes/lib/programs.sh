@@ -10,13 +10,14 @@ kubernetes_programs() { # version
     echo "$prefix/bin"
 }
 
-# Prints a folder with the unpacked files of Debian's packages.
+# Prints a folder with the unpacked files of Debian's packages, and of the packages that they need and the machine lacks.
 debian_programs() { # name of the folder, packages...
     local root=$repository/target/$1 package
     if [ ! -d "$root" ]; then
-        rm -rf "$root.partial" && mkdir -p "$root.partial"
+        rm -rf "$root.partial" && mkdir -p "$root.partial/partial"
         apt-get update -qq
-        (cd "$root.partial" && apt-get download -qq -o APT::Sandbox::User=root "${@:2}")
+        apt-get install -y -qq --download-only --reinstall --no-install-recommends -o APT::Sandbox::User=root \
+            -o "Dir::Cache::archives=$root.partial" "${@:2}"
         for package in "$root.partial"/*.deb; do dpkg-deb --extract "$package" "$root.partial" && rm "$package"; done
         mv "$root.partial" "$root"
     fi >&2
