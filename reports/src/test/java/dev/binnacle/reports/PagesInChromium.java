@@ -36,9 +36,11 @@ final class PagesInChromium {
             BenchFixture.write(runs.resolve("bench-" + day), day, 1 + day * 0.05, day);
         }
         Main.run(new String[] {"report", runs.toString()}, System.out, System.err);
+        int exitCode;
         try (Browser browser = Browser.start(arguments[1], directory.resolve("profile"))) {
-            System.exit(new PagesInChromium(directory, browser).run(runs));
+            exitCode = new PagesInChromium(directory, browser).run(runs);
         }
+        System.exit(exitCode);
     }
 
     private int run(Path runs) throws IOException {
