@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -188,7 +187,7 @@ class PeerRequestTest {
                 EventExecutor loop = (EventExecutor) carol.transport.eventLoop();
                 loop.execute(() -> {
                     while (!loop.isShuttingDown()) {
-                        LockSupport.parkNanos(1_000_000);
+                        Thread.onSpinWait();
                     }
                 });
 
