@@ -12,6 +12,11 @@ public final class FaultKinds {
 
     private FaultKinds() {}
 
+    /** Whether the fault can keep a member from serving or from healing. */
+    public static boolean affectsMembers(String name) {
+        return !name.equals(BackupTargetFault.NAME);
+    }
+
     /** Whether the fault destroys data that the disk had confirmed. */
     public static boolean damagesFiles(String name) {
         return DAMAGING.contains(firstWord(name));

@@ -113,7 +113,7 @@ public final class Nemesis {
             }
         }
         // A second loss before the first has healed could destroy the only copy of a write.
-        Optional<String> weakness = activeFaults.isEmpty() && FaultKinds.damagesFiles(fault.name())
+        Optional<String> weakness = areMembersUndisturbed() && FaultKinds.damagesFiles(fault.name())
                 ? awaitWholeCluster()
                 : Optional.empty();
         if (weakness.isPresent()) {
@@ -128,7 +128,7 @@ public final class Nemesis {
             skip(scheduled, fault, String.valueOf(e.getMessage()));
             return;
         }
-        if (activeFaults.isEmpty() && injectedNs >= recoveredNs) {
+        if (areMembersUndisturbed() && injectedNs >= recoveredNs) {
             fault.failedRequests().forEach(failure -> failedRequests.add(scheduled + ": " + failure));
         }
         FaultRecord.AffectedTargets affected = new FaultRecord.AffectedTargets(fault.name(), targets, roles(targets));
@@ -141,6 +141,10 @@ public final class Nemesis {
             activeFaults.add(activeFault);
         }
         updateDescription();
+    }
+
+    private boolean areMembersUndisturbed() {
+        return activeFaults.stream().noneMatch(active -> FaultKinds.affectsMembers(active.fault.name()));
     }
 
     private void skip(ScheduledFault scheduled, Fault fault, String reason) {
@@ -188,7 +192,7 @@ public final class Nemesis {
                 < context.cluster().members().size();
         if (FaultKinds.damagesFiles(ended.fault.name())
                 && isMinority
-                && activeFaults.isEmpty()
+                && areMembersUndisturbed()
                 && postponed.isEmpty()
                 && context.cluster().system().promisesHealing()) {
             long restartedNs = clock.nowNs();

@@ -1,0 +1,102 @@
+package dev.binnacle.faults.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.faults.injection.FaultContext;
+import dev.binnacle.faults.nemesis.FaultRecord;
+import dev.binnacle.faults.nemesis.Nemesis;
+import dev.binnacle.faults.nemesis.ScheduledFault;
+import dev.binnacle.faults.network.Link;
+import dev.binnacle.faults.network.LinkImpairment;
+import dev.binnacle.faults.network.MemberNetwork;
+import dev.binnacle.faults.recording.HistoryRecorder;
+import dev.binnacle.faults.recording.OperationStatistics;
+import dev.binnacle.faults.recording.RecordedClient;
+import dev.binnacle.faults.recording.RunClock;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the nemesis does while several faults are active. */
+class OverlappingFaultsTest {
+    private final RunClock clock = new RunClock();
+    private final IdleProcessBackend backend = new IdleProcessBackend(1, member -> {}, new NetworkNeedingAllMembers());
+    private CampaignCluster cluster;
+    private HistoryRecorder recorder;
+    private Nemesis nemesis;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws IOException {
+        CampaignClusterConfig plan = new CampaignClusterConfig(2, 500, false, false, directory.resolve("logs"));
+        SystemUnderTest system = new SystemUnderTest("stand-in", "1", List.of(), List.of(), List.of(), Map.of());
+        cluster = new CampaignCluster(system, backend, plan, directory);
+        recorder = new HistoryRecorder(directory, clock, new OperationStatistics());
+        cluster.start();
+        RecordedClient adminClient = new RecordedClient(
+                recorder, new RecordedClient.MemberDirectory(cluster::members, backend::clientEndpoint), "admin", 0, 1);
+        nemesis = new Nemesis(new FaultContext(cluster, adminClient, Optional::empty, new Random(1)), clock, Map.of());
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        recorder.close();
+        cluster.close();
+    }
+
+    /** For example, a member cannot be removed while its link is slow. */
+    @Test
+    void a_failed_healing_is_retried_after_the_other_faults_are_healed() {
+        nemesis.run(List.of(
+                new ScheduledFault(0, List.of("partition", "isolate", "n1"), 1),
+                new ScheduledFault(0, List.of("kill", "n2"), 2)));
+
+        assertThat(nemesis.healingErrors()).isEmpty();
+        assertThat(nemesis.faultRecords())
+                .extracting(faultRecord -> faultRecord.affected().fault())
+                .containsExactlyInAnyOrder("partition isolate", "kill");
+        assertThat(nemesis.faultRecords()).allMatch(FaultRecord::isVerified);
+    }
+
+    @Test
+    void data_is_destroyed_only_in_a_whole_cluster_also_while_the_backup_fails() {
+        cluster.kill("n1");
+
+        nemesis.run(List.of(
+                new ScheduledFault(0, List.of("fail-backup"), 2),
+                new ScheduledFault(0, List.of("wipe", "data-dir", "n2"), 1)));
+
+        assertThat(nemesis.faultRecords())
+                .extracting(FaultRecord::skipReason)
+                .containsExactlyInAnyOrder("", "the cluster is not whole: n1 is not running");
+    }
+
+    /** Links can only be healed while all members run. */
+    private final class NetworkNeedingAllMembers implements MemberNetwork {
+        @Override
+        public void setImpairments(Map<Link, LinkImpairment> impairments) throws IOException {
+            if (impairments.isEmpty() && !cluster.isRunning("n2")) {
+                throw new IOException("n2 must run");
+            }
+        }
+
+        @Override
+        public Optional<String> verify(Map<Link, LinkImpairment> impairments) {
+            return Optional.empty();
+        }
+
+        @Override
+        public void setLinkUp(String member, boolean isUp) {}
+
+        @Override
+        public Optional<String> verifyLinkUp(String member, boolean isUp) {
+            return Optional.empty();
+        }
+    }
+}
