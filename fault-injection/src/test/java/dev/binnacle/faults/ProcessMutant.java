@@ -56,8 +56,9 @@ enum ProcessMutant {
                     "            log.force();\n",
                     "",
                     "log.append(hardState, persist.entries());",
-                    "log.force(); log.append(hardState, persist.entries());"),
-            new DetectionScenario(5, "workloads register set", "every 4s..5s one of power-cut all for 500ms")),
+                    "if (!persist.entries().isEmpty()) { log.force(); } log.append(hardState, persist.entries());"),
+            // A write between the cuts of two disks would sync the one before it.
+            new DetectionScenario(5, "rate 10", "workloads set", "every 4s..5s one of power-cut all for 500ms")),
     CHECKSUM_NOT_CHECKED(
             "checksums are not checked",
             new SourceEdit(
@@ -108,7 +109,8 @@ enum ProcessMutant {
                     "store/mvcc/KeySpace",
                     "new KeyReader(state.tree.copy(), backend,",
                     "new KeyReader(state.tree, backend,"),
-            new DetectionScenario(1, "workloads txn bank register")),
+            // A read must fall between the application of a batch and its view.
+            new DetectionScenario(4, "rate 1500", "workloads txn")),
     WATCH_DROPS_AFTER_CATCHING_UP(
             "a watch misses the first revision after catching up",
             new SourceEdit(
@@ -235,16 +237,17 @@ enum ProcessMutant {
                     "raft/core/Leader",
                     "if (majorityIndex <= log.commitIndex() || log.termAt(majorityIndex) != node.term()) {",
                     "if (majorityIndex <= log.commitIndex()) {"),
+            // Figure 8 of Raft's paper. On a slower link, forwarded puts delay the replies until a leader steps down.
             new DetectionScenario(
                     10,
                     "run 20s",
                     "rate 6",
                     "workloads large",
-                    "at 1s bandwidth 2000KB all for 18s",
-                    "at 2s partition isolate follower for 5s",
-                    "at 7s partition isolate leader for 3500ms",
-                    "at 10500ms partition isolate leader for 4500ms",
-                    "at 15s partition isolate leader for 4s")),
+                    "at 1s bandwidth 4000KB all for 18s",
+                    "at 2s partition isolate follower for 4s",
+                    "at 6s partition isolate leader for 3500ms",
+                    "at 9500ms partition isolate leader for 5s",
+                    "at 14500ms partition isolate leader for 4s")),
     BACKUP_NEEDS_A_COPY(
             "a backup needs disk space for a copy of the database",
             new SourceEdit("backend/Database", "return new ReadSnapshot(files, copies::isClosed);", """
@@ -285,7 +288,7 @@ enum ProcessMutant {
             new DetectionScenario(3, "workloads register", "at 2s other-flags one")),
     LEADER_STOPS_WITHOUT_TRANSFER(
             "SIGTERM ends a leader without a transfer of leadership",
-            new SourceEdit("node/member/LeadershipRelease", "if (successor.isEmpty()) {", "if (timeoutMs > 0) {"),
+            new SourceEdit("node/member/LeadershipRelease", "if (successor.isEmpty()) {", "if (!timeout.isZero()) {"),
             new DetectionScenario(2, "workloads register", "at 2s rolling-restart")),
     LEASE_CLOCK_FROM_OLD_VIEW(
             "a new leader starts no clock for the leases that it applied last",

@@ -115,7 +115,8 @@ final class ProcessMutantSearch {
         List<String> flags = mutant.detection.flags().isEmpty()
                 ? List.of()
                 : List.of(mutant.detection.flags().split(" ", -1));
-        SystemUnderTest system = SystemUnderTest.binnacle(checkout, flags).withPatchedClasses(compileMutant(mutant));
+        Path classes = compile(mutant, checkout, directory.resolve("classes").resolve(mutant.name()));
+        SystemUnderTest system = SystemUnderTest.binnacle(checkout, flags).withPatchedClasses(classes);
         TestEnvironment environment = new TestEnvironment(system, backend, checkout);
         TreeSet<String> foundBy = new TreeSet<>();
         long startNs = System.nanoTime();
@@ -151,8 +152,7 @@ final class ProcessMutantSearch {
     }
 
     /** Compiles the changed file and returns the directory with its classes. */
-    private Path compileMutant(ProcessMutant mutant) throws IOException {
-        Path mutantDirectory = directory.resolve("classes").resolve(mutant.name());
+    static Path compile(ProcessMutant mutant, Path checkout, Path mutantDirectory) throws IOException {
         Path classes = mutantDirectory.resolve("classes");
         Path source = mutantDirectory.resolve("src").resolve(mutant.edit.file() + ".java");
         Files.createDirectories(classes);

@@ -7,13 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Checks that the mutants match the current sources. {@link ProcessMutantSearch} checks that campaigns find them, which
- * takes half an hour.
+ * takes 45 minutes.
  */
 class ProcessMutantTest {
     private static final Path CHECKOUT = Path.of("..");
@@ -24,6 +26,14 @@ class ProcessMutantTest {
         String source = Files.readString(CHECKOUT.resolve(mutant.edit.path()));
 
         assertThat(mutant.edit.applyTo(source)).isNotEqualTo(source);
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @EnumSource(ProcessMutant.class)
+    void each_mutant_compiles(ProcessMutant mutant, @TempDir Path directory) throws IOException {
+        assertThat(ProcessMutantSearch.compile(mutant, CHECKOUT, directory))
+                .isDirectoryRecursivelyContaining("glob:**.class");
     }
 
     @Test
@@ -43,7 +53,7 @@ class ProcessMutantTest {
                         .toList()) {
                     assertThat(Files.readString(file))
                             .as(file.toString())
-                            .doesNotContain("ZooBug", "ZooOnProcessesBenchmark");
+                            .doesNotContain("ProcessMutant", "CodeMutant");
                 }
             }
         }
