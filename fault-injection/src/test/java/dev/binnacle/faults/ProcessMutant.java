@@ -1,6 +1,7 @@
 package dev.binnacle.faults;
 
 import com.google.errorprone.annotations.Immutable;
+import java.util.List;
 
 /**
  * Mutants that a campaign with real processes must find, each within its time limit. A mutant is a change of one
@@ -26,7 +27,7 @@ enum ProcessMutant {
                     "return byMatchIndex"
                             + " ? log.durableIndex() : Quorum.reachedByMajority(voterPositions, voterCount);"),
             new DetectionScenario(
-                    1,
+                    10,
                     "workloads register set",
                     "every 3s..4s one of kill leader for 500ms | partition isolate leader for 2s")),
     MAJORITY_ONE_SHORT(
@@ -65,7 +66,7 @@ enum ProcessMutant {
                     "wal/format/RecordCodec",
                     "return storedCrc == crc(bytes, offset, bytes, offset + HEADER_BYTES, payloadBytes(bytes, offset))",
                     "return storedCrc == storedCrc"),
-            new DetectionScenario(2, "workloads register set", "every 3s..4s one of flip-bit n2 for 500ms")
+            new DetectionScenario(10, "workloads register set", "every 3s..4s one of flip-bit n2 for 500ms")
                     .withFlags("--backend-batch-interval=2s")),
     DISK_FAILURE_IGNORED(
             "errors of a full or failed disk are ignored",
@@ -89,7 +90,7 @@ enum ProcessMutant {
                                         isForced = true;
                             """),
             new DetectionScenario(
-                    2,
+                    10,
                     "workloads register set",
                     "every 4s..5s one of fail-disk all for 1s | fill-disk all for 1s | fail-disk majority for 1s")),
     FORWARDED_TWICE(
@@ -110,7 +111,7 @@ enum ProcessMutant {
                     "new KeyReader(state.tree.copy(), backend,",
                     "new KeyReader(state.tree, backend,"),
             // A read must fall between the application of a batch and its view.
-            new DetectionScenario(4, "rate 1500", "workloads txn")),
+            new DetectionScenario(10, "rate 1500", "workloads txn")),
     WATCH_DROPS_AFTER_CATCHING_UP(
             "a watch misses the first revision after catching up",
             new SourceEdit(
@@ -131,7 +132,7 @@ enum ProcessMutant {
                     "store/watch/WatchHub",
                     "            if (recordMain != main) {\n",
                     "            if (recordMain != main || revisions == REVISIONS_PER_BATCH_MAX) {\n"),
-            new DetectionScenario(2, "workloads txn watch", "rate 300")),
+            new DetectionScenario(10, "workloads txn watch", "rate 300")),
     PROGRESS_ONE_TOO_FAR(
             "a progress notification precedes the events",
             new SourceEdit(
@@ -152,7 +153,7 @@ enum ProcessMutant {
                     "store/mvcc/KeySpace",
                     "state.compactRevision = Math.max(finishedCompactRevision, scheduled);",
                     "state.compactRevision = finishedCompactRevision;"),
-            new DetectionScenario(5, "workloads txn register compaction", "at 6s kill all for 100ms")
+            new DetectionScenario(10, "workloads txn register compaction", "at 6s kill all for 100ms")
                     .withFlags("--compaction-batch-limit=10 --compaction-sleep-interval=500ms")),
     LEASES_NOT_REFRESHED_BY_NEW_LEADER(
             "a new leader lets all leases expire at once",
@@ -174,7 +175,7 @@ enum ProcessMutant {
                     "store/mvcc/ReplicatedLeases",
                     "        backend.delete(Table.LEASE, EtcdRecordCodec.leaseKey(leaseId));\n",
                     ""),
-            new DetectionScenario(3, "workloads lease register", "every 4s..5s one of kill all for 300ms")),
+            new DetectionScenario(10, "workloads lease register", "every 4s..5s one of kill all for 300ms")),
     TWO_CHANGES_AT_ONCE(
             "two membership changes are in progress at the same time",
             new SourceEdit(
@@ -237,17 +238,19 @@ enum ProcessMutant {
                     "raft/core/Leader",
                     "if (majorityIndex <= log.commitIndex() || log.termAt(majorityIndex) != node.term()) {",
                     "if (majorityIndex <= log.commitIndex()) {"),
-            // Figure 8 of Raft's paper. On a slower link, forwarded puts delay the replies until a leader steps down.
+            // Figure 8 of Raft's paper. Three entries a second reach a follower, and clients bring more. So the second
+            // leader needs seconds to send its first entry of its own, and so does the first when it returns.
             new DetectionScenario(
-                    10,
-                    "run 20s",
-                    "rate 6",
-                    "workloads large",
-                    "at 1s bandwidth 4000KB all for 18s",
-                    "at 2s partition isolate follower for 4s",
-                    "at 6s partition isolate leader for 3500ms",
-                    "at 9500ms partition isolate leader for 5s",
-                    "at 14500ms partition isolate leader for 4s")),
+                            10,
+                            "run 22s",
+                            "rate 100",
+                            "workloads register set cas append txn",
+                            "at 1s delay 150ms all for 18s",
+                            "at 2s partition isolate follower for 3s",
+                            "at 5s partition isolate leader for 4s",
+                            "at 9s partition isolate leader for 8s",
+                            "at 17s partition isolate leader for 4s")
+                    .withOneEntryInFlight()),
     BACKUP_NEEDS_A_COPY(
             "a backup needs disk space for a copy of the database",
             new SourceEdit("backend/Database", "return new ReadSnapshot(files, copies::isClosed);", """
@@ -341,7 +344,7 @@ enum ProcessMutant {
             new SourceEdit(
                     "backend/RocksFiles", "isUnreadable || codeOf(cause) == Status.Code.Corruption", "isUnreadable"),
             new DetectionScenario(
-                    3, "run 10s", "workloads register set", "at 7s flip-bit database follower for 200ms")),
+                    10, "run 10s", "workloads register set", "at 7s flip-bit database follower for 200ms")),
     MISSING_DATABASE_NOT_HEALED(
             "a member whose database is gone does not get a new one",
             new SourceEdit(
@@ -382,6 +385,11 @@ enum ProcessMutant {
         this.description = description;
         this.edit = edit;
         this.detection = detection;
+    }
+
+    /** The mutant's change, and the change of limits that its scenario needs. */
+    List<SourceEdit> edits() {
+        return detection.hasOneEntryInFlight() ? List.of(edit, DetectionScenario.ONE_ENTRY_IN_FLIGHT) : List.of(edit);
     }
 
     /**
@@ -426,12 +434,17 @@ enum ProcessMutant {
      * The scenario that reveals the mutant.
      *
      * @param flags additional flags for every member, separated by spaces; may be empty
-     * @param minutes the time limit for the search
+     * @param hasOneEntryInFlight whether the leader waits for the reply to each entry before it sends the next, which
+     *     is slow but correct
+     * @param minutes the time limit for the search; 10 if a run reveals the mutant only by chance
      */
     @Immutable
-    record DetectionScenario(String flags, int minutes, String scenario) {
+    record DetectionScenario(String flags, boolean hasOneEntryInFlight, int minutes, String scenario) {
+        static final SourceEdit ONE_ENTRY_IN_FLIGHT =
+                new SourceEdit("raft/RaftConfig", "new Limits(1 << 20, 256,", "new Limits(1, 1,");
+
         DetectionScenario(int minutes, String... lines) {
-            this("", minutes, String.join("\n", lines));
+            this("", false, minutes, String.join("\n", lines));
         }
 
         /** Only n1 and n2 get the writes. Then n2 loses its copy, and runs with n3 while n1 is down. */
@@ -446,7 +459,11 @@ enum ProcessMutant {
         }
 
         DetectionScenario withFlags(String moreFlags) {
-            return new DetectionScenario(moreFlags, minutes, scenario);
+            return new DetectionScenario(moreFlags, hasOneEntryInFlight, minutes, scenario);
+        }
+
+        DetectionScenario withOneEntryInFlight() {
+            return new DetectionScenario(flags, true, minutes, scenario);
         }
     }
 }

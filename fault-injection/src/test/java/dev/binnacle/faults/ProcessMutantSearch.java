@@ -75,8 +75,9 @@ final class ProcessMutantSearch {
 
         String line() {
             String flags = mutant.detection.flags().isEmpty() ? "" : "; `" + mutant.detection.flags() + "`";
+            String limits = mutant.detection.hasOneEntryInFlight() ? "; built with one entry in flight" : "";
             return "| " + mutant.name() + " | " + mutant.description + " | "
-                    + mutant.detection.scenario().replace("|", "or").replace("\n", "; ") + flags + " | "
+                    + mutant.detection.scenario().replace("|", "or").replace("\n", "; ") + flags + limits + " | "
                     + (foundBy.isEmpty() ? "**not found**" : String.join(", ", foundBy)) + " | " + runs + " | "
                     + seconds + " s of " + mutant.detection.minutes() * 60 + " | " + backend + " |";
         }
@@ -151,14 +152,17 @@ final class ProcessMutantSearch {
         }
     }
 
-    /** Compiles the changed file and returns the directory with its classes. */
+    /** Compiles the changed files and returns the directory with their classes. */
     static Path compile(ProcessMutant mutant, Path checkout, Path mutantDirectory) throws IOException {
         Path classes = mutantDirectory.resolve("classes");
-        Path source = mutantDirectory.resolve("src").resolve(mutant.edit.file() + ".java");
         Files.createDirectories(classes);
-        Files.createDirectories(source.getParent());
-        Files.writeString(
-                source, mutant.edit.applyTo(Files.readString(checkout.resolve(mutant.edit.path()), UTF_8)), UTF_8);
+        List<Path> sources = new ArrayList<>();
+        for (ProcessMutant.SourceEdit edit : mutant.edits()) {
+            Path source = mutantDirectory.resolve("src").resolve(edit.file() + ".java");
+            Files.createDirectories(source.getParent());
+            Files.writeString(source, edit.applyTo(Files.readString(checkout.resolve(edit.path()), UTF_8)), UTF_8);
+            sources.add(source);
+        }
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null);
                 Stream<Path> libraries = Files.list(checkout.resolve("impl/node/target/lib"))) {
@@ -173,7 +177,7 @@ final class ProcessMutantSearch {
                     String.join(":", classPath),
                     "-d",
                     classes.toString());
-            if (!compiler.getTask(null, files, null, options, null, files.getJavaFileObjects(source))
+            if (!compiler.getTask(null, files, null, options, null, files.getJavaFileObjectsFromPaths(sources))
                     .call()) {
                 throw new IllegalStateException(mutant + " does not compile");
             }

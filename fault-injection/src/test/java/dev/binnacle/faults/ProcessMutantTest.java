@@ -23,9 +23,11 @@ class ProcessMutantTest {
     @ParameterizedTest
     @EnumSource(ProcessMutant.class)
     void each_mutant_applies_to_the_current_sources(ProcessMutant mutant) throws IOException {
-        String source = Files.readString(CHECKOUT.resolve(mutant.edit.path()));
+        for (ProcessMutant.SourceEdit edit : mutant.edits()) {
+            String source = Files.readString(CHECKOUT.resolve(edit.path()));
 
-        assertThat(mutant.edit.applyTo(source)).isNotEqualTo(source);
+            assertThat(edit.applyTo(source)).isNotEqualTo(source);
+        }
     }
 
     @Tag("slow")
