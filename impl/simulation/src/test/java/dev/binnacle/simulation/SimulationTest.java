@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class SimulationTest {
@@ -68,6 +69,32 @@ class SimulationTest {
         String write = "at 3020 put member=3 key=0 lease=0";
 
         assertThat(chosenCountOf(transfer + write)).isEqualTo(chosenCountOf(transfer) + 1);
+    }
+
+    /** The learner has applied the writes, but it acknowledges them only when its disk has synced them. */
+    @ParameterizedTest
+    @CsvSource({"300, true", "900, true", "1500, false"})
+    void a_promotion_waits_up_to_a_second_for_the_learner(int syncMs, boolean isPromoted) {
+        String slowLearner = """
+                binnacle-scenario 1
+                run seed=1 faults-ms=6000
+                members voters=1 heartbeat-ticks=1 election-ticks=10 spread-ticks=3 append-bytes=1000 inflight=256 \
+                chunk-bytes=10000 uncommitted-bytes=1048576 pre-vote=yes check-quorum=yes
+                network loss=0.0 doubling=0.0 slowness=0.0 delay-ms=5 ordered=yes
+                disk latency-ms=5 stall=0.0
+                at 1500 add-learner member=leader
+                at 4000 hang member=2 ms=%d
+                at 4010 put member=leader key=0 lease=0
+                at 4020 put member=leader key=1 lease=0
+                at 4030 put member=leader key=2 lease=0
+                """.formatted(syncMs);
+        String promotion = "at 4100 promote member=leader which=0";
+
+        long addedCount = chosenCountOf(slowLearner + promotion) - chosenCountOf(slowLearner);
+
+        assertThat(addedCount)
+                .as("the promotion, and the write that each voter serves at the end of a run")
+                .isEqualTo(isPromoted ? 2 : 0);
     }
 
     private static long chosenCountOf(String scenario) {

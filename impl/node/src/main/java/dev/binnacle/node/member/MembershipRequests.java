@@ -22,11 +22,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ToLongFunction;
 
 /** Adds, removes, updates and promotes members. */
 public final class MembershipRequests {
+    /** Shorter than the two seconds that kubeadm gives a call. */
+    private static final long PROMOTION_WAIT_NS_MAX = 1_000_000_000L;
+
+    private static final long PROMOTION_CHECK_INTERVAL_MS = 10;
+    private static final int WAITING_PROMOTION_COUNT_MAX = 16;
+
     private final long memberId;
     private final ConsensusState state;
     private final LeaderRequests leaderRequests;
@@ -34,6 +42,7 @@ public final class MembershipRequests {
     private final StoreAgent store;
     private final PeerNetwork peers;
     private final boolean isStrict;
+    private final Semaphore waitingPromotions = new Semaphore(WAITING_PROMOTION_COUNT_MAX);
     private final LongAdder promotions = new LongAdder();
     private final Map<RequestFailure, LongAdder> promotionFailures = new ConcurrentHashMap<>();
 
@@ -137,10 +146,11 @@ public final class MembershipRequests {
             }
             callback.accept(members, failure);
         };
-        consensus.withCurrentStatus(() -> decidePromotion(learnerId, counted));
+        long deadlineNs = store.clock().nowNs() + PROMOTION_WAIT_NS_MAX;
+        consensus.withCurrentStatus(() -> decidePromotion(learnerId, deadlineNs, counted));
     }
 
-    private void decidePromotion(long learnerId, ResponseCallback<List<ClusterMember>> callback) {
+    private void decidePromotion(long learnerId, long deadlineNs, ResponseCallback<List<ClusterMember>> callback) {
         if (!state.isLeader()) {
             callback.fail(RequestFailure.LEADER_CHANGED);
             return;
@@ -156,10 +166,27 @@ public final class MembershipRequests {
         } else if (!ReconfigurationRules.isLearnerReady(
                 status.matchIndexes().getOrDefault(learnerId, 0L),
                 status.positions().commitIndex())) {
-            callback.fail(RequestFailure.LEARNER_NOT_READY);
+            awaitLearner(learnerId, deadlineNs, callback);
         } else {
             replicate(ConfigurationChange.Kind.PROMOTE, learnerId, new Command.PromoteMember(learnerId), callback);
         }
+    }
+
+    /**
+     * A learner applies committed entries, and says that it is ready, before it has synced and acknowledged them. In a
+     * new cluster one entry is more than a tenth of the log, so the leader waits for the acknowledgement.
+     */
+    private void awaitLearner(long learnerId, long deadlineNs, ResponseCallback<List<ClusterMember>> callback) {
+        boolean isOverdue = deadlineNs - store.clock().nowNs() <= 0;
+        if (isOverdue || !peers.isConnected(learnerId) || !waitingPromotions.tryAcquire()) {
+            callback.fail(RequestFailure.LEARNER_NOT_READY);
+            return;
+        }
+        Runnable checkAgain = () -> consensus.withCurrentStatus(() -> {
+            waitingPromotions.release();
+            decidePromotion(learnerId, deadlineNs, callback);
+        });
+        var unused = peers.eventLoop().schedule(checkAgain, PROMOTION_CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
     private void replicate(
