@@ -240,6 +240,7 @@ public abstract class DurableBackendContract {
 
         assertThat(backend.readMany(mains, subs, Long.MAX_VALUE))
                 .usingRecursiveComparison()
+                .withEqualsForType(Arrays::equals, byte[].class) // the default visits each byte by reflection
                 .isEqualTo(LongStream.of(mains)
                         .mapToObj(main -> backend.read(main, 0))
                         .toArray(MvccKeyValue[]::new));

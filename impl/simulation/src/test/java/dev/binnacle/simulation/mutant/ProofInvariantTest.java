@@ -17,7 +17,17 @@ class ProofInvariantTest {
 
     @Test
     void the_core_keeps_the_invariant() {
-        assertThat(LongStream.rangeClosed(1, 20).mapToObj(Simulation::runWithProofOnly))
+        assertInvariantHolds(LongStream.rangeClosed(1, 4));
+    }
+
+    @Tag("slow")
+    @Test
+    void the_core_keeps_the_invariant_in_more_clusters() {
+        assertInvariantHolds(LongStream.rangeClosed(5, 20));
+    }
+
+    private static void assertInvariantHolds(LongStream seeds) {
+        assertThat(seeds.mapToObj(Simulation::runWithProofOnly))
                 .allSatisfy(
                         result -> assertThat(result.isOk()).as(result::summary).isTrue())
                 .extracting(SimulationResult::violatedProperty)
