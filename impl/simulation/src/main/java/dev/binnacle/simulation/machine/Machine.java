@@ -370,6 +370,11 @@ public final class Machine {
         return MemberFlags.peerUrlOf(number);
     }
 
+    /** The member leaves its peers. Its process goes on if it heals. */
+    void onMemberStop() {
+        dataDir.server().reportLeaderLoss();
+    }
+
     /** The status of the core; empty if none runs. */
     public Optional<RaftStatus> raftStatus() {
         return dataDir.server().isUp() ? Optional.of(dataDir.server().status()) : Optional.empty();

@@ -69,12 +69,16 @@ final class ObservedServer implements MemberView {
 
     void onDown() {
         restoringIndex = 0;
+        reportLeaderLoss();
         if (core != null) {
-            if (core.status().role() == RoleName.LEADER) {
-                context.state().onLeaderDown();
-            }
             core = null;
             invariants.onCrash(this);
+        }
+    }
+
+    void reportLeaderLoss() {
+        if (core != null && core.status().role() == RoleName.LEADER) {
+            context.state().onLeaderDown();
         }
     }
 

@@ -331,6 +331,7 @@ final class SimulatedTransport implements Transport {
 
     @Override
     public void close() {
+        process.machine().onMemberStop();
         end(true);
         peers.values().forEach(Peer::failRequests);
     }
