@@ -555,6 +555,10 @@
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>5.1.12</version>
+          <configuration>
+            <!-- The plugin copies the sources only when they have changed, so a jar would depend on earlier builds. -->
+            <embedSourcesInClassOutputs>false</embedSourcesInClassOutputs>
+          </configuration>
         </plugin>
       </plugins>
     </pluginManagement>
