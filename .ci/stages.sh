@@ -41,8 +41,10 @@ count_tests() {
         awk '{ n += $1 } END { print n + 0 }')
     [ "$count" -gt 0 ]
     tests_total=$((tests_total + count))
-    find . -path '*/target/surefire-reports' -prune -exec rm -r {} +
+    delete_test_reports
 }
+
+delete_test_reports() { find . -path '*/target/surefire-reports' -prune -exec rm -r {} +; }
 
 updated=
 install() {
@@ -52,6 +54,8 @@ install() {
 }
 
 has() { command -v "$1" >/dev/null; }
+
+delete_test_reports # of earlier builds, which would be counted
 
 stage 'install missing tools'
 if ! javac -version 2>&1 | grep -E '^javac (1[7-9]|[2-9][0-9])' >/dev/null; then
