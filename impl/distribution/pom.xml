@@ -81,7 +81,7 @@
                 <condition property="packages.requested">
                   <matches string="${sun.java.command}" pattern="\spackage(\s|$)"/>
                 </condition>
-                <java if:set="packages.requested" fork="true" failonerror="true"
+                <java if:set="packages.requested" fork="true" resultproperty="packages.exit" outputproperty="packages.output"
                       classname="dev.binnacle.distribution.PackageCommand" classpathref="maven.test.classpath">
                   <jvmarg value="-XX:+UseSerialGC"/>
                   <sysproperty key="slf4j.provider" value="org.slf4j.helpers.NOP_FallbackServiceProvider"/>
@@ -91,6 +91,14 @@
                   <arg value="${image.etcdctl}"/>
                   <arg value="${packages.root}"/>
                 </java>
+                <!-- With -q, Maven shows the output of a process only as part of a failure. -->
+                <fail if:set="packages.requested" message="the packages were not created: ${packages.output}">
+                  <condition>
+                    <not>
+                      <equals arg1="${packages.exit}" arg2="0"/>
+                    </not>
+                  </condition>
+                </fail>
               </target>
             </configuration>
           </execution>
