@@ -25,7 +25,7 @@ import tlc2.TLC;
  *     third of the time
  */
 record TlcRunner(int workerCount, int heapMb, int timeoutSeconds, boolean isMeasuringCoverage, boolean isQuick) {
-    private static final int PROGRESS_EVERY_SECONDS = 30;
+    private static final int PROGRESS_EVERY_SECONDS = 60; // as often as TLC prints it
     private static final int COVERAGE_EVERY_MINUTES = 60; // also reported once at the end
 
     /** Checks a model. {@code modules} has the text of each module by name. */
@@ -33,7 +33,7 @@ record TlcRunner(int workerCount, int heapMb, int timeoutSeconds, boolean isMeas
         return check(modules, model, line -> {});
     }
 
-    /** Checks a model. {@code progress} gets a progress line every 30 seconds. */
+    /** Checks a model. {@code progress} gets a progress line every minute. */
     TlcReport check(Map<String, String> modules, SpecModel model, Consumer<String> progress) {
         return run(modules, model.behaviour().module(), model.configuration(), List.of(), progress);
     }
