@@ -32,13 +32,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param endpoints host and port, or URLs; they are tried in this order
  * @param tls null for connections without TLS
- * @param user empty if the cluster has no authentication
+ * @param user empty for calls without a login
+ * @param timeoutMs limit for connecting
  */
 public record ClusterClient(
         List<String> endpoints, @Nullable TlsFiles tls, String user, String password, String token, long timeoutMs) {
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
     private static final int MESSAGE_BYTES_MAX = 64 << 20;
     private static final long KEEPALIVE_SECONDS = 10;
+    private static final long LOGIN_TIMEOUT_MS = 10_000;
+    private static final String AUTH_NOT_ENABLED = "etcdserver: authentication is not enabled";
 
     /** @throws UnreadableSourceException if no endpoint sends a snapshot; the message names the reason of each */
     public Source open() throws IOException {
@@ -70,7 +73,7 @@ public record ClusterClient(
             case UNAVAILABLE ->
                 "no connection (" + cause(status.getCause(), description) + "): is it running, and is "
                         + (tls == null ? "it without TLS?" : "its certificate from the given authority?");
-            case DEADLINE_EXCEEDED -> "no answer within " + timeoutMs + " ms";
+            case DEADLINE_EXCEEDED -> "no answer in time: has the cluster a leader, and is it overloaded?";
             default -> description;
         };
     }
@@ -107,14 +110,22 @@ public record ClusterClient(
         return ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
+    /** As for {@code etcdctl}, a cluster without authentication is no error. The token is empty then. */
     private String authenticate(ManagedChannel channel) {
-        return AuthGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(timeoutMs, TimeUnit.MILLISECONDS)
-                .authenticate(AuthenticateRequest.newBuilder()
-                        .setName(user)
-                        .setPassword(password)
-                        .build())
-                .getToken();
+        try {
+            return AuthGrpc.newBlockingStub(channel)
+                    .withDeadlineAfter(timeoutMs + LOGIN_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                    .authenticate(AuthenticateRequest.newBuilder()
+                            .setName(user)
+                            .setPassword(password)
+                            .build())
+                    .getToken();
+        } catch (StatusRuntimeException e) {
+            if (AUTH_NOT_ENABLED.equals(e.getStatus().getDescription())) {
+                return "";
+            }
+            throw e;
+        }
     }
 
     public ManagedChannel connect(String endpoint) throws IOException {

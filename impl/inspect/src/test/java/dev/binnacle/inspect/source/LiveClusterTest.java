@@ -33,6 +33,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +48,7 @@ class LiveClusterTest {
     Path directory;
 
     private Server server = NettyServerBuilder.forPort(0).build();
+    private final Authentication authentication = new Authentication();
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
@@ -78,8 +81,17 @@ class LiveClusterTest {
     }
 
     private static final class Authentication extends AuthGrpc.AuthImplBase {
+        volatile Status refusal = Status.OK;
+        volatile long remainingMs;
+
         @Override
         public void authenticate(AuthenticateRequest request, StreamObserver<AuthenticateResponse> response) {
+            remainingMs =
+                    Objects.requireNonNull(Context.current().getDeadline()).timeRemaining(TimeUnit.MILLISECONDS);
+            if (!refusal.isOk()) {
+                response.onError(refusal.asRuntimeException());
+                return;
+            }
             String token = request.getName() + "/" + request.getPassword();
             response.onNext(AuthenticateResponse.newBuilder().setToken(token).build());
             response.onCompleted();
@@ -103,7 +115,7 @@ class LiveClusterTest {
                 .write(directory.resolve("db")));
         return NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(new Maintenance(snapshot, neededToken))
-                .addService(new Authentication())
+                .addService(authentication)
                 .intercept(new TokenReader());
     }
 
@@ -149,6 +161,39 @@ class LiveClusterTest {
         assertThat(err.toString(UTF_8))
                 .isEqualTo("binnacle inspect: cannot read the cluster: " + endpoint
                         + ": etcdserver: permission denied: a snapshot needs a user with the role root\n");
+    }
+
+    @Test
+    void a_user_may_be_given_for_a_cluster_without_authentication() throws IOException {
+        authentication.refusal =
+                Status.FAILED_PRECONDITION.withDescription("etcdserver: authentication is not enabled");
+        server = builder("").build().start();
+
+        assertThat(inspect("127.0.0.1:" + server.getPort(), "--user", "root:secret"))
+                .as(err::toString)
+                .isZero();
+    }
+
+    @Test
+    void a_refused_login_ends_the_command_with_its_reason() throws IOException {
+        authentication.refusal = Status.INVALID_ARGUMENT.withDescription("etcdserver: authentication failed");
+        server = builder("").build().start();
+
+        assertThat(inspect("127.0.0.1:" + server.getPort(), "--user", "root:wrong"))
+                .isEqualTo(1);
+
+        assertThat(err.toString(UTF_8)).endsWith(": etcdserver: authentication failed\n");
+    }
+
+    /** A member checks a password with bcrypt, which is slow on purpose. */
+    @Test
+    void a_login_may_take_longer_than_connecting() throws IOException {
+        server = builder("root/secret").build().start();
+
+        assertThat(inspect("127.0.0.1:" + server.getPort(), "--user", "root:secret", "--dial-timeout", "2s"))
+                .isZero();
+
+        assertThat(authentication.remainingMs).isGreaterThan(2_000);
     }
 
     @Test
