@@ -217,15 +217,17 @@ final class GroupCommit {
 
     private void commit(EntryBoundary committed, EntryBoundary target) {
         gatheringSinceNs = NOT_GATHERING;
+        int waitingCount = requests.size();
         try {
             writeBuffer.evict(database.commit(committed, target));
             LockSupport.unpark(blockedWriter);
         } catch (DiskFullException e) {
-            awaitDiskSpace(e);
+            awaitDiskSpace(e, waitingCount);
         }
     }
 
     private void flush() {
+        int waitingCount = requests.size();
         try {
             long startNs = System.nanoTime();
             database.flush();
@@ -234,7 +236,7 @@ final class GroupCommit {
             isDiskFull = false;
         } catch (DiskFullException e) {
             flushedNs = System.nanoTime();
-            awaitDiskSpace(e);
+            awaitDiskSpace(e, waitingCount);
         }
     }
 
@@ -247,8 +249,11 @@ final class GroupCommit {
     /**
      * The writes stay in the buffer until the disk has space. Requests fail, so that their callers do not wait as long.
      * If the buffer becomes full, {@link #awaitBufferSpace} limits the time.
+     *
+     * @param waitingCount number of requests from before the failed attempt. Later ones get an attempt of their own:
+     *     the disk may have space again, and a request to stop must not be lost.
      */
-    private void awaitDiskSpace(DiskFullException cause) {
+    private void awaitDiskSpace(DiskFullException cause, int waitingCount) {
         if (isStopping) {
             throw new BackendException(String.valueOf(cause.getMessage()), cause);
         }
@@ -256,7 +261,7 @@ final class GroupCommit {
             isDiskFull = true;
             LOG.warn("{}; new writes stay in memory and in the log until it has free space", cause.getMessage());
         }
-        failRequests(new UncheckedIOException(new IOException(cause.getMessage(), cause)));
+        failRequests(new UncheckedIOException(new IOException(cause.getMessage(), cause)), waitingCount);
         LockSupport.parkNanos(this, FULL_DISK_RETRY_NS);
     }
 
@@ -296,11 +301,15 @@ final class GroupCommit {
 
     private void failPendingRequests() {
         BackendException failed = failure.getNow(null);
-        failRequests(failed != null ? failed : new IllegalStateException("the backend is closed"));
+        failRequests(failed != null ? failed : new IllegalStateException("the backend is closed"), Integer.MAX_VALUE);
     }
 
-    private void failRequests(RuntimeException reason) {
-        for (Request<?> request = requests.poll(); request != null; request = requests.poll()) {
+    private void failRequests(RuntimeException reason, int countMax) {
+        for (int count = 0; count < countMax; count++) {
+            Request<?> request = requests.poll();
+            if (request == null) {
+                return;
+            }
             request.result().completeExceptionally(reason);
         }
     }

@@ -145,6 +145,28 @@ class GroupCommitTest {
     }
 
     @Test
+    void a_request_does_not_fail_because_the_disk_was_full_before_it() {
+        CommitControl commits = CommitControl.holding();
+        try (RocksBackend backend = commits.openBackend(directory, commitOnFlush());
+                commits) {
+            commits.failFromNowOn(new DiskFullException("no space", new IOException()));
+            backend.append(1, 0, record(1, 0, 10));
+            backend.markApplied(1, 1);
+            CompletableFuture<Long> first = backend.flushAsync();
+            // This runs on the commit thread, while that fails the waiting requests.
+            CompletableFuture<Long> second = first.exceptionallyCompose(failure -> {
+                commits.succeedFromNowOn();
+                return backend.flushAsync();
+            });
+
+            commits.allow();
+
+            assertThat(second.join()).isEqualTo(1);
+            assertThat(first).isCompletedExceptionally();
+        }
+    }
+
+    @Test
     void a_backend_can_be_closed_while_its_disk_is_full() {
         CommitControl commits = CommitControl.allowing();
         RocksBackend backend = commits.openBackend(directory, commitOnFlush());
