@@ -69,6 +69,9 @@ final class WriteBuffer {
     }
 
     void remove(Revision revision) {
+        if (revision.compareTo(lastRecord) > 0) {
+            return; // it does not exist, and the removal would hide a record that is appended later
+        }
         hasOnlyAppended = false;
         var write = new BufferedWrite.RecordWrite(revision, find(revision.main(), revision.sub()));
         link(write, write.sizeBytes());

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -142,7 +143,7 @@ public final class BackendFixtures {
             return true;
         });
         for (Table table : Table.values()) {
-            backend.forEach(table, (key, value) -> lines.add(table + " " + text(key) + " = " + text(value)));
+            backend.forEach(table, (key, value) -> lines.add(table + " " + text(key) + " = " + summary(value)));
         }
         lines.add("applied " + backend.appliedIndex() + " in term " + backend.appliedTerm());
         return lines;
@@ -162,6 +163,13 @@ public final class BackendFixtures {
                 ? main + "." + sub + " none"
                 : main + "." + sub + " " + text(record.key()) + " " + record.createRevision() + " "
                         + record.modRevision() + " " + record.version() + " " + record.lease() + " = "
-                        + text(record.value());
+                        + summary(record.value());
+    }
+
+    /** Values are long and binary, so in full they would make the message of a failure unreadable. */
+    private static String summary(byte[] value) {
+        CRC32 checksum = new CRC32();
+        checksum.update(value);
+        return value.length + " bytes, CRC " + Long.toHexString(checksum.getValue());
     }
 }

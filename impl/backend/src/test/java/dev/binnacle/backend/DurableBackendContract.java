@@ -257,6 +257,18 @@ public abstract class DurableBackendContract {
     }
 
     @Test
+    final void the_removal_of_a_record_that_does_not_exist_yet_has_no_effect() {
+        backend.remove(1, 0);
+        applyThrough(backend, 1);
+        assertThat(contentsOf(backend)).isEqualTo(contentsAfter(1));
+
+        await(backend.flushAsync());
+        crashAndOpen();
+
+        assertThat(contentsOf(backend)).isEqualTo(contentsAfter(1));
+    }
+
+    @Test
     final void removed_records_no_longer_count_as_used_and_defragmentation_keeps_the_rest() {
         applyThrough(backend, 400);
         await(backend.flushAsync());
