@@ -14,6 +14,7 @@ import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.etcd.api.RequestOp;
 import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.etcd.api.WatchCreateRequest;
+import java.util.ArrayList;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -204,25 +205,35 @@ final class ApiStepArbitraries {
                         operations(depth).list().ofMaxSize(OPS_MAX))
                 .as((compares, success, failure) -> TxnRequest.newBuilder()
                         .addAllCompare(compares)
-                        .addAllSuccess(success)
-                        .addAllFailure(failure)
+                        .addAllSuccess(safeForEtcd(success, depth < TXN_DEPTH))
+                        .addAllFailure(safeForEtcd(failure, depth < TXN_DEPTH))
                         .build())
                 .withoutEdgeCases();
     }
 
     /**
-     * Clears ignore_value and ignore_lease in nested transactions: etcd 3.7.1 panics, and again at each restart, if
-     * such a put follows a delete of its key in the enclosing transaction.
+     * Clears ignore_value and ignore_lease of the puts that may follow a delete of their key, because etcd 3.7.1 then
+     * panics, and again at each restart. Its check for duplicate keys misses such a put in a nested transaction, and
+     * after a delete whose range has no end.
      */
-    private static PutRequest unconditional(PutRequest put) {
-        return put.toBuilder().setIgnoreValue(false).setIgnoreLease(false).build();
+    private static List<RequestOp> safeForEtcd(List<RequestOp> operations, boolean isNested) {
+        List<RequestOp> safe = new ArrayList<>();
+        boolean mayFollowDelete = isNested;
+        for (RequestOp operation : operations) {
+            RequestOp.Builder copy = operation.toBuilder();
+            if (mayFollowDelete && operation.hasRequestPut()) {
+                copy.getRequestPutBuilder().setIgnoreValue(false).setIgnoreLease(false);
+            }
+            safe.add(copy.build());
+            mayFollowDelete |= operation.hasRequestTxn()
+                    || operation.getRequestDeleteRange().getRangeEnd().equals(ComparedServer.ALL);
+        }
+        return safe;
     }
 
     private static Arbitrary<RequestOp> operations(int depth) {
-        boolean isNested = depth < TXN_DEPTH;
-        Arbitrary<RequestOp> puts = puts().map(put -> RequestOp.newBuilder()
-                .setRequestPut(isNested ? unconditional(put) : put)
-                .build());
+        Arbitrary<RequestOp> puts =
+                puts().map(put -> RequestOp.newBuilder().setRequestPut(put).build());
         Arbitrary<RequestOp> ranges = ranges().map(range -> RequestOp.newBuilder()
                 .setRequestRange(sorted(range.toBuilder(), 0, 0))
                 .build());

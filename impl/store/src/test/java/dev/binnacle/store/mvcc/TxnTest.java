@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.store.ApplyResult;
 import dev.binnacle.store.KeyRange;
+import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreError;
 import dev.binnacle.store.TestCommands;
@@ -73,6 +74,17 @@ class TxnTest {
         assertRefused(StoreError.KEY_NOT_FOUND, txn(TestCommands.put("a", "1"), missingKey));
         assertRefused(StoreError.FUTURE_REVISION, txn(TestCommands.put("a", "1"), getAt(2)));
         assertThat(store.view().revision()).isEqualTo(1);
+    }
+
+    @Test
+    void a_put_that_ignores_value_and_lease_creates_a_key_that_its_transaction_has_deleted() {
+        apply(txn(TestCommands.put("a", "1")));
+        TxnOp.Put ignoring = new TxnOp.Put(TestCommands.bytes("a"), new byte[0], 0, false, true, true);
+
+        apply(txn(TestCommands.delete("a"), txn(ignoring)));
+
+        assertThat(value("a")).isEmpty();
+        assertThat(backend.read(3, 1)).extracting(MvccKeyValue::createRevision).isEqualTo(3L);
     }
 
     @Test
