@@ -27,7 +27,7 @@ public interface PeerHandler {
     /** Called when the connection to a member breaks. Messages that were being sent may be lost. */
     void onUnreachable(long memberId);
 
-    /** Returns whether to accept connections of a member: false if it was removed from the cluster. */
+    /** Returns whether to accept connections of a member: false tells it that it was removed from the cluster. */
     boolean acceptsMember(long memberId);
 
     /** Called whenever another member refuses a connection. The transport keeps trying to connect. */

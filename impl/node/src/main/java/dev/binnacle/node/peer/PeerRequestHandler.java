@@ -15,6 +15,7 @@ import dev.binnacle.transport.PeerHttpResponse;
 import dev.binnacle.transport.Responder;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -162,9 +163,19 @@ public final class PeerRequestHandler implements PeerHandler {
         consensus.offerInput(new Input.PeerUnreachable(memberId));
     }
 
+    /**
+     * A refusal stops the removed member. If one voter is left, only that voter refuses: a learner can apply the
+     * removal first, while the voter still needs the removed member to learn that the removal is committed.
+     */
     @Override
     public boolean acceptsMember(long memberId) {
-        return !member.view().isRemovedMember(memberId);
+        View view = member.view();
+        if (!view.isRemovedMember(memberId)) {
+            return true;
+        }
+        List<ClusterMember> voters =
+                view.members().stream().filter(each -> !each.isLearner()).toList();
+        return voters.size() == 1 && voters.get(0).memberId() != member.memberId();
     }
 
     @Override
