@@ -44,7 +44,7 @@ public final class TcpProxy implements AutoCloseable {
     }
 
     private TcpRelay.Route route(Socket caller) throws IOException, InterruptedException {
-        String from = connectionOwners.memberOf(caller.getPort()).orElse("unknown");
+        String from = connectionOwners.memberOf(caller).orElse("unknown");
         Link requestLink = new Link(from, member);
         Link responseLink = new Link(member, from);
         awaitUncut(requestLink); // as for a SYN packet and its acknowledgement

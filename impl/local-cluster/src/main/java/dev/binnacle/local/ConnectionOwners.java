@@ -1,6 +1,7 @@
 package dev.binnacle.local;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,12 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class ConnectionOwners {
     private static final String LOOPBACK = "0100007F";
     private static final int LOCAL_ADDRESS_COLUMN = 1;
+    private static final int REMOTE_ADDRESS_COLUMN = 2;
     private static final int INODE_COLUMN = 9;
+    private static final String INODE_OF_CLOSED_SOCKET = "0";
+
+    /** Linux writes a table in pieces, and can leave out a line if other sockets are closed in between. */
+    private static final int READS_MAX = 3;
 
     private final Map<String, Long> pids = new ConcurrentHashMap<>();
 
@@ -23,9 +29,12 @@ public final class ConnectionOwners {
         pids.put(member, pid);
     }
 
-    /** @param port the local port of the connecting member */
-    public Optional<String> memberOf(int port) throws IOException {
-        Optional<String> inode = inodeOf(port);
+    /** Returns the member at the other end of an accepted connection. */
+    public Optional<String> memberOf(Socket accepted) throws IOException {
+        Optional<String> inode = Optional.empty();
+        for (int read = 0; read < READS_MAX && inode.isEmpty(); read++) {
+            inode = inodeOf(accepted.getPort(), accepted.getLocalPort());
+        }
         if (inode.isEmpty()) {
             return Optional.empty();
         }
@@ -38,13 +47,18 @@ public final class ConnectionOwners {
         return Optional.empty();
     }
 
-    private static Optional<String> inodeOf(int port) throws IOException {
-        String localAddress = String.format("%s:%04X", LOOPBACK, port);
+    /** Both ports count, because Linux uses one local port for connections to different destinations. */
+    private static Optional<String> inodeOf(int localPort, int remotePort) throws IOException {
+        String localAddress = String.format("%s:%04X", LOOPBACK, localPort);
+        String remoteAddress = String.format("%s:%04X", LOOPBACK, remotePort);
         // A JVM uses IPv6 sockets for IPv4 addresses.
         for (String table : new String[] {"tcp", "tcp6"}) {
             for (String line : Files.readAllLines(Path.of("/proc/net", table))) {
                 String[] columns = line.strip().split("\\s+", -1);
-                if (columns.length > INODE_COLUMN && columns[LOCAL_ADDRESS_COLUMN].endsWith(localAddress)) {
+                if (columns.length > INODE_COLUMN
+                        && columns[LOCAL_ADDRESS_COLUMN].endsWith(localAddress)
+                        && columns[REMOTE_ADDRESS_COLUMN].endsWith(remoteAddress)
+                        && !columns[INODE_COLUMN].equals(INODE_OF_CLOSED_SOCKET)) {
                     return Optional.of(columns[INODE_COLUMN]);
                 }
             }

@@ -45,7 +45,7 @@ final class MemberProxies implements AutoCloseable {
                             (sizeBytes, readNs) -> faults.awaitDelivery(member, NetworkFaults.OUTSIDE, readNs));
                 });
         peer = new TcpRelay(bind(new ServerSocket()), cluster.peerPort(member), socket -> {
-            PeerCallers.Caller caller = callers.new Caller(socket.getPort());
+            PeerCallers.Caller caller = callers.new Caller(socket);
             return route(
                     caller, bytes -> {}, (sizeBytes, readNs) -> faults.awaitDelivery(member, caller.member(), readNs));
         });

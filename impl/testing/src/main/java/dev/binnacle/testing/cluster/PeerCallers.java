@@ -7,6 +7,7 @@ import dev.binnacle.transport.codec.Hello;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,18 +38,18 @@ final class PeerCallers {
 
     /** One connection. It is given the data that the caller sends. */
     final class Caller implements Consumer<byte[]> {
-        private final int port;
+        private final Socket socket;
         private volatile @Nullable IntSupplier member;
 
-        Caller(int port) {
-            this.port = port;
+        Caller(Socket socket) {
+            this.socket = socket;
         }
 
         @Override
         public void accept(byte[] bytes) {
             if (member == null) { // both programs send their first frame or headers with one write
                 long id = idIn(bytes);
-                int owner = id == 0 ? ownerOf(port) : NetworkFaults.OUTSIDE;
+                int owner = id == 0 ? ownerOf(socket) : NetworkFaults.OUTSIDE;
                 member = () -> membersById.getOrDefault(id, owner); // ids are known only after the start
             }
         }
@@ -73,9 +74,9 @@ final class PeerCallers {
         return header.find() ? Long.parseUnsignedLong(header.group(1), 16) : 0;
     }
 
-    private int ownerOf(int port) {
+    private int ownerOf(Socket socket) {
         try {
-            return owners.memberOf(port).map(Integer::valueOf).orElse(NetworkFaults.OUTSIDE);
+            return owners.memberOf(socket).map(Integer::valueOf).orElse(NetworkFaults.OUTSIDE);
         } catch (IOException notLinux) {
             return NetworkFaults.OUTSIDE;
         }
