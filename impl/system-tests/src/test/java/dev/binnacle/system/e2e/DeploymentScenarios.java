@@ -23,6 +23,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DeploymentScenarios {
     private static final List<String> CERTIFICATES = List.of("server", "peer", "server-client", "peer-server-client");
     private static final List<String> AUTHORITIES = List.of("ca", "server-ca", "peer-ca");
+    private static final Pattern DEFAULT_PORT = Pattern.compile(":(2379|238[012])");
     private static final int PKCS8_HEADER_LENGTH = 26; // of an RSA key with 2048 bits
 
     @TempDir
@@ -66,11 +68,18 @@ class DeploymentScenarios {
     private String read(String resource) throws IOException {
         try (InputStream in = getClass().getResourceAsStream("/deployments/" + resource)) {
             String text = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-            for (int i = 0; i < ports.length; i++) {
-                text = text.replace(":" + (2379 + i), ":" + ports[i]);
-            }
-            return text.replaceAll("(?<=[=] ?|: )/(?=etc|var|bitnami|opt)", root + "/");
+            return withPorts(text, ports).replaceAll("(?<=[=] ?|: )/(?=etc|var|bitnami|opt)", root + "/");
         }
+    }
+
+    private static String withPorts(String text, int... ports) {
+        return DEFAULT_PORT.matcher(text).replaceAll(port -> ":" + ports[Integer.parseInt(port.group(1)) - 2379]);
+    }
+
+    @Test
+    void a_free_port_that_starts_with_the_digits_of_a_default_port_is_not_replaced_again() {
+        assertThat(withPorts("a:2379,b:2380,c:2381,d:2382", 23802, 23814, 23825, 23790))
+                .isEqualTo("a:23802,b:23814,c:23825,d:23790");
     }
 
     private PemFiles writeCertificates(String folder) throws IOException {
