@@ -7,9 +7,12 @@ import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.II_Result;
 
-/** The consumer sees everything that a producer wrote before it offered an item. Two producers, one consumer. */
+/**
+ * The consumer sees everything that a producer wrote before it offered an item. The consumer is also the second
+ * producer, because JCStress needs a core for each actor, and the suite uses two cores.
+ */
 @JCStressTest
-@Outcome(id = "0, 0", expect = Expect.ACCEPTABLE, desc = "no item yet")
+@Outcome(id = "0, 0", expect = Expect.ACCEPTABLE, desc = "the first item is not published yet")
 @Outcome(
         id = {"1, 7", "2, 14"},
         expect = Expect.ACCEPTABLE,
@@ -20,12 +23,7 @@ public class AgentQueueStress {
     private final AgentQueue<int[]> queue = new AgentQueue<>(8, new WakeupSignal());
 
     @Actor
-    public void firstProducer() {
-        queue.offer(item());
-    }
-
-    @Actor
-    public void secondProducer() {
+    public void produce() {
         queue.offer(item());
     }
 
@@ -36,7 +34,8 @@ public class AgentQueueStress {
     }
 
     @Actor
-    public void consume(II_Result result) {
+    public void produceAndConsume(II_Result result) {
+        queue.offer(item());
         result.r1 = queue.drain(item -> result.r2 += item[0], 8);
     }
 }
