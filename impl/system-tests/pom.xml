@@ -15,6 +15,8 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- LayersTest holds a graph of all classes. A full collection to grow the heap would stop the members in this JVM. -->
+    <jvm.args.module>-Xms1g</jvm.args.module>
   </properties>
 
   <dependencies>

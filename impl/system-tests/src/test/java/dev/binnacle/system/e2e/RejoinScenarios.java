@@ -17,13 +17,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Members are removed, replaced and promoted under load, while the log is compacted. */
-@Execution(ExecutionMode.CONCURRENT)
+@Order(1)
 class RejoinScenarios {
     private static final int SNAPSHOT_COUNT = 200;
     private static final int CATCH_UP_COUNT = 50;

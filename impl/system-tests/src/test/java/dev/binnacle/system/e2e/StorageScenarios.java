@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Damage to the log of a member. What a crash can cause is repaired; other damage stops that member with a message. */
+@Order(1)
 class StorageScenarios {
     private static final int WRITER_COUNT = 3;
     private static final int LOST_WRITE_COUNT = 20; // more than can be in flight
