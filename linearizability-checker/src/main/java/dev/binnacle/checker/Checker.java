@@ -4,9 +4,9 @@ import dev.binnacle.checker.dispatch.MethodChoice;
 import dev.binnacle.checker.dispatch.OptionRules;
 import dev.binnacle.checker.etcd.HistoryFiles;
 import dev.binnacle.checker.model.Specification;
+import dev.binnacle.checker.parallel.ParallelCheck;
 import dev.binnacle.checker.report.Report;
 import dev.binnacle.checker.report.SearchReport;
-import dev.binnacle.checker.search.Budget;
 import dev.binnacle.history.History;
 import dev.binnacle.history.MalformedHistoryException;
 import java.io.IOException;
@@ -30,17 +30,12 @@ public final class Checker {
     @SuppressWarnings("deprecation") // compiled programs need this result type
     public static <S> Judgement<S> check(History history, Specification<S> specification, CheckOptions options) {
         OptionRules.requireFit(specification, options.expectation());
-        return new ParallelCheck<>(OptionRules.operationsFor(history, specification, options), specification, options)
-                .run();
+        return ParallelCheck.check(OptionRules.operationsFor(history, specification, options), specification, options);
     }
 
     /** Like {@link #check}, with a limit of steps instead of time, so that the verdict is the same in every run. */
     public static <S> Verdict verdict(History history, Specification<S> specification, long stepsMax) {
-        CheckOptions options = CheckOptions.defaults();
-        Budget budget = Budget.ofSteps(stepsMax, options.frontierBytesMax());
-        return new ParallelCheck<>(history, specification, options, budget)
-                .run()
-                .verdict();
+        return ParallelCheck.verdict(history, specification, stepsMax);
     }
 
     /** Reads a file or directory of any supported format and checks it with the model that it implies. */

@@ -1,7 +1,6 @@
 package dev.binnacle.checker.dispatch;
 
 import dev.binnacle.checker.CheckOptions;
-import dev.binnacle.checker.Checker;
 import dev.binnacle.checker.Expectation;
 import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.cycles.ConsistencyModel;
@@ -17,6 +16,7 @@ import dev.binnacle.checker.model.MultiRegister;
 import dev.binnacle.checker.model.Specification;
 import dev.binnacle.checker.model.Specifications;
 import dev.binnacle.checker.model.UnorderedQueue;
+import dev.binnacle.checker.parallel.ParallelCheck;
 import dev.binnacle.checker.report.Report;
 import dev.binnacle.checker.report.SearchReport;
 import dev.binnacle.checker.revisions.EtcdReport;
@@ -94,13 +94,7 @@ public final class MethodChoice {
     }
 
     private static <S> Report search(History history, Specification<S> specification, CheckOptions limits) {
-        CheckOptions onlyLimits = new CheckOptions(
-                limits.timeLimitNs(),
-                limits.frontierBytesMax(),
-                limits.threads(),
-                limits.reductions(),
-                limits.progress());
-        return SearchReport.of(Checker.check(history, specification, onlyLimits));
+        return SearchReport.of(ParallelCheck.check(history, specification, limits));
     }
 
     /** A linearization satisfies every consistency model, and without one only the strictest is violated. */

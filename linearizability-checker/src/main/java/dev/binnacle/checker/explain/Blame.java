@@ -1,10 +1,10 @@
 package dev.binnacle.checker.explain;
 
-import dev.binnacle.checker.Checker;
 import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.model.Action;
 import dev.binnacle.checker.model.Guarded;
 import dev.binnacle.checker.model.Specification;
+import dev.binnacle.checker.parallel.ParallelCheck;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Operation;
 import dev.binnacle.history.Shape;
@@ -57,7 +57,7 @@ record Blame(int operation, boolean isCondition) {
     }
 
     private static <S> Verdict verdict(History history, Specification<S> specification) {
-        return Checker.verdict(history, specification, STEPS_MIN + (long) STEPS_PER_OPERATION * history.size());
+        return ParallelCheck.verdict(history, specification, STEPS_MIN + (long) STEPS_PER_OPERATION * history.size());
     }
 
     private static History select(PartHistory<?> part, int without) {

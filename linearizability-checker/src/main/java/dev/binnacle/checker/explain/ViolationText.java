@@ -1,11 +1,11 @@
 package dev.binnacle.checker.explain;
 
-import dev.binnacle.checker.Checker;
 import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.model.CasRegister;
 import dev.binnacle.checker.model.Guarded;
 import dev.binnacle.checker.model.KeyValueModel;
 import dev.binnacle.checker.model.Specification;
+import dev.binnacle.checker.parallel.ParallelCheck;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Operation;
@@ -123,7 +123,7 @@ final class ViolationText<S> {
         }
         History ofKey =
                 history.select(IntStream.range(0, part.size()).map(part::id).toArray());
-        Verdict verdict = Checker.verdict(
+        Verdict verdict = ParallelCheck.verdict(
                 ofKey, specification.startingWith(wanted), STEPS_MIN + STEPS_PER_OPERATION * part.size());
         return verdict == Verdict.LINEARIZABLE
                 ? " If that is the value at the start, name it with --initial; this violation is then gone."

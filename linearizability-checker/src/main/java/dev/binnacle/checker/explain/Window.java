@@ -1,10 +1,10 @@
 package dev.binnacle.checker.explain;
 
-import dev.binnacle.checker.Checker;
 import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.WitnessVerifier;
 import dev.binnacle.checker.model.Guarded;
 import dev.binnacle.checker.model.Specification;
+import dev.binnacle.checker.parallel.ParallelCheck;
 import dev.binnacle.history.HistoryBuilder;
 import dev.binnacle.history.HistorySource;
 import dev.binnacle.history.Operation;
@@ -60,7 +60,7 @@ record Window<S>(Specification<S> specification, List<Operation> operations, Lis
         var history = builder.build(HistorySource.of("window", "window"));
         long steps = STEPS_MIN + STEPS_PER_OPERATION * operations.size();
         for (S start : starts) {
-            if (Checker.verdict(history, from(start), steps) != Verdict.VIOLATION) {
+            if (ParallelCheck.verdict(history, from(start), steps) != Verdict.VIOLATION) {
                 return false;
             }
         }

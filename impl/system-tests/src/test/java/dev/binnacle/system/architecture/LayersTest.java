@@ -62,6 +62,20 @@ class LayersTest {
                 .check(MAIN);
     }
 
+    /** The rule against cycles ignores what the entry points use, so it would not see a cycle through them. */
+    @Test
+    void only_the_commands_of_the_checker_use_its_entry_point() {
+        noClasses()
+                .that()
+                .resideInAPackage("dev.binnacle.checker..")
+                .and()
+                .resideOutsideOfPackages("dev.binnacle.checker.command", "dev.binnacle.checker.benchmark")
+                .and(DescribedPredicate.not(ENTRY_POINTS))
+                .should()
+                .dependOnClassesThat(ENTRY_POINTS)
+                .check(MAIN);
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"RAFT", "STORE"})
     void the_core_uses_only_the_pure_part_of_the_jdk(Layer core) {

@@ -1,5 +1,9 @@
-package dev.binnacle.checker;
+package dev.binnacle.checker.parallel;
 
+import dev.binnacle.checker.CheckOptions;
+import dev.binnacle.checker.Judgement;
+import dev.binnacle.checker.Verdict;
+import dev.binnacle.checker.WitnessVerifier;
 import dev.binnacle.checker.fastpath.Prechecks;
 import dev.binnacle.checker.model.Specification;
 import dev.binnacle.checker.search.Budget;
@@ -17,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** One check of one history: searches its parts on several threads and verifies every order that is found. */
-final class ParallelCheck<S> {
+public final class ParallelCheck<S> {
     private static final String WITNESS_REJECTED = "the witness found does not replay; please report this history";
 
     private final History history;
@@ -32,19 +36,31 @@ final class ParallelCheck<S> {
     private final AtomicInteger firstViolation = new AtomicInteger(Integer.MAX_VALUE); // in the order of the search
     private final Map<Integer, Budget> running = new ConcurrentHashMap<>(); // likewise
 
-    ParallelCheck(History history, Specification<S> specification, CheckOptions options) {
-        this(history, specification, options, Budget.of(options.timeLimitNs(), options.frontierBytesMax()));
-    }
-
-    ParallelCheck(History history, Specification<S> specification, CheckOptions options, Budget budget) {
+    private ParallelCheck(History history, Specification<S> specification, CheckOptions options, Budget budget) {
         this.history = history;
         this.specification = specification;
         this.options = options;
         this.budget = budget;
     }
 
+    /** Searches within the limits of the options. Their expectation is not used. */
     @SuppressWarnings("deprecation") // the only implementation of CheckResult
-    Judgement<S> run() {
+    public static <S> Judgement<S> check(History history, Specification<S> specification, CheckOptions options) {
+        Budget budget = Budget.of(options.timeLimitNs(), options.frontierBytesMax());
+        return new ParallelCheck<>(history, specification, options, budget).run();
+    }
+
+    /** Searches with a limit of steps instead of time, so that the verdict is the same in every run. */
+    public static <S> Verdict verdict(History history, Specification<S> specification, long stepsMax) {
+        CheckOptions options = CheckOptions.defaults();
+        Budget budget = Budget.ofSteps(stepsMax, options.frontierBytesMax());
+        return new ParallelCheck<>(history, specification, options, budget)
+                .run()
+                .verdict();
+    }
+
+    @SuppressWarnings("deprecation") // the only implementation of CheckResult
+    private Judgement<S> run() {
         Specification<S> tailored = specification.tailoredTo(history);
         SplitHistory<S> split = SplitHistory.of(tailored.distinguish(history), tailored);
         try {

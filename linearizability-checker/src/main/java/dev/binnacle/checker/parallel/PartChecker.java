@@ -1,4 +1,4 @@
-package dev.binnacle.checker;
+package dev.binnacle.checker.parallel;
 
 import dev.binnacle.checker.compiled.CompiledPart;
 import dev.binnacle.checker.configuration.Linearization;
