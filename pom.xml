@@ -30,7 +30,10 @@
     <module>impl/etcd</module>
     <module>impl/inspect</module>
     <module>spec</module>
+    <module>impl/config</module>
+    <module>impl/datadir</module>
     <module>impl/node</module>
+    <module>impl/server</module>
     <module>impl/recovery</module>
     <module>impl/simulation</module>
     <module>reports</module>
@@ -179,7 +182,22 @@
       </dependency>
       <dependency>
         <groupId>dev.binnacle</groupId>
+        <artifactId>binnacle-config</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.binnacle</groupId>
+        <artifactId>binnacle-datadir</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.binnacle</groupId>
         <artifactId>binnacle-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.binnacle</groupId>
+        <artifactId>binnacle-server</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -30,7 +30,7 @@
     <!-- What the packages contain. -->
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-node</artifactId>
+      <artifactId>binnacle-server</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>

@@ -124,7 +124,7 @@
 
   <build>
     <plugins>
-      <!-- The differential test against a real etcd runs where the whole member is: in impl/node. -->
+      <!-- The differential test against a real etcd runs where the whole member is: in impl/server. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

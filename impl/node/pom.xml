@@ -10,16 +10,20 @@
   </parent>
   <artifactId>binnacle-node</artifactId>
   <name>Binnacle :: node</name>
-  <description>A member: its agents, configuration and commands</description>
-
-  <properties>
-    <lib.skip>false</lib.skip>
-  </properties>
+  <description>A member without clock, thread, socket or file</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-config</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-datadir</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
@@ -43,19 +47,11 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-tls</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-transport</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-etcd</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.code.gson</groupId>
-      <artifactId>gson</artifactId>
     </dependency>
     <dependency>
       <groupId>org.agrona</groupId>
@@ -66,45 +62,8 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-core</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
-    </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <!-- Recorded data dirs of etcd, for the tests of impl/recovery. The launcher expects one jar in target. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/tests</outputDirectory>
-              <skip>false</skip>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

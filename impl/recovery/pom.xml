@@ -27,7 +27,7 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-node</artifactId>
+      <artifactId>binnacle-datadir</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
@@ -45,7 +45,7 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-node</artifactId>
+      <artifactId>binnacle-datadir</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

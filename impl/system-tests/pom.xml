@@ -22,7 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-node</artifactId>
+      <artifactId>binnacle-server</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -29,7 +29,7 @@
     <!-- Optional dependencies do not reach the class path of users. The jar contains them; see BundledLibraries. -->
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-node</artifactId>
+      <artifactId>binnacle-server</artifactId>
       <optional>true</optional>
       <exclusions>
         <!-- A cluster for tests does not back up to S3. -->

@@ -37,7 +37,7 @@ find_data_dir() { # arguments of the member
             'data-dir: /'*) data_dir=${line#* } && return 0 ;;
         esac
     done <"$config_file"
-    data_dir=$(run_class dev.binnacle.node.DataDirQuery "$config_file" 2>/dev/null) || data_dir=
+    data_dir=$(run_class dev.binnacle.server.DataDirQuery "$config_file" 2>/dev/null) || data_dir=
 }
 
 # True if the control group of this process has less than 512 MiB, and then sets limit_mib.

@@ -270,7 +270,7 @@ enum ProcessMutant {
     LOG_LIMITED_BY_COUNT(
             "the log in memory is limited by entries, not by bytes",
             new SourceEdit(
-                    "node/consensus/MemoryLimits",
+                    "config/MemoryLimits",
                     "4 * unitBytes,\n                2 * unitBytes,",
                     "4 * unitBytes, 1L << 40,"),
             new DetectionScenario(3, "workloads register", "rate 50", "at 2s small-heap one")
@@ -312,7 +312,7 @@ enum ProcessMutant {
             DetectionScenario.losingTheOnlyCopy("wipe data-dir")),
     MISSING_LOG_IGNORED(
             "a member whose log is gone goes on with a new one",
-            new SourceEdit("node/storage/StorageOpener", "            requireNeverStarted(record);\n", ""),
+            new SourceEdit("datadir/StorageOpener", "            requireNeverStarted(record);\n", ""),
             DetectionScenario.losingTheOnlyCopy("wipe log")),
     CUT_OFF_LOG_TAKEN_FOR_TORN_TAIL(
             "a log that was cut off is taken for one whose last write was interrupted",
@@ -324,7 +324,7 @@ enum ProcessMutant {
     DAMAGED_LOG_NOT_HEALED(
             "damage to the log or to its identity ends the member",
             new SourceEdit(
-                    "node/membership/DataLostException",
+                    "datadir/DataLostException",
                     "return Optional.of(new DataLostException(damaged.finding()));",
                     "return Optional.empty();"),
             new DetectionScenario(
@@ -335,7 +335,7 @@ enum ProcessMutant {
     DAMAGED_DATABASE_NOT_HEALED(
             "damage to the database ends the member",
             new SourceEdit(
-                    "node/membership/DataLostException",
+                    "datadir/DataLostException",
                     "failure instanceof DatabaseDamagedException damaged",
                     "failure instanceof DatabaseDamagedException damaged && failure.getMessage() == null"),
             new DetectionScenario(3, "run 10s", "workloads register", "at 7s truncate database follower for 200ms")),
@@ -348,7 +348,7 @@ enum ProcessMutant {
     MISSING_DATABASE_NOT_HEALED(
             "a member whose database is gone does not get a new one",
             new SourceEdit(
-                    "node/storage/StorageOpener",
+                    "datadir/StorageOpener",
                     "if (backend.appliedIndex() < recovered.snapshot().index()) {",
                     "if (backend.appliedIndex() < 0) {"),
             // A member that has healed has a log that begins after a snapshot; a whole log would fill a new database.

@@ -165,9 +165,9 @@ final class ProcessMutantSearch {
         }
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null);
-                Stream<Path> libraries = Files.list(checkout.resolve("impl/node/target/lib"))) {
+                Stream<Path> libraries = Files.list(checkout.resolve("impl/server/target/lib"))) {
             List<String> classPath = new ArrayList<>(
-                    List.of(checkout.resolve("impl/node/target/classes").toString()));
+                    List.of(checkout.resolve("impl/server/target/classes").toString()));
             libraries.forEach(library -> classPath.add(library.toString()));
             List<String> options = List.of(
                     "-proc:none",

@@ -19,12 +19,12 @@ import java.util.stream.Stream;
  * @param version of the project; {@code --version} prints the etcd version that Binnacle is compatible with
  */
 public record BinnacleBuild(Path root, Path jar, String version) {
-    private static final Pattern JAR = Pattern.compile("binnacle-node-([0-9.]+(?:-SNAPSHOT)?)\\.jar");
+    private static final Pattern JAR = Pattern.compile("binnacle-server-([0-9.]+(?:-SNAPSHOT)?)\\.jar");
 
     /** Builds the member if necessary. */
     public static BinnacleBuild build(Path root) throws IOException {
         Shell.run(root.resolve("binnacle").toString(), "server", "--version");
-        Path target = root.resolve("impl/node/target");
+        Path target = root.resolve("impl/server/target");
         try (Stream<Path> files = Files.list(target)) {
             for (Path file : files.toList()) {
                 Matcher jar = JAR.matcher(String.valueOf(file.getFileName()));
@@ -51,7 +51,7 @@ public record BinnacleBuild(Path root, Path jar, String version) {
         }
         command.addAll(javaOptions);
         command.addAll(List.of(
-                "-cp", jar + ":" + jar.resolveSibling("lib") + "/*", "dev.binnacle.node.MemberProcess", "server"));
+                "-cp", jar + ":" + jar.resolveSibling("lib") + "/*", "dev.binnacle.server.MemberProcess", "server"));
         return command;
     }
 }

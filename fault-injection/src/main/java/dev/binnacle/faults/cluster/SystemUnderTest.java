@@ -45,7 +45,7 @@ public record SystemUnderTest(
         List<String> command = new ArrayList<>(checkout.command(
                 List.of("-Xmx512m", "-XX:+ExitOnOutOfMemoryError", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")));
         command.add("--snapshot-catchup-entries=100"); // a member that was away for seconds needs a snapshot
-        List<Path> files = List.of(root.resolve(".mvn"), root.resolve("impl/node/target"));
+        List<Path> files = List.of(root.resolve(".mvn"), root.resolve("impl/server/target"));
         return new SystemUnderTest("binnacle", checkout.version(), command, files, extraFlags, Map.of());
     }
 

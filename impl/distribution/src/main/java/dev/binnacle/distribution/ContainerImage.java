@@ -2,7 +2,7 @@ package dev.binnacle.distribution;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.binnacle.node.config.EtcdVersion;
+import dev.binnacle.config.EtcdVersion;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

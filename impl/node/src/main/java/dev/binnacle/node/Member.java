@@ -1,16 +1,16 @@
 package dev.binnacle.node;
 
 import dev.binnacle.cli.ExitCodes;
+import dev.binnacle.config.MemberConfig;
+import dev.binnacle.config.StartException;
+import dev.binnacle.datadir.DataDirRecord;
+import dev.binnacle.datadir.DataLostException;
+import dev.binnacle.datadir.MemberStorage;
+import dev.binnacle.datadir.StorageOpener;
 import dev.binnacle.node.agent.Worker;
-import dev.binnacle.node.config.MemberConfig;
-import dev.binnacle.node.config.StartException;
 import dev.binnacle.node.healing.ReplacementRequest;
 import dev.binnacle.node.membership.Bootstrap;
-import dev.binnacle.node.membership.DataLostException;
 import dev.binnacle.node.peer.PeerClient;
-import dev.binnacle.node.storage.DataDirRecord;
-import dev.binnacle.node.storage.MemberStorage;
-import dev.binnacle.node.storage.StorageOpener;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.net.URI;
@@ -102,7 +102,11 @@ public final class Member {
         if (storage.isPresent()) {
             run(storage.get());
         } else {
-            then(Bootstrap.initialState(config, opener.isEmpty(), peerClient), state -> run(opener.create(state)));
+            then(
+                    environment.network().discoverMembers(),
+                    found -> then(
+                            Bootstrap.initialState(found, opener.isEmpty(), peerClient),
+                            state -> run(opener.create(state))));
         }
     }
 

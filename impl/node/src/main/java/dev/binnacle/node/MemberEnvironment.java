@@ -1,18 +1,18 @@
 package dev.binnacle.node;
 
 import dev.binnacle.backup.ship.ShippingSetup;
+import dev.binnacle.config.MemoryLimits;
+import dev.binnacle.datadir.MemberFiles;
 import dev.binnacle.node.agent.Clock;
 import dev.binnacle.node.agent.Scheduler;
-import dev.binnacle.node.consensus.MemoryLimits;
 import dev.binnacle.node.consensus.agent.CoreFactory;
-import dev.binnacle.node.storage.MemberFiles;
 import dev.binnacle.node.storage.StoreObserver;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Everything outside a member that it depends on. {@link SystemEnvironment} is that of a process; the simulation
+ * Everything outside a member that it depends on. {@code SystemEnvironment} is that of a process; the simulation
  * passes its own to the same classes.
  */
 public interface MemberEnvironment {

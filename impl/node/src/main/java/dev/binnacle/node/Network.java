@@ -1,7 +1,8 @@
 package dev.binnacle.node;
 
+import dev.binnacle.config.MemberConfig;
+import dev.binnacle.config.StartException;
 import dev.binnacle.etcd.rpc.MemberApi;
-import dev.binnacle.node.config.StartException;
 import dev.binnacle.transport.PeerHandler;
 import dev.binnacle.transport.Transport;
 import dev.binnacle.wal.format.WalIdentity;
@@ -12,6 +13,9 @@ import java.util.function.Supplier;
 
 /** The ports of a member. */
 public interface Network {
+    /** Completes with the configuration that names all initial members, which may have to be discovered first. */
+    CompletionStage<MemberConfig> discoverMembers();
+
     /** Listens on the peer URLs. */
     Transport openPeerPort(WalIdentity identity, PeerHandler handler) throws StartException;
 

@@ -1,9 +1,9 @@
 package dev.binnacle.node;
 
+import dev.binnacle.config.FeatureGates;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.MetricFactory;
 import dev.binnacle.node.background.LeaderLeases;
-import dev.binnacle.node.config.FeatureGates;
 import dev.binnacle.node.member.LocalMember;
 import dev.binnacle.node.member.MembershipRequests;
 import dev.binnacle.node.metrics.StoreMetrics;

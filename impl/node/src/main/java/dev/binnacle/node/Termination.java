@@ -2,8 +2,8 @@ package dev.binnacle.node;
 
 import dev.binnacle.backend.BackendException;
 import dev.binnacle.cli.ExitCodes;
-import dev.binnacle.node.config.StartException;
-import dev.binnacle.node.membership.DataLostException;
+import dev.binnacle.config.StartException;
+import dev.binnacle.datadir.DataLostException;
 import dev.binnacle.wal.format.WalException;
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-/** A member of a cluster: how its agents, ports and files are put together, and the command that runs it. */
+/** The life of a member, and how its parts are put together. */
 @NullMarked
 package dev.binnacle.node;
 

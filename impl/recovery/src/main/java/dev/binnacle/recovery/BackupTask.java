@@ -1,7 +1,7 @@
 package dev.binnacle.recovery;
 
 import dev.binnacle.backup.console.OpenBackup;
-import dev.binnacle.node.log.LogSetup;
+import dev.binnacle.config.log.LogSetup;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.concurrent.Callable;

@@ -1,8 +1,8 @@
 package dev.binnacle.recovery;
 
 import dev.binnacle.cli.Subcommand;
-import dev.binnacle.node.config.ConfigException;
-import dev.binnacle.node.config.FlagOptions;
+import dev.binnacle.config.ConfigException;
+import dev.binnacle.config.FlagOptions;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;

@@ -4,18 +4,17 @@ import dev.binnacle.backend.BackendException;
 import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backup.console.OpenBackup;
 import dev.binnacle.cli.ExitCodes;
-import dev.binnacle.node.config.ConfigException;
-import dev.binnacle.node.config.ConfigLoader;
-import dev.binnacle.node.config.DataDir;
-import dev.binnacle.node.config.FlagOptions;
-import dev.binnacle.node.config.MemberConfig;
-import dev.binnacle.node.config.StartException;
-import dev.binnacle.node.log.LogSetup;
-import dev.binnacle.node.membership.Bootstrap;
-import dev.binnacle.node.membership.Bootstrap.InitialState;
-import dev.binnacle.node.migration.DirectoryTree;
-import dev.binnacle.node.migration.EtcdGuard;
-import dev.binnacle.node.storage.DiskFiles;
+import dev.binnacle.config.ConfigException;
+import dev.binnacle.config.ConfigLoader;
+import dev.binnacle.config.FlagOptions;
+import dev.binnacle.config.MemberConfig;
+import dev.binnacle.config.StartException;
+import dev.binnacle.config.log.LogSetup;
+import dev.binnacle.datadir.DataDir;
+import dev.binnacle.datadir.InitialState;
+import dev.binnacle.datadir.disk.DiskFiles;
+import dev.binnacle.datadir.migration.DirectoryTree;
+import dev.binnacle.datadir.migration.EtcdGuard;
 import dev.binnacle.recovery.SnapshotRestore.Copied;
 import dev.binnacle.recovery.SnapshotRestore.RevisionBump;
 import java.io.IOException;
@@ -172,7 +171,7 @@ public final class RestoreCommand extends DataDirCommand {
 
     private static Copied toDataDir(SnapshotRestore.Contents contents, MemberConfig config, RevisionBump bump)
             throws IOException, StartException {
-        InitialState initialState = Bootstrap.stateOfNewCluster(config);
+        InitialState initialState = InitialState.ofNewCluster(config);
         DataDir dataDir = DataDir.of(config);
         DataDir unfinished = dataDir.whileRestoring();
         DirectoryTree.delete(unfinished.root()); // of a restore that was killed

@@ -1,6 +1,7 @@
 package dev.binnacle.store;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member of the cluster (etcd {@code Member}).
@@ -31,6 +32,15 @@ public record ClusterMember(
      * @param isInProgress whether it is a learner only until it has its data again; the leader then promotes it
      */
     public record Healing(int generation, boolean isInProgress) {}
+
+    public static @Nullable ClusterMember find(List<ClusterMember> members, long memberId) {
+        for (ClusterMember member : members) {
+            if (member.memberId() == memberId) {
+                return member;
+            }
+        }
+        return null;
+    }
 
     public int generation() {
         return healing.generation();

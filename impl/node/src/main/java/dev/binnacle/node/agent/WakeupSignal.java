@@ -13,7 +13,7 @@ public final class WakeupSignal {
     private volatile Runnable wakeup = () -> {};
 
     /** Sets what resumes the consumer, before it parks for the first time. */
-    void setWakeup(Runnable newWakeup) {
+    public void setWakeup(Runnable newWakeup) {
         wakeup = newWakeup;
     }
 
@@ -30,12 +30,12 @@ public final class WakeupSignal {
     }
 
     /** Called by the consumer, which must check its queues again before {@link #park}. */
-    void prepareToPark() {
+    public void prepareToPark() {
         isParked = true;
     }
 
     /** Sleeps up to {@code timeoutNs}; returns at once if {@link #wake} was called since {@link #prepareToPark}. */
-    void park(long timeoutNs) {
+    public void park(long timeoutNs) {
         if (isParked && timeoutNs > 0) {
             LockSupport.parkNanos(this, timeoutNs);
         }
@@ -47,7 +47,7 @@ public final class WakeupSignal {
         return isParked;
     }
 
-    void cancelPark() {
+    public void cancelPark() {
         isParked = false;
     }
 }

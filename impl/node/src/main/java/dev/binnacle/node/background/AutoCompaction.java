@@ -1,6 +1,6 @@
 package dev.binnacle.node.background;
 
-import dev.binnacle.node.config.MemberConfig;
+import dev.binnacle.config.MemberConfig;
 import dev.binnacle.node.storage.StoreObserver;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.View;

@@ -1,6 +1,6 @@
 package dev.binnacle.node.background;
 
-import dev.binnacle.node.config.EtcdVersion;
+import dev.binnacle.config.EtcdVersion;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.storage.StoreObserver;
 import dev.binnacle.store.command.Command;

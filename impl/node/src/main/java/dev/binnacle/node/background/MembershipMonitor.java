@@ -2,7 +2,6 @@ package dev.binnacle.node.background;
 
 import dev.binnacle.node.agent.Clock;
 import dev.binnacle.node.consensus.ConsensusState;
-import dev.binnacle.node.membership.ReconfigurationRules;
 import dev.binnacle.node.storage.StoreObserver;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.mvcc.View;
@@ -54,7 +53,7 @@ public final class MembershipMonitor implements StoreObserver {
         members = newMembers;
         onChange.accept(newMembers);
         boolean wasMember = isMember;
-        isMember = ReconfigurationRules.find(newMembers, memberId) != null;
+        isMember = ClusterMember.find(newMembers, memberId) != null;
         if (!wasMember || isMember) {
             return;
         }

@@ -1,5 +1,6 @@
 package dev.binnacle.node.consensus;
 
+import dev.binnacle.datadir.ProposalHeader;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.Input;
 import dev.binnacle.store.StoreResponse;

@@ -1,5 +1,6 @@
 package dev.binnacle.node.consensus;
 
+import dev.binnacle.datadir.ProposalHeader;
 import dev.binnacle.node.agent.AgentQueue;
 import dev.binnacle.node.agent.WakeupSignal;
 import dev.binnacle.raft.ConfigurationChange;

@@ -1,5 +1,6 @@
 package dev.binnacle.node.consensus;
 
+import dev.binnacle.datadir.ProposalHeader;
 import dev.binnacle.raft.Invariant;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.request.RequestFailure;

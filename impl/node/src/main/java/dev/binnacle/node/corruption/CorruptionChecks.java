@@ -1,9 +1,9 @@
 package dev.binnacle.node.corruption;
 
+import dev.binnacle.config.MemberConfig.CorruptionCheckSettings;
+import dev.binnacle.config.StartException;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.node.agent.Worker;
-import dev.binnacle.node.config.MemberConfig.CorruptionCheckSettings;
-import dev.binnacle.node.config.StartException;
 import dev.binnacle.node.peer.PeerNetwork;
 import dev.binnacle.node.peer.PeerRpcCodec;
 import dev.binnacle.node.storage.StoreObserver;

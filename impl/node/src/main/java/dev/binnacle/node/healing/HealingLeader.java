@@ -2,7 +2,6 @@ package dev.binnacle.node.healing;
 
 import dev.binnacle.node.consensus.ConsensusClient;
 import dev.binnacle.node.consensus.ConsensusState;
-import dev.binnacle.node.membership.ReconfigurationRules;
 import dev.binnacle.node.peer.DataDirApi;
 import dev.binnacle.node.peer.PeerNetwork;
 import dev.binnacle.node.storage.StoreAgent;
@@ -61,7 +60,7 @@ public final class HealingLeader implements DataDirApi, StoreObserver {
     public boolean admits(long memberId, byte[] introduction) {
         boolean isAdmitted = admission.admits(memberId, introduction);
         // The caller may be a leader that was added after the last entry of this member, and needs its replies.
-        if (isAdmitted && ReconfigurationRules.find(store.view().members(), memberId) == null) {
+        if (isAdmitted && ClusterMember.find(store.view().members(), memberId) == null) {
             Introduction.decode(introduction).ifPresent(peer -> peers.addMember(memberId, PeerAdmission.urlsOf(peer)));
         }
         return isAdmitted;
@@ -81,7 +80,7 @@ public final class HealingLeader implements DataDirApi, StoreObserver {
     @Override
     public void replaceDataDir(long memberId, boolean isKnownToOther, ResponseCallback<List<ClusterMember>> callback) {
         List<ClusterMember> members = store.view().members();
-        ClusterMember member = ReconfigurationRules.find(members, memberId);
+        ClusterMember member = ClusterMember.find(members, memberId);
         if (member == null || !(isKnownToOther || admission.knows(memberId))) {
             callback.fail(RequestFailure.MEMBER_NOT_FOUND);
         } else if (!state.isLeader()) {

@@ -1,6 +1,6 @@
 package dev.binnacle.node.healing;
 
-import dev.binnacle.node.storage.DataDirRecord.KnownDataDir;
+import dev.binnacle.datadir.DataDirRecord.KnownDataDir;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

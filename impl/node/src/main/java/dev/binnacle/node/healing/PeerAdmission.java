@@ -1,9 +1,8 @@
 package dev.binnacle.node.healing;
 
-import dev.binnacle.node.membership.DataLostException;
-import dev.binnacle.node.membership.ReconfigurationRules;
-import dev.binnacle.node.storage.DataDirRecord;
-import dev.binnacle.node.storage.DataDirRecord.KnownDataDir;
+import dev.binnacle.datadir.DataDirRecord;
+import dev.binnacle.datadir.DataDirRecord.KnownDataDir;
+import dev.binnacle.datadir.DataLostException;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.transport.PeerUrl;
 import java.io.IOException;
@@ -123,14 +122,14 @@ public final class PeerAdmission {
 
     private KnownDataDir expectedOf(long peerId) {
         KnownDataDir met = record.peers().getOrDefault(peerId, UNKNOWN);
-        ClusterMember member = ReconfigurationRules.find(members.get(), peerId);
+        ClusterMember member = ClusterMember.find(members.get(), peerId);
         return member != null && member.generation() > met.generation()
                 ? new KnownDataDir(member.generation(), 0)
                 : met;
     }
 
     private boolean hasStarted(long peerId) {
-        ClusterMember member = ReconfigurationRules.find(members.get(), peerId);
+        ClusterMember member = ClusterMember.find(members.get(), peerId);
         return member != null && member.hasStarted();
     }
 

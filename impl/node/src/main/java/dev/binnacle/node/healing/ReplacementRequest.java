@@ -1,15 +1,15 @@
 package dev.binnacle.node.healing;
 
+import dev.binnacle.config.MemberConfig;
+import dev.binnacle.datadir.DataDirRecord;
+import dev.binnacle.datadir.DataLostException;
+import dev.binnacle.datadir.InitialState;
 import dev.binnacle.node.agent.Clock;
 import dev.binnacle.node.agent.Worker;
-import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.node.membership.Bootstrap;
-import dev.binnacle.node.membership.Bootstrap.InitialState;
-import dev.binnacle.node.membership.DataLostException;
 import dev.binnacle.node.peer.PeerClient;
 import dev.binnacle.node.peer.PeerRpcCodec;
 import dev.binnacle.node.peer.PeerRpcCodec.NewGeneration;
-import dev.binnacle.node.storage.DataDirRecord;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.wal.format.WalIdentity;

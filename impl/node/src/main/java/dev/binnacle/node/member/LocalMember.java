@@ -5,7 +5,6 @@ import dev.binnacle.etcd.rpc.MemberApi.DatabaseCopy;
 import dev.binnacle.etcd.rpc.MemberApi.WatchStreamHandle;
 import dev.binnacle.node.consensus.ConsensusClient;
 import dev.binnacle.node.consensus.ConsensusState;
-import dev.binnacle.node.membership.ReconfigurationRules;
 import dev.binnacle.node.peer.LeaderApi;
 import dev.binnacle.node.storage.StoreObserver;
 import dev.binnacle.store.Alarm;
@@ -71,7 +70,7 @@ public final class LocalMember implements MemberApi, LeaderApi, StoreObserver {
 
     @Override
     public boolean isLearner() {
-        ClusterMember self = ReconfigurationRules.find(view().members(), identity.memberId());
+        ClusterMember self = ClusterMember.find(view().members(), identity.memberId());
         return self != null && self.isLearner();
     }
 

@@ -1,6 +1,5 @@
 package dev.binnacle.node.member;
 
-import dev.binnacle.node.membership.ReconfigurationRules;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.wal.format.WalIdentity;
 import java.util.List;
@@ -26,7 +25,7 @@ public final class MemberCondition {
 
     /** Whether this member has lost its data and is not yet what it was before. */
     public boolean isHealing() {
-        ClusterMember self = generation == 0 ? null : ReconfigurationRules.find(members.get(), identity.memberId());
+        ClusterMember self = generation == 0 ? null : ClusterMember.find(members.get(), identity.memberId());
         return generation > 0 && (self == null || self.generation() < generation || self.isHealing());
     }
 

@@ -1,9 +1,9 @@
 package dev.binnacle.node.member;
 
+import dev.binnacle.datadir.ClusterIds;
 import dev.binnacle.node.consensus.ConsensusClient;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.consensus.LeaderRequests;
-import dev.binnacle.node.membership.ClusterIds;
 import dev.binnacle.node.membership.ReconfigurationRules;
 import dev.binnacle.node.peer.PeerNetwork;
 import dev.binnacle.node.peer.PeerRpcCodec;
@@ -88,7 +88,7 @@ public final class MembershipRequests {
     }
 
     void remove(long targetId, ResponseCallback<List<ClusterMember>> callback) {
-        ClusterMember target = ReconfigurationRules.find(members(), targetId);
+        ClusterMember target = ClusterMember.find(members(), targetId);
         if (target == null) {
             callback.fail(RequestFailure.MEMBER_NOT_FOUND);
             return;
@@ -155,7 +155,7 @@ public final class MembershipRequests {
             callback.fail(RequestFailure.LEADER_CHANGED);
             return;
         }
-        ClusterMember learner = ReconfigurationRules.find(members(), learnerId);
+        ClusterMember learner = ClusterMember.find(members(), learnerId);
         RaftStatus status = state.raftStatus();
         if (learner == null) {
             callback.fail(RequestFailure.MEMBER_NOT_FOUND);

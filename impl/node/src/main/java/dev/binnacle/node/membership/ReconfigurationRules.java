@@ -1,6 +1,6 @@
 package dev.binnacle.node.membership;
 
-import dev.binnacle.node.consensus.ProposalHeader;
+import dev.binnacle.datadir.ProposalHeader;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.ServerIds;
 import dev.binnacle.store.ClusterMember;
@@ -11,7 +11,6 @@ import dev.binnacle.store.request.RequestFailure;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
 
 /** Which membership changes are accepted: they must fit the current members, and should not cost the quorum. */
 public final class ReconfigurationRules {
@@ -39,7 +38,7 @@ public final class ReconfigurationRules {
         long memberId = ServerIds.find(
                 change.memberId(),
                 view.members().stream().map(ClusterMember::memberId).toList());
-        ClusterMember member = find(view.members(), memberId);
+        ClusterMember member = ClusterMember.find(view.members(), memberId);
         if (member == null
                 || (command instanceof Command.ReplaceDataDir replace && replace.generation() != member.generation())) {
             return Optional.of(RequestFailure.MEMBER_NOT_FOUND);
@@ -57,7 +56,7 @@ public final class ReconfigurationRules {
         if (view.isRemovedMember(member.memberId())) {
             return Optional.of(RequestFailure.MEMBER_NOT_FOUND);
         }
-        if (find(view.members(), member.memberId()) != null) {
+        if (ClusterMember.find(view.members(), member.memberId()) != null) {
             return Optional.of(RequestFailure.MEMBER_ID_EXISTS);
         }
         if (isTaken(member.peerUrls(), member.memberId(), view)) {
@@ -126,15 +125,6 @@ public final class ReconfigurationRules {
     /** Whether a learner has at least 90 % of the committed log. */
     public static boolean isLearnerReady(long learnerMatchIndex, long commitIndex) {
         return learnerMatchIndex * 100 >= commitIndex * LEARNER_READY_PERCENT;
-    }
-
-    public static @Nullable ClusterMember find(List<ClusterMember> members, long memberId) {
-        for (ClusterMember member : members) {
-            if (member.memberId() == memberId) {
-                return member;
-            }
-        }
-        return null;
     }
 
     private static List<ClusterMember> voters(List<ClusterMember> members) {

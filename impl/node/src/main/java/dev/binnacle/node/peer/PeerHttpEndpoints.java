@@ -1,7 +1,7 @@
 package dev.binnacle.node.peer;
 
+import dev.binnacle.config.EtcdVersion;
 import dev.binnacle.etcd.rpc.MemberApi;
-import dev.binnacle.node.config.EtcdVersion;
 import dev.binnacle.transport.PeerHttpResponse;
 import java.time.Instant;
 

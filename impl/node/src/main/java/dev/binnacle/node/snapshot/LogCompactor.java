@@ -1,7 +1,7 @@
 package dev.binnacle.node.snapshot;
 
+import dev.binnacle.datadir.MembershipCodec;
 import dev.binnacle.node.consensus.ConsensusInbox;
-import dev.binnacle.node.membership.MembershipCodec;
 import dev.binnacle.node.storage.StoreAgent;
 import dev.binnacle.node.storage.StoreObserver;
 import dev.binnacle.node.storage.WalAgent;

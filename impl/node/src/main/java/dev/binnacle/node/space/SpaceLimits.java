@@ -1,6 +1,6 @@
 package dev.binnacle.node.space;
 
-import dev.binnacle.node.storage.DiskSpace;
+import dev.binnacle.datadir.DiskSpace;
 import dev.binnacle.node.storage.StoreObserver;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.StoreResponse;

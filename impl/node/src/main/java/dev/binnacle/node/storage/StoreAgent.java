@@ -2,12 +2,12 @@ package dev.binnacle.node.storage;
 
 import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.backend.ReceivedSnapshot;
+import dev.binnacle.datadir.ProposalHeader;
 import dev.binnacle.node.agent.Agent;
 import dev.binnacle.node.agent.AgentQueue;
 import dev.binnacle.node.agent.Clock;
 import dev.binnacle.node.agent.WakeupSignal;
 import dev.binnacle.node.consensus.PendingProposals;
-import dev.binnacle.node.consensus.ProposalHeader;
 import dev.binnacle.node.consensus.ReadRequest;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.store.ApplyResult;

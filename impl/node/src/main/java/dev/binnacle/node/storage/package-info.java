@@ -1,4 +1,4 @@
-/** The data directory of a member, and the threads that own the write-ahead log and the state machine. */
+/** The agents that own the write-ahead log and the state machine. */
 @NullMarked
 package dev.binnacle.node.storage;
 

@@ -2,6 +2,7 @@ package dev.binnacle.node.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.datadir.ProposalHeader;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.request.ResponseCallback;

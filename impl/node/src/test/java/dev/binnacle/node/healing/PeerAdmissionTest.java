@@ -2,9 +2,9 @@ package dev.binnacle.node.healing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.node.membership.DataLostException;
-import dev.binnacle.node.storage.DataDirRecord;
-import dev.binnacle.node.storage.DataDirRecord.Origin;
+import dev.binnacle.datadir.DataDirRecord;
+import dev.binnacle.datadir.DataDirRecord.Origin;
+import dev.binnacle.datadir.DataLostException;
 import dev.binnacle.store.ClusterMember;
 import java.io.IOException;
 import java.net.URI;

@@ -3,7 +3,7 @@ package dev.binnacle.node.space;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.node.storage.DiskSpace;
+import dev.binnacle.datadir.DiskSpace;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.TxnOp;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.backend.BackendConfig;
 import dev.binnacle.backend.RocksBackend;
+import dev.binnacle.datadir.ProposalHeader;
 import dev.binnacle.node.agent.Clock;
 import dev.binnacle.node.agent.WakeupSignal;
 import dev.binnacle.node.background.LeaderLeases;
 import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
 import dev.binnacle.node.consensus.PendingProposals;
-import dev.binnacle.node.consensus.ProposalHeader;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.RoleName;

@@ -2,8 +2,8 @@ package dev.binnacle.recovery.etcd;
 
 import dev.binnacle.backend.StateCopy;
 import dev.binnacle.backup.format.TableChange;
+import dev.binnacle.datadir.migration.EtcdDatabase;
 import dev.binnacle.inspect.source.Source;
-import dev.binnacle.node.migration.EtcdDatabase;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package dev.binnacle.simulation.machine;
 
+import dev.binnacle.config.MemberConfig;
+import dev.binnacle.config.StartException;
+import dev.binnacle.datadir.StorageOpener;
+import dev.binnacle.datadir.disk.StoppedMember;
 import dev.binnacle.node.Member;
 import dev.binnacle.node.Termination;
-import dev.binnacle.node.config.MemberConfig;
-import dev.binnacle.node.config.StartException;
-import dev.binnacle.node.storage.StoppedMember;
-import dev.binnacle.node.storage.StorageOpener;
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.simulation.invariant.InvariantViolation;

@@ -1,9 +1,9 @@
 package dev.binnacle.simulation.machine;
 
-import dev.binnacle.node.config.ConfigException;
-import dev.binnacle.node.config.ConfigLoader;
-import dev.binnacle.node.config.MemberConfig;
-import dev.binnacle.node.consensus.MemoryLimits;
+import dev.binnacle.config.ConfigException;
+import dev.binnacle.config.ConfigLoader;
+import dev.binnacle.config.MemberConfig;
+import dev.binnacle.config.MemoryLimits;
 import dev.binnacle.raft.RaftConfig;
 import dev.binnacle.simulation.scenario.SimulationConfig;
 import dev.binnacle.simulation.scenario.SimulationRandom;

@@ -1,16 +1,16 @@
 package dev.binnacle.simulation.machine;
 
+import dev.binnacle.config.AuthenticationFactory;
+import dev.binnacle.config.ClientPortSettings;
+import dev.binnacle.config.MemberConfig;
+import dev.binnacle.config.StartException;
 import dev.binnacle.etcd.EtcdServices;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.ReceivedMessage;
 import dev.binnacle.etcd.rpc.RpcMetrics;
 import dev.binnacle.etcd.service.ServiceEnvironment;
 import dev.binnacle.etcd.token.AuthenticationConfig;
-import dev.binnacle.node.AuthenticationFactory;
-import dev.binnacle.node.EtcdServerFactory;
 import dev.binnacle.node.Network;
-import dev.binnacle.node.config.MemberConfig;
-import dev.binnacle.node.config.StartException;
 import dev.binnacle.store.mvcc.View;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
@@ -48,7 +48,7 @@ final class SimulatedClientPort implements Network.ClientPort {
         this.loop = process.newExecutor("clients");
         AuthenticationConfig flags = AuthenticationFactory.create(config);
         this.services = new EtcdServices(
-                EtcdServerFactory.serverConfig(config),
+                ClientPortSettings.of(config, null),
                 new AuthenticationConfig(flags.tokenProvider(), flags.bcryptCost(), true),
                 member,
                 registry,

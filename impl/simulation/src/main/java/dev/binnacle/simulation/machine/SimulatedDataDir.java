@@ -3,8 +3,8 @@ package dev.binnacle.simulation.machine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.binnacle.backend.DurableBackend;
-import dev.binnacle.node.storage.DiskSpace;
-import dev.binnacle.node.storage.MemberFiles;
+import dev.binnacle.datadir.DiskSpace;
+import dev.binnacle.datadir.MemberFiles;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.WriteAheadLog;

@@ -1,6 +1,10 @@
 package dev.binnacle.simulation.machine;
 
 import dev.binnacle.backup.ship.ShippingSetup;
+import dev.binnacle.config.MemberConfig;
+import dev.binnacle.config.MemoryLimits;
+import dev.binnacle.config.StartException;
+import dev.binnacle.datadir.MemberFiles;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.node.MemberEnvironment;
 import dev.binnacle.node.Network;
@@ -10,12 +14,8 @@ import dev.binnacle.node.agent.Clock;
 import dev.binnacle.node.agent.EventLoopAgentRunner;
 import dev.binnacle.node.agent.Scheduler;
 import dev.binnacle.node.agent.WakeupSignal;
-import dev.binnacle.node.config.MemberConfig;
-import dev.binnacle.node.config.StartException;
-import dev.binnacle.node.consensus.MemoryLimits;
 import dev.binnacle.node.consensus.agent.CoreFactory;
 import dev.binnacle.node.peer.RejectingHandler;
-import dev.binnacle.node.storage.MemberFiles;
 import dev.binnacle.node.storage.StoreObserver;
 import dev.binnacle.simulation.scenario.SimulationConfig;
 import dev.binnacle.simulation.scenario.SimulationRandom;
@@ -169,6 +169,11 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
         peerPort = new SimulatedTransport(this, identity, handler);
         machine.context().network().listen(machine.peerUrl(), peerPort);
         return peerPort;
+    }
+
+    @Override
+    public CompletionStage<MemberConfig> discoverMembers() {
+        return CompletableFuture.completedFuture(config);
     }
 
     @Override

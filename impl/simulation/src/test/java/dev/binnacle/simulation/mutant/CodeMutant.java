@@ -207,16 +207,12 @@ enum CodeMutant {
             "node/healing/PeerAdmission",
             "if (actual.generation() != expected.generation()) {",
             "if (actual.generation() == 0) { return false; } else if (actual.generation() != expected.generation()) {"),
-    MISSING_LOG_IGNORED("node/storage/StorageOpener", "            requireNeverStarted(record);\n", ""),
+    MISSING_LOG_IGNORED("datadir/StorageOpener", "            requireNeverStarted(record);\n", ""),
     HEALED_MEMBER_KEEPS_ITS_SERVER_ID(
-            "node/storage/MemberStorage",
-            "ServerIds.of(identity.memberId(), dataDir.generation())",
-            "identity.memberId()"),
+            "datadir/MemberStorage", "ServerIds.of(identity.memberId(), dataDir.generation())", "identity.memberId()"),
     HEALED_MEMBER_NOT_PROMOTED("node/healing/HealingLeader", "matchIndex >= awaitedIndex &&", "matchIndex < 0 &&"),
     SNAPSHOT_WITHOUT_GENERATIONS(
-            "node/membership/MembershipCodec",
-            "ServerIds.of(member.memberId(), member.generation())",
-            "member.memberId()"),
+            "datadir/MembershipCodec", "ServerIds.of(member.memberId(), member.generation())", "member.memberId()"),
     HANGING_LEADER_KEEPS_LEADING(
             "node/consensus/agent/DiskStallDetector", "return ++behindTicks % electionTicks == 0;", "return false;"),
     LEASES_EXPIRE_WHILE_NOT_SERVED(

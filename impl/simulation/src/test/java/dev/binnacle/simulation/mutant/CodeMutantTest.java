@@ -149,7 +149,7 @@ class CodeMutantTest {
     /** Mutants exist only in the tests. Production code must not refer to them or to their class loader. */
     @Test
     void released_code_contains_no_mutant() throws IOException {
-        List<Path> shipped = Stream.of("simulation", "raft", "store", "wal", "backup", "node", "etcd")
+        List<Path> shipped = Stream.of("simulation", "raft", "store", "wal", "backup", "datadir", "node", "etcd")
                 .map(module -> Path.of("..", module, "src", "main"))
                 .toList();
         for (Path sources : shipped) {

@@ -40,6 +40,8 @@ final class MutantClassLoader extends ClassLoader {
             "dev.binnacle.backup.",
             "dev.binnacle.transport.",
             "dev.binnacle.etcd.",
+            "dev.binnacle.config.",
+            "dev.binnacle.datadir.",
             "dev.binnacle.node.");
 
     private final Map<String, byte[]> mutated;

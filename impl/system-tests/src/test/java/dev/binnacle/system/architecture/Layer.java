@@ -28,7 +28,10 @@ enum Layer {
     TRANSPORT,
     ETCD,
     INSPECT,
+    CONFIG,
+    DATADIR,
     NODE,
+    SERVER,
     RECOVERY,
     SIMULATION,
     FAULTS,
@@ -43,7 +46,7 @@ enum Layer {
             case WAL_LOG -> List.of(RAFT, WAL_FORMAT);
             case BACKEND -> List.of(STORE);
             case BACKUP -> List.of(STORE, BACKEND);
-            case RECOVERY -> List.of(CLI, STORE, BACKEND, BACKUP, ETCD, INSPECT, NODE);
+            case RECOVERY -> List.of(CLI, STORE, BACKEND, BACKUP, ETCD, INSPECT, CONFIG, DATADIR);
             case ETCD -> List.of(STORE, TLS);
             case INSPECT -> List.of(CLI, STORE, BACKEND, BACKUP, TLS, ETCD);
             case WAL_DISK -> List.of(WAL_FORMAT);
@@ -60,14 +63,33 @@ enum Layer {
                         BACKUP,
                         TRANSPORT,
                         ETCD,
+                        CONFIG,
+                        DATADIR,
                         NODE,
                         HISTORY,
                         CHECKER,
                         SPEC);
             case FAULTS -> List.of(CLI, LOCAL, STORE, BACKUP, SIMULATION, HISTORY, CHECKER, REPORTS);
-            case TESTING -> List.of(CLI, HISTORY, CHECKER, TLS, TRANSPORT, ETCD, LOCAL, NODE, RECOVERY);
+            case TESTING -> List.of(CLI, HISTORY, CHECKER, TLS, TRANSPORT, ETCD, LOCAL, CONFIG, NODE, SERVER, RECOVERY);
+            case CONFIG -> List.of(RAFT, BACKUP, TRANSPORT, ETCD);
+            case DATADIR -> List.of(RAFT, STORE, WAL_FORMAT, WAL_LOG, WAL_CHRONICLE, BACKEND, ETCD, CONFIG);
             case NODE ->
-                List.of(CLI, RAFT, STORE, WAL_FORMAT, WAL_LOG, WAL_CHRONICLE, BACKEND, BACKUP, TLS, TRANSPORT, ETCD);
+                List.of(CLI, RAFT, STORE, WAL_FORMAT, WAL_LOG, BACKEND, BACKUP, TRANSPORT, ETCD, CONFIG, DATADIR);
+            case SERVER ->
+                List.of(
+                        CLI,
+                        RAFT,
+                        STORE,
+                        WAL_FORMAT,
+                        WAL_LOG,
+                        BACKEND,
+                        BACKUP,
+                        TLS,
+                        TRANSPORT,
+                        ETCD,
+                        CONFIG,
+                        DATADIR,
+                        NODE);
         };
     }
 

@@ -132,7 +132,14 @@ class LayersTest {
                 .that()
                 // Interfaces of the JDK for TLS have sockets as parameters.
                 .resideOutsideOfPackages(Layer.packagesOf(
-                        Layer.NODE, Layer.TRANSPORT, Layer.ETCD, Layer.LOCAL, Layer.FAULTS, Layer.TESTING, Layer.TLS))
+                        Layer.CONFIG,
+                        Layer.SERVER,
+                        Layer.TRANSPORT,
+                        Layer.ETCD,
+                        Layer.LOCAL,
+                        Layer.FAULTS,
+                        Layer.TESTING,
+                        Layer.TLS))
                 .should()
                 .dependOnClassesThat(DeterminismRules.sockets())
                 .check(MAIN);

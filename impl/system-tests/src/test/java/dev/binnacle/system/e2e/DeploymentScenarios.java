@@ -2,11 +2,11 @@ package dev.binnacle.system.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.config.ConfigException;
+import dev.binnacle.config.ConfigLoader;
+import dev.binnacle.config.FlagOptions;
+import dev.binnacle.config.MemberConfig;
 import dev.binnacle.local.FreePort;
-import dev.binnacle.node.config.ConfigException;
-import dev.binnacle.node.config.ConfigLoader;
-import dev.binnacle.node.config.FlagOptions;
-import dev.binnacle.node.config.MemberConfig;
 import dev.binnacle.testing.cluster.EtcdClient;
 import dev.binnacle.testing.server.EmbeddedLauncher;
 import dev.binnacle.testing.server.Poll;

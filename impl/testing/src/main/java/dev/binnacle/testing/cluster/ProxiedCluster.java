@@ -1,5 +1,6 @@
 package dev.binnacle.testing.cluster;
 
+import dev.binnacle.datadir.migration.DirectoryTree;
 import dev.binnacle.etcd.api.AlarmRequest;
 import dev.binnacle.etcd.api.AlarmType;
 import dev.binnacle.etcd.api.LeaseGrpc;
@@ -8,7 +9,6 @@ import dev.binnacle.etcd.api.LeaseRevokeRequest;
 import dev.binnacle.etcd.api.LeaseTimeToLiveRequest;
 import dev.binnacle.etcd.api.LeaseTimeToLiveResponse;
 import dev.binnacle.etcd.api.RangeResponse;
-import dev.binnacle.node.migration.DirectoryTree;
 import dev.binnacle.testing.recording.CallRecorder;
 import dev.binnacle.testing.recording.ChangeLog;
 import dev.binnacle.testing.recording.HistoryVerifier;

@@ -1,10 +1,10 @@
 package dev.binnacle.testing.server;
 
-import dev.binnacle.node.config.ConfigException;
-import dev.binnacle.node.config.ConfigLoader;
-import dev.binnacle.node.config.FlagOptions;
-import dev.binnacle.node.config.MemberConfig;
-import dev.binnacle.node.config.StartException;
+import dev.binnacle.config.ConfigException;
+import dev.binnacle.config.ConfigLoader;
+import dev.binnacle.config.FlagOptions;
+import dev.binnacle.config.MemberConfig;
+import dev.binnacle.config.StartException;
 import dev.binnacle.recovery.RestoreCommand;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package dev.binnacle.testing.server;
 
 import dev.binnacle.cli.ExitCodes;
+import dev.binnacle.config.MemberConfig;
+import dev.binnacle.config.StartException;
 import dev.binnacle.node.Member;
-import dev.binnacle.node.SystemEnvironment;
 import dev.binnacle.node.Termination;
 import dev.binnacle.node.agent.Clock;
-import dev.binnacle.node.config.MemberConfig;
-import dev.binnacle.node.config.StartException;
+import dev.binnacle.server.SystemEnvironment;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;

@@ -4,8 +4,8 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
-import dev.binnacle.node.log.JsonLayout;
-import dev.binnacle.node.log.LogSetup;
+import dev.binnacle.config.log.JsonLayout;
+import dev.binnacle.config.log.LogSetup;
 import org.slf4j.LoggerFactory;
 
 /** Passes each log line to the member in this JVM whose thread wrote it, and discards all others. */

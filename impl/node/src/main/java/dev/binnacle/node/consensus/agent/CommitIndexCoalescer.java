@@ -1,6 +1,6 @@
 package dev.binnacle.node.consensus.agent;
 
-import dev.binnacle.node.consensus.ProposalHeader;
+import dev.binnacle.datadir.ProposalHeader;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.Message;

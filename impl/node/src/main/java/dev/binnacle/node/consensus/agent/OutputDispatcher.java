@@ -1,8 +1,8 @@
 package dev.binnacle.node.consensus.agent;
 
+import dev.binnacle.datadir.DataLostException;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.consensus.ReadRequest;
-import dev.binnacle.node.membership.DataLostException;
 import dev.binnacle.node.snapshot.SnapshotWorker;
 import dev.binnacle.node.storage.StoreAgent;
 import dev.binnacle.node.storage.WalAgent;

@@ -1,7 +1,7 @@
 package dev.binnacle.node.consensus.agent;
 
+import dev.binnacle.datadir.ProposalHeader;
 import dev.binnacle.node.consensus.PendingProposals;
-import dev.binnacle.node.consensus.ProposalHeader;
 import dev.binnacle.store.request.RequestFailure;
 import java.util.ArrayList;
 import java.util.List;

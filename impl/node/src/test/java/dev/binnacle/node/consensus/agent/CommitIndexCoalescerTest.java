@@ -2,7 +2,7 @@ package dev.binnacle.node.consensus.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.node.consensus.ProposalHeader;
+import dev.binnacle.datadir.ProposalHeader;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.Message;

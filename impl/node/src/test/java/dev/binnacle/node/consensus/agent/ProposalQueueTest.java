@@ -2,8 +2,8 @@ package dev.binnacle.node.consensus.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.datadir.ProposalHeader;
 import dev.binnacle.node.consensus.PendingProposals;
-import dev.binnacle.node.consensus.ProposalHeader;
 import dev.binnacle.store.request.RequestFailure;
 import java.util.HashMap;
 import java.util.List;

@@ -1,0 +1,64 @@
+package dev.binnacle.config;
+
+import dev.binnacle.config.MemberConfig.AuthSettings;
+import dev.binnacle.config.MemberConfig.AuthSettings.SignedTokens;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The flags {@code --auth-token}, {@code --auth-token-ttl} and {@code --bcrypt-cost}. */
+final class AuthFlags {
+    private static final int BCRYPT_COST_MIN = 4;
+    private static final int BCRYPT_COST_MAX = 31;
+    private static final int BCRYPT_COST_DEFAULT = 10;
+    private static final String SIMPLE = "simple";
+    private static final String JWT = "jwt";
+    private static final List<String> OPTIONS = List.of("sign-method", "pub-key", "priv-key", "ttl");
+
+    private AuthFlags() {}
+
+    static AuthSettings read(FlagValues values) throws ConfigException {
+        int cost = values.intFrom(0, "bcrypt-cost");
+        boolean isPossible = cost >= BCRYPT_COST_MIN && cost <= BCRYPT_COST_MAX;
+        return new AuthSettings(
+                signedTokens(values.text("auth-token")),
+                values.intOrDefault("auth-token-ttl"),
+                isPossible ? cost : BCRYPT_COST_DEFAULT);
+    }
+
+    /** Returns nothing for simple tokens. */
+    private static Optional<SignedTokens> signedTokens(String text) throws ConfigException {
+        String[] parts = text.split(",", -1);
+        if (text.equals(SIMPLE)) {
+            return Optional.empty();
+        }
+        if (!parts[0].equals(JWT)) {
+            throw invalidToken(text, "it must be " + SIMPLE + " or start with " + JWT);
+        }
+        Map<String, String> options = new HashMap<>();
+        for (String part : Arrays.asList(parts).subList(1, parts.length)) {
+            String[] pair = part.split("=", 2);
+            if (pair.length < 2 || !OPTIONS.contains(pair[0]) || options.put(pair[0], pair[1]) != null) {
+                throw invalidToken(
+                        text, "'" + part + "' is not one of " + String.join("=, ", OPTIONS) + "=, each given once");
+            }
+        }
+        long ttlNs = GoDuration.parseNs(options.getOrDefault("ttl", "5m"))
+                .filter(ns -> ns > 0)
+                .orElseThrow(() -> invalidToken(text, "ttl must be a duration such as 10m"));
+        if (!options.containsKey("sign-method")) {
+            throw invalidToken(text, "sign-method is missing, such as sign-method=RS256");
+        }
+        return Optional.of(new SignedTokens(
+                options.get("sign-method"),
+                options.getOrDefault("pub-key", ""),
+                options.getOrDefault("priv-key", ""),
+                ttlNs / 1_000_000));
+    }
+
+    private static ConfigException invalidToken(String text, String reason) {
+        return new ConfigException(ConfigException.INVALID, "--auth-token \"" + text + "\": " + reason);
+    }
+}

@@ -1,0 +1,44 @@
+package dev.binnacle.config;
+
+import dev.binnacle.config.MemberConfig.AuthSettings.SignedTokens;
+import dev.binnacle.etcd.token.AuthenticationConfig;
+import dev.binnacle.etcd.token.SigningKey;
+import dev.binnacle.etcd.token.TokenProvider;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Creates what authenticates clients from the flags {@code --auth-token}, {@code --auth-token-ttl} and
+ * {@code --bcrypt-cost}.
+ */
+public final class AuthenticationFactory {
+    private AuthenticationFactory() {}
+
+    /** Reads the key files, so that an invalid one is reported before the member does anything. */
+    public static AuthenticationConfig create(MemberConfig config) throws StartException {
+        MemberConfig.AuthSettings auth = config.service().security().auth();
+        boolean trustsCertificates = config.service().clientTls().trust().requiresClientCert();
+        try {
+            TokenProvider tokens = auth.signedTokens().isPresent()
+                    ? signedTokens(auth.signedTokens().get())
+                    : TokenProvider.simple(Duration.ofSeconds(auth.tokenTtlSeconds()));
+            return new AuthenticationConfig(tokens, auth.bcryptCost(), trustsCertificates);
+        } catch (NoSuchFileException e) {
+            throw new StartException("--auth-token: there is no file " + e.getFile());
+        } catch (IOException e) {
+            throw StartException.of("--auth-token: ", e);
+        }
+    }
+
+    private static TokenProvider signedTokens(SignedTokens config) throws IOException {
+        SigningKey key = SigningKey.read(config.signMethod(), path(config.publicKey()), path(config.privateKey()));
+        return TokenProvider.jwt(key, Duration.ofMillis(config.ttlMs()));
+    }
+
+    private static Optional<Path> path(String file) {
+        return file.isEmpty() ? Optional.empty() : Optional.of(Path.of(file));
+    }
+}

@@ -1,0 +1,108 @@
+package dev.binnacle.config;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+
+/**
+ * Combines flags, environment variables and the config file into a {@link MemberConfig}, with etcd's order of
+ * precedence: a config file replaces all flags and variables, and a flag may not contradict its variable.
+ */
+public final class ConfigLoader {
+    private static final String VARIABLE_PREFIX = "ETCD_";
+    private static final String FILE_VARIABLE = "ETCD_CONFIG_FILE";
+
+    private ConfigLoader() {}
+
+    /** @param warnings to log once the log is set up */
+    public record LoadedConfig(MemberConfig config, List<String> warnings) {
+        public LoadedConfig {
+            warnings = List.copyOf(warnings);
+        }
+    }
+
+    public static boolean isVersionRequested(Map<String, String> flags) throws ConfigException {
+        return new FlagValues(flags, false).bool("version");
+    }
+
+    /** @param flags values by the name of the flag */
+    public static LoadedConfig load(Map<String, String> flags, Map<String, String> environment) throws ConfigException {
+        List<String> warnings = new ArrayList<>();
+        String fileFlag = flags.getOrDefault("config-file", "");
+        String file = fileFlag.isEmpty() ? environment.getOrDefault(FILE_VARIABLE, "") : fileFlag;
+        FlagValues values = file.isEmpty()
+                ? new FlagValues(normalized(mergeEnvironment(flags, environment, warnings)), false)
+                : new FlagValues(normalized(readFile(Path.of(file), flags, environment, warnings)), true);
+        MemberConfig config = MemberConfigBuilder.build(values, warnings);
+        warnIfWithoutEffect(values, warnings);
+        return new LoadedConfig(config, warnings);
+    }
+
+    private static Map<String, String> readFile(
+            Path file, Map<String, String> flags, Map<String, String> environment, List<String> warnings)
+            throws ConfigException {
+        boolean hasVariables = FlagTable.FLAGS.all().stream()
+                .map(Flag::environmentVariable)
+                .anyMatch(name -> !name.equals(FILE_VARIABLE)
+                        && !environment.getOrDefault(name, "").isEmpty());
+        if (hasVariables || flags.keySet().stream().anyMatch(name -> !name.equals("config-file"))) {
+            warnings.add("a config file is given: all other flags and variables are ignored");
+        }
+        return YamlSource.read(file, warnings);
+    }
+
+    private static Map<String, String> mergeEnvironment(
+            Map<String, String> flags, Map<String, String> environment, List<String> warnings) throws ConfigException {
+        Map<String, String> values = new HashMap<>(flags);
+        TreeSet<String> unknown = new TreeSet<>(environment.keySet());
+        unknown.removeIf(name -> !name.startsWith(VARIABLE_PREFIX) || name.equals("ETCD_UNSUPPORTED_ARCH"));
+        for (Flag flag : FlagTable.FLAGS.all()) {
+            // Images and compose files pass on variables that are empty: an empty one is as good as none.
+            String value = environment.getOrDefault(flag.environmentVariable(), "");
+            unknown.remove(flag.environmentVariable());
+            if (value.isEmpty() || flag.name().equals("version")) {
+                continue;
+            }
+            if (flags.containsKey(flag.name())) {
+                throw new ConfigException(
+                        ConfigException.INVALID,
+                        "conflicting environment variable " + flag.environmentVariable()
+                                + " is shadowed by corresponding command-line flag --" + flag.name()
+                                + "; unset one of the two");
+            }
+            values.put(flag.name(), value);
+        }
+        // Only the names, because a value may be a password.
+        unknown.forEach(name -> warnings.add("unrecognized environment variable " + name));
+        return values;
+    }
+
+    /** Replaces old names by those of today, which win if both are given, and removes empty values. */
+    private static Map<String, String> normalized(Map<String, String> given) throws ConfigException {
+        Map<String, String> values = new HashMap<>(given);
+        for (Flag flag : FlagTable.FLAGS.all()) {
+            String value = values.get(flag.name());
+            if (value == null) {
+                continue;
+            }
+            if (value.isEmpty() && flag.resolved().mayBeEmpty()) {
+                values.remove(flag.name());
+            } else if (flag.isAlias()) {
+                values.remove(flag.name());
+                flag.applyAlias(value, values);
+            }
+        }
+        return values;
+    }
+
+    private static void warnIfWithoutEffect(FlagValues values, List<String> warnings) {
+        for (Flag flag : FlagTable.FLAGS.all()) {
+            if (flag.hasNoEffect() && values.isChanged(flag)) {
+                warnings.add("--" + flag.name() + " has no effect: " + flag.help());
+            }
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package dev.binnacle.config;
+
+import dev.binnacle.raft.RaftConfig;
+
+/**
+ * How many bytes the commands of clients may take in the memory of a member, in proportion to its heap. Beyond a limit
+ * clients get {@code too many requests}, followers read the log from disk, and a leader waits for a follower.
+ *
+ * @param unappliedSizeBytesMax entries of the log that are not applied yet, from the clients of all members
+ * @param logSizeBytesMax entries of the log in memory
+ * @param inflightSizeBytesMax entries on their way to one follower
+ * @param writeBufferSizeBytesMax applied writes that the database has not committed yet
+ * @param responseSizeBytesMax keys and values in one response
+ */
+public record MemoryLimits(
+        QueueLimits queues,
+        long unappliedSizeBytesMax,
+        long logSizeBytesMax,
+        long inflightSizeBytesMax,
+        long writeBufferSizeBytesMax,
+        long responseSizeBytesMax) {
+    private static final int QUEUED_COUNT_MAX = 1 << 15;
+    private static final long UNIT_BYTES_MIN = 4L << 20;
+    private static final long UNIT_BYTES_MAX = 64L << 20;
+
+    /**
+     * The limits are 2, 4, 2, 1 and 1 sixteenths of the heap, and at most those of a heap of 1 GiB. A response may take
+     * a quarter.
+     */
+    public static MemoryLimits ofHeap(long heapBytes) {
+        long unitBytes = Math.max(UNIT_BYTES_MIN, Math.min(heapBytes / 16, UNIT_BYTES_MAX));
+        return new MemoryLimits(
+                new QueueLimits(QUEUED_COUNT_MAX, 2 * unitBytes),
+                4 * unitBytes,
+                2 * unitBytes,
+                unitBytes,
+                unitBytes,
+                heapBytes / 4);
+    }
+
+    /**
+     * @param queuedCountMax requests and messages that wait for the core, a power of two; twice as many proposals may
+     *     be pending
+     * @param pendingSizeBytesMax commands of this member's clients that are not applied yet
+     */
+    public record QueueLimits(int queuedCountMax, long pendingSizeBytesMax) {}
+
+    public MemoryLimits withQueues(QueueLimits other) {
+        return new MemoryLimits(
+                other,
+                unappliedSizeBytesMax,
+                logSizeBytesMax,
+                inflightSizeBytesMax,
+                writeBufferSizeBytesMax,
+                responseSizeBytesMax);
+    }
+
+    /** The index of the keys and the leases may take nearly half of the heap, so that deleting all of them fits. */
+    public long indexSizeBytesMax() {
+        return Math.max(2 * UNIT_BYTES_MIN, 2 * responseSizeBytesMax - UNIT_BYTES_MIN);
+    }
+
+    /** Entries between two compactions of the log. A start loads those after the last one. */
+    public long compactionIntervalBytes() {
+        return logSizeBytesMax / 4;
+    }
+
+    public RaftConfig.Limits raftLimits() {
+        RaftConfig.Limits defaults = RaftConfig.Limits.DEFAULT;
+        return new RaftConfig.Limits(
+                defaults.appendSizeBytesMax(),
+                defaults.inflightCountMax(),
+                inflightSizeBytesMax,
+                defaults.snapshotChunkSizeBytesMax(),
+                unappliedSizeBytesMax,
+                logSizeBytesMax);
+    }
+}

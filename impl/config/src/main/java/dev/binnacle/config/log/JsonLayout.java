@@ -1,0 +1,104 @@
+package dev.binnacle.config.log;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.LayoutBase;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Collection;
+import java.util.List;
+import org.slf4j.event.KeyValuePair;
+
+/** {@code {"level":"info","ts":"…","caller":"node.Node","msg":"…","key":"value"}} and a line end. */
+public final class JsonLayout extends LayoutBase<ILoggingEvent> {
+    /** RFC 3339. */
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSXXX").withZone(ZoneId.systemDefault());
+
+    @Override
+    public String doLayout(ILoggingEvent event) {
+        StringBuilder line = new StringBuilder(256).append('{');
+        appendText(line, "level", levelName(event.getLevel()));
+        appendText(line.append(','), "ts", TIME.format(event.getInstant()));
+        appendText(line.append(','), "caller", caller(event.getLoggerName()));
+        appendText(line.append(','), "msg", event.getFormattedMessage());
+        List<KeyValuePair> pairs = event.getKeyValuePairs();
+        if (pairs != null) {
+            for (KeyValuePair pair : pairs) {
+                appendValue(line.append(','), pair.key, pair.value);
+            }
+        }
+        if (event.getThrowableProxy() != null) {
+            appendText(line.append(','), "stacktrace", ThrowableProxyUtil.asString(event.getThrowableProxy()));
+        }
+        return line.append("}\n").toString();
+    }
+
+    static String levelName(Level level) {
+        return switch (level.toInt()) {
+            case Level.ERROR_INT -> "error";
+            case Level.WARN_INT -> "warn";
+            case Level.INFO_INT -> "info";
+            default -> "debug";
+        };
+    }
+
+    static String time(ILoggingEvent event) {
+        return TIME.format(event.getInstant());
+    }
+
+    /** The last package and the class. */
+    static String caller(String loggerName) {
+        int dot = loggerName.lastIndexOf('.');
+        int before = dot < 0 ? -1 : loggerName.lastIndexOf('.', dot - 1);
+        return loggerName.substring(before + 1);
+    }
+
+    private static void appendValue(StringBuilder line, String key, Object value) {
+        if (value instanceof Number || value instanceof Boolean) {
+            appendQuoted(line, key);
+            line.append(':').append(value);
+        } else if (value instanceof Collection<?> all) {
+            appendQuoted(line, key);
+            line.append(":[");
+            String separator = "";
+            for (Object each : all) {
+                line.append(separator);
+                appendQuoted(line, String.valueOf(each));
+                separator = ",";
+            }
+            line.append(']');
+        } else {
+            appendText(line, key, String.valueOf(value));
+        }
+    }
+
+    private static void appendText(StringBuilder line, String key, String value) {
+        appendQuoted(line, key);
+        line.append(':');
+        appendQuoted(line, value);
+    }
+
+    private static void appendQuoted(StringBuilder line, String text) {
+        line.append('"');
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            switch (c) {
+                case '"' -> line.append("\\\"");
+                case '\\' -> line.append("\\\\");
+                case '\n' -> line.append("\\n");
+                case '\r' -> line.append("\\r");
+                case '\t' -> line.append("\\t");
+                default -> {
+                    if (c < ' ') {
+                        line.append(String.format("\\u%04x", (int) c));
+                    } else {
+                        line.append(c);
+                    }
+                }
+            }
+        }
+        line.append('"');
+    }
+}

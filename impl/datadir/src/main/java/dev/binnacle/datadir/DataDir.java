@@ -1,0 +1,98 @@
+package dev.binnacle.datadir;
+
+import dev.binnacle.config.MemberConfig;
+import java.nio.file.Path;
+
+/**
+ * The places of a member's files. This record only names them.
+ *
+ * <pre>
+ * ROOT/member/kv                  the database
+ * ROOT/member/wal                 the log, unless --wal-dir names another place
+ * ROOT/member/snap                a file where etcd needs a directory, so that etcd refuses to start here
+ * ROOT/member/data-dir            the id of this data dir, and those of the other members
+ * ROOT/member/set-aside           after a loss of data: the former database; its log is in set-aside of the log
+ * ROOT/member/many-keys           tells the launcher to choose the G1 collector
+ * ROOT/fixtures                   certificates of --auto-tls
+ *
+ * after a move from etcd:
+ * ROOT/member/wal/binnacle        the log; etcd's own log stays in ROOT/member/wal
+ * ROOT/member/snap-before-move    what etcd had in ROOT/member/snap
+ * ROOT/member/migrated-from-etcd  which state of etcd's database was taken over
+ * </pre>
+ *
+ * @param root {@code --data-dir}
+ * @param wal {@code --wal-dir}
+ */
+public record DataDir(Path root, Path wal) {
+    private static final String MEMBER = "member";
+
+    public static DataDir of(MemberConfig config) {
+        return new DataDir(config.directories().dataDir(), config.directories().walDir());
+    }
+
+    /** A data dir with the log at its default place. */
+    public static DataDir at(Path root) {
+        return new DataDir(root, MemberConfig.Directories.defaultWalDir(root));
+    }
+
+    public Path member() {
+        return root.resolve(MEMBER);
+    }
+
+    public Path database() {
+        return member().resolve("kv");
+    }
+
+    /** The log of a member that was taken over from etcd. */
+    public Path walAfterMove() {
+        return wal.resolve("binnacle");
+    }
+
+    /** The directory of etcd's database and snapshots. In a data dir of Binnacle it is a file. */
+    public Path etcdSnap() {
+        return member().resolve("snap");
+    }
+
+    public Path etcdSnapBeforeMove() {
+        return member().resolve("snap-before-move");
+    }
+
+    /** Becomes {@link #etcdSnap} at the end of a return to etcd. */
+    public Path etcdSnapForReturn() {
+        return member().resolve("snap-for-etcd");
+    }
+
+    /** Where a return to etcd leaves Binnacle's files of {@link #member} or {@link #wal}. */
+    public static Path setAsideByReturn(Path directory) {
+        return directory.resolve("before-return-to-etcd");
+    }
+
+    public Path migrationRecord() {
+        return member().resolve("migrated-from-etcd");
+    }
+
+    /** Which data dir this is, and with which data dirs the other members are known. */
+    public Path record() {
+        return member().resolve("data-dir");
+    }
+
+    /** Where a member keeps the files of {@code directory} that it no longer trusts. */
+    public static Path setAsideByHealing(Path directory) {
+        return directory.resolve("set-aside");
+    }
+
+    public Path manyKeysMark() {
+        return member().resolve("many-keys");
+    }
+
+    /** @param port {@code client} or {@code peer} */
+    public Path certificates(String port) {
+        return root.resolve("fixtures").resolve(port);
+    }
+
+    /** Where {@code restore} builds a data dir, before it moves that one's {@link #member} here. */
+    public DataDir whileRestoring() {
+        return at(root.resolve("member.restoring"));
+    }
+}

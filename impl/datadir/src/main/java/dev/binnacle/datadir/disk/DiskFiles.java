@@ -1,0 +1,154 @@
+package dev.binnacle.datadir.disk;
+
+import dev.binnacle.backend.BackendConfig;
+import dev.binnacle.backend.DurableBackend;
+import dev.binnacle.backend.RocksBackend;
+import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.config.MemberConfig;
+import dev.binnacle.config.MemoryLimits;
+import dev.binnacle.config.StartException;
+import dev.binnacle.datadir.DataDir;
+import dev.binnacle.datadir.DiskSpace;
+import dev.binnacle.datadir.MemberFiles;
+import dev.binnacle.datadir.migration.EtcdGuard;
+import dev.binnacle.datadir.migration.EtcdMigration;
+import dev.binnacle.wal.chronicle.ChronicleLog;
+import dev.binnacle.wal.format.WalIdentity;
+import dev.binnacle.wal.log.WalConfig;
+import dev.binnacle.wal.log.WriteAheadLog;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+
+/** A data dir in the file system of the machine. */
+public final class DiskFiles implements MemberFiles {
+    /** Small commits find their writes in the processor's cache, and leave the collector little to copy. */
+    private static final int COMMIT_WRITES_MAX = 256;
+
+    private static final int RECORD_BYTES_MAX = 1 << 20;
+
+    private final MemberConfig config;
+    private final DataDir dataDir;
+    private Path logDirectory;
+
+    public DiskFiles(MemberConfig config) {
+        this.config = config;
+        this.dataDir = DataDir.of(config);
+        this.logDirectory = dataDir.wal();
+    }
+
+    @Override
+    public void prepare() throws IOException, StartException {
+        createPrivateDirectory(dataDir.root());
+        createPrivateDirectory(dataDir.member());
+        deleteLeftovers(dataDir);
+        logDirectory = takeOverDataOfEtcd(config);
+    }
+
+    /** Copies etcd's database and log if the data dir is still etcd's. Returns the directory of this member's log. */
+    private static Path takeOverDataOfEtcd(MemberConfig config) throws StartException {
+        return EtcdMigration.prepare(
+                DataDir.of(config),
+                new EtcdMigration.Settings(
+                        backendConfig(config),
+                        config.storage().logCompaction().catchUpCount(),
+                        config.cluster().learnersMax(),
+                        config.timing().leaseTtlSecondsMin(),
+                        config.service().security().auth().bcryptCost()));
+    }
+
+    /**
+     * Deletes what interrupted transfers left behind. This comes before anything needs disk space, so that a member
+     * starts again on a disk that they have filled.
+     */
+    private static void deleteLeftovers(DataDir dataDir) throws IOException {
+        RocksBackend.cleanUp(dataDir.database());
+        Path snapshots = dataDir.member().resolve("snapshots"); // of earlier releases
+        if (Files.isDirectory(snapshots)) {
+            DurableFiles.deleteAll(snapshots, "*");
+            Files.delete(snapshots);
+        }
+    }
+
+    @Override
+    public Optional<WalIdentity> identityOfLog() {
+        return ChronicleLog.identityOf(logDirectory);
+    }
+
+    @Override
+    public WriteAheadLog openLog(WalIdentity identity) throws IOException {
+        createPrivateDirectory(logDirectory);
+        WriteAheadLog log = ChronicleLog.open(WalConfig.of(logDirectory, identity));
+        try {
+            EtcdGuard.install(dataDir);
+            return log;
+        } catch (IOException | RuntimeException e) {
+            log.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public DurableBackend openDatabase() {
+        return RocksBackend.open(dataDir.database(), backendConfig(config));
+    }
+
+    @Override
+    public DiskSpace diskSpace() {
+        return DiskSpace.of(dataDir.root()).tighter(DiskSpace.of(dataDir.wal()));
+    }
+
+    @Override
+    public Optional<byte[]> readRecord() throws IOException {
+        if (!Files.exists(dataDir.record())) {
+            return Optional.empty();
+        }
+        try (InputStream in = Files.newInputStream(dataDir.record())) {
+            return Optional.of(in.readNBytes(RECORD_BYTES_MAX));
+        }
+    }
+
+    @Override
+    public synchronized void writeRecord(byte[] bytes) throws IOException {
+        Path unfinished = dataDir.record().resolveSibling(dataDir.record().getFileName() + ".unfinished");
+        Files.write(unfinished, bytes);
+        DurableFiles.DISK.force(unfinished);
+        DurableFiles.DISK.rename(unfinished, dataDir.record());
+        DurableFiles.DISK.forceDirectory(dataDir.member());
+    }
+
+    @Override
+    public boolean hasDatabase() {
+        return Files.exists(dataDir.database());
+    }
+
+    @Override
+    public void setAside(boolean keepsFiles) throws IOException {
+        new SetAsideFiles(dataDir).add(keepsFiles);
+        logDirectory = dataDir.wal();
+    }
+
+    public static BackendConfig backendConfig(MemberConfig config) {
+        long bufferBytes = MemoryLimits.ofHeap(Runtime.getRuntime().maxMemory()).writeBufferSizeBytesMax();
+        return new BackendConfig(
+                config.storage().backend().commitIntervalMs(),
+                Math.min(config.storage().backend().commitCount(), COMMIT_WRITES_MAX),
+                BackendConfig.DEFAULT.flushIntervalMs(),
+                bufferBytes,
+                2 * bufferBytes,
+                BackendConfig.DEFAULT.stallTimeoutMs());
+    }
+
+    public static void createPrivateDirectory(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            DurableFiles.DISK.createDirectories(
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        }
+        if (!Files.isWritable(directory)) {
+            throw new IOException(directory + " is not writable");
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package dev.binnacle.datadir.migration;
+
+import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.datadir.DataDir;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Keeps etcd from starting on a data dir of Binnacle, where it would serve an old or an empty store and delete the log.
+ *
+ * <p>The guard is a file in the place of etcd's directory {@code member/snap}. etcd 3.4 to 3.7 needs that directory
+ * before it opens or creates a database or a log, and exits with "not a directory". So does a recovery script that
+ * copies {@code member/snap/db}.
+ */
+public final class EtcdGuard {
+    private static final String TEXT = """
+            This data dir belongs to Binnacle. This file stands where etcd needs a directory, so that etcd does not
+            start here and serve an old or an empty store. Do not delete it.
+
+            To go back to etcd, stop the member and run: binnacle export --to-etcd --data-dir DIR
+            To make a backup of the stopped member, run: binnacle export FILE --data-dir DIR
+            """;
+
+    private EtcdGuard() {}
+
+    public static boolean isInstalled(DataDir dataDir) {
+        return Files.isRegularFile(dataDir.etcdSnap());
+    }
+
+    /** Moves etcd's directory aside, if there is one, and writes the guard durably. The member must hold its locks. */
+    public static void install(DataDir dataDir) throws IOException {
+        if (isInstalled(dataDir)) {
+            return;
+        }
+        Path unfinished = dataDir.member().resolve("snap.unfinished");
+        Files.writeString(unfinished, TEXT);
+        DurableFiles.DISK.force(unfinished);
+        if (Files.exists(dataDir.etcdSnap())) {
+            DurableFiles.DISK.rename(dataDir.etcdSnap(), DirectoryTree.unusedName(dataDir.etcdSnapBeforeMove()));
+        }
+        DurableFiles.DISK.rename(unfinished, dataDir.etcdSnap());
+        DurableFiles.DISK.forceDirectory(dataDir.member());
+    }
+}

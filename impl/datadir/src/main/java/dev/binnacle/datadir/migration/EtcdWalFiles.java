@@ -1,0 +1,118 @@
+package dev.binnacle.datadir.migration;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The open files of etcd's write-ahead log, in order. The last one is locked like etcd does it, so that neither etcd
+ * nor another migration uses the data at the same time. Nothing is written to the files.
+ *
+ * <p>All files stay open until {@link #close}, because Linux releases the lock of a process as soon as the process
+ * closes the file anywhere.
+ */
+final class EtcdWalFiles implements Closeable {
+    /** Number of the file, and index of its first entry. */
+    private static final Pattern NAME = Pattern.compile("([0-9a-f]{16})-([0-9a-f]{16})\\.wal");
+
+    private final List<WalFile> files;
+
+    /** @param firstIndex the entries from this index on are in this file and the later ones */
+    record WalFile(Path path, long number, long firstIndex, FileChannel channel) {}
+
+    private EtcdWalFiles(List<WalFile> files) {
+        this.files = files;
+    }
+
+    /** The paths of the files in {@code directory}, in order; none if it does not exist. */
+    static List<Path> list(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> paths = Files.list(directory)) {
+            return paths.filter(path ->
+                            NAME.matcher(String.valueOf(path.getFileName())).matches())
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    /** @param paths at least one */
+    static EtcdWalFiles open(List<Path> paths) throws IOException {
+        EtcdWalFiles opened = new EtcdWalFiles(new ArrayList<>());
+        try {
+            for (Path path : paths) {
+                opened.add(path);
+            }
+            opened.lockLast();
+            return opened;
+        } catch (IOException | RuntimeException e) {
+            opened.close();
+            throw e;
+        }
+    }
+
+    private void add(Path path) throws IOException {
+        Matcher name = NAME.matcher(String.valueOf(path.getFileName()));
+        if (!name.matches()) {
+            throw new IllegalArgumentException(path + " is not a file of etcd's write-ahead log");
+        }
+        long number = Long.parseUnsignedLong(name.group(1), 16);
+        if (!files.isEmpty() && number != last().number + 1) {
+            throw new IOException("the file of the write-ahead log between " + last().path + " and " + path
+                    + " is missing; restore the whole data dir from a backup");
+        }
+        FileChannel channel = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        files.add(new WalFile(path, number, Long.parseUnsignedLong(name.group(2), 16), channel));
+    }
+
+    private void lockLast() throws IOException {
+        if (tryLock(last().channel) == null) {
+            throw new IOException(last().path + " is locked: etcd is still running on this data dir; stop it first");
+        }
+    }
+
+    private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {
+        try {
+            return channel.tryLock();
+        } catch (OverlappingFileLockException e) {
+            return null;
+        }
+    }
+
+    private WalFile last() {
+        return files.get(files.size() - 1);
+    }
+
+    /** Whether the log has all entries of the cluster. */
+    boolean isComplete() {
+        return files.get(0).firstIndex == 0;
+    }
+
+    /** The files with the entries after {@code index}. */
+    List<WalFile> after(long index) {
+        int first = files.size() - 1;
+        while (first > 0 && files.get(first).firstIndex > index) {
+            first--;
+        }
+        return List.copyOf(files.subList(first, files.size()));
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (WalFile file : files) {
+            file.channel.close();
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** The configuration of a member from flags, {@code ETCD_*} variables and the config file, as in etcd. */
-@NullMarked
-package dev.binnacle.node.config;
-
-import org.jspecify.annotations.NullMarked;

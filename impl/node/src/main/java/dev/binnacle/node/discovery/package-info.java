@@ -1,5 +1,0 @@
-/** How the members of a new cluster find each other without {@code --initial-cluster}. */
-@NullMarked
-package dev.binnacle.node.discovery;
-
-import org.jspecify.annotations.NullMarked;

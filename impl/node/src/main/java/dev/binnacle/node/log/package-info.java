@@ -1,5 +1,0 @@
-/** The log in etcd's formats: one JSON object or one tab-separated line per event. */
-@NullMarked
-package dev.binnacle.node.log;
-
-import org.jspecify.annotations.NullMarked;

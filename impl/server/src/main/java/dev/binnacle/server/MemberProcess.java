@@ -1,0 +1,139 @@
+package dev.binnacle.server;
+
+import dev.binnacle.backend.RocksBackend;
+import dev.binnacle.cli.ExitCodes;
+import dev.binnacle.cli.Main;
+import dev.binnacle.config.ConfigException;
+import dev.binnacle.config.ConfigLoader;
+import dev.binnacle.config.ConfigLoader.LoadedConfig;
+import dev.binnacle.config.EtcdVersion;
+import dev.binnacle.config.MemberConfig;
+import dev.binnacle.config.PlainFlags;
+import dev.binnacle.config.StartException;
+import dev.binnacle.config.log.LogSetup;
+import dev.binnacle.etcd.EtcdServer;
+import dev.binnacle.node.Member;
+import dev.binnacle.node.Termination;
+import dev.binnacle.node.agent.Clock;
+import dev.binnacle.server.jvm.HeapGrowthLimit;
+import dev.binnacle.tls.HostNames;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs one member in this process, until it stops or gets a signal. {@link ServerCommand} lists the exit codes. */
+public final class MemberProcess {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberProcess.class);
+
+    private MemberProcess() {}
+
+    /** The same as {@link Main#main}, but quicker for {@code server} with {@link PlainFlags}. */
+    public static void main(String[] args) throws InterruptedException {
+        boolean isServer = args.length > 0 && args[0].equals("server");
+        Optional<Map<String, String>> flags =
+                isServer ? PlainFlags.parse(List.of(args).subList(1, args.length)) : Optional.empty();
+        System.exit(
+                flags.isPresent() ? run(flags.get(), System.out, System.err) : Main.run(args, System.out, System.err));
+    }
+
+    /** Returns the exit code. */
+    static int run(Map<String, String> flags, PrintStream out, PrintStream err) throws InterruptedException {
+        HostNames.shortenCaching();
+        LoadedConfig loaded;
+        try {
+            if (ConfigLoader.isVersionRequested(flags)) {
+                out.print(version());
+                return ExitCodes.SUCCESS;
+            }
+            loaded = ConfigLoader.load(flags, System.getenv());
+            LogSetup.createFiles(loaded.config().service().logging());
+        } catch (ConfigException e) {
+            return reportInvalidConfig(e, err);
+        }
+        LogSetup.apply(loaded.config().service().logging());
+        loaded.warnings().forEach(LOG::warn);
+        return runMember(loaded.config());
+    }
+
+    static int reportInvalidConfig(ConfigException exception, PrintStream err) {
+        err.println("binnacle: " + exception.getMessage());
+        return exception.exitCode();
+    }
+
+    /** In the format of {@code etcd --version}. */
+    private static String version() {
+        return "etcd Version: " + EtcdVersion.SERVER + "\nGit SHA: binnacle\nGo Version: Java "
+                + System.getProperty("java.version") + "\nGo OS/Arch: "
+                + System.getProperty("os.name").toLowerCase(Locale.ROOT) + "/"
+                + System.getProperty("os.arch").replace("aarch64", "arm64") + "\n";
+    }
+
+    private static int runMember(MemberConfig config) {
+        // Beside the opening of the log. If one of these fails, its first real use reports that.
+        CompletableFuture<?> initialized = CompletableFuture.runAsync(
+                        () -> {
+                            RocksBackend.loadLibrary();
+                            EtcdServer.warmUp();
+                        },
+                        task -> new Thread(task, "warm-up").start())
+                .exceptionally(failure -> null);
+        SystemEnvironment environment;
+        try {
+            environment = new SystemEnvironment(config, Clock.SYSTEM);
+        } catch (StartException e) {
+            LOG.error("cannot start: {}", e.getMessage());
+            LOG.debug("the cause", e);
+            return ExitCodes.FAILURE;
+        }
+        CompletableFuture<Void> started = new CompletableFuture<>();
+        Member member = Member.start(config, environment, new Member.Listener() {
+            @Override
+            public void onStarted(boolean isRejoining) {
+                started.complete(null);
+                initialized.join();
+                if (isRejoining && Boolean.getBoolean(HeapGrowthLimit.PROPERTY)) {
+                    // Otherwise the next collections copy all objects of the start, when the quorum may need this
+                    // member.
+                    System.gc();
+                }
+            }
+
+            @Override
+            public void onReady() {
+                reportReady(config);
+            }
+        });
+        // Until then a signal ends the process at once: opening a large store cannot be interrupted.
+        var unused = started.thenRun(
+                () -> Runtime.getRuntime().addShutdownHook(new Thread(() -> stopOnSignal(member), "stop")));
+        // After a signal, System.exit waits for the hook, and the process ends with the exit code of the signal.
+        return member.termination().toCompletableFuture().join().exitCode();
+    }
+
+    private static void stopOnSignal(Member member) {
+        CompletableFuture<Termination> termination = member.termination().toCompletableFuture();
+        if (!termination.isDone()) {
+            member.stop();
+            termination.join();
+            if (ProcessHandle.current().pid() == 1) {
+                Runtime.getRuntime().halt(ExitCodes.SUCCESS);
+            }
+        }
+    }
+
+    private static void reportReady(MemberConfig config) {
+        boolean isSecure = config.urls().listenClient().stream().anyMatch(url -> "https".equals(url.getScheme()));
+        LOG.atInfo()
+                .addKeyValue("address", config.urls().listenClient().toString())
+                .log(
+                        isSecure
+                                ? "serving client traffic securely"
+                                : "serving client traffic insecurely; this is strongly discouraged!");
+        SystemdNotifier.notifyReady();
+    }
+}

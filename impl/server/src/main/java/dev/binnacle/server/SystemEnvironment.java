@@ -1,0 +1,117 @@
+package dev.binnacle.server;
+
+import dev.binnacle.backup.format.BackupKey;
+import dev.binnacle.backup.ship.ShippingPolicy;
+import dev.binnacle.backup.ship.ShippingSetup;
+import dev.binnacle.config.MemberConfig;
+import dev.binnacle.config.MemoryLimits;
+import dev.binnacle.config.StartException;
+import dev.binnacle.datadir.DataDir;
+import dev.binnacle.datadir.MemberFiles;
+import dev.binnacle.datadir.disk.DiskFiles;
+import dev.binnacle.node.MemberEnvironment;
+import dev.binnacle.node.Network;
+import dev.binnacle.node.agent.Clock;
+import dev.binnacle.node.agent.Scheduler;
+import dev.binnacle.node.consensus.agent.CoreFactory;
+import dev.binnacle.node.storage.StoreObserver;
+import dev.binnacle.server.jvm.HeapGrowthLimit;
+import dev.binnacle.server.jvm.HeapMonitor;
+import dev.binnacle.server.jvm.ManyKeysMark;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** Threads, sockets, files and the heap of this process. */
+public final class SystemEnvironment implements MemberEnvironment {
+    private static final long MANY_KEYS = 1_000_000;
+
+    private final MemberConfig config;
+    private final Clock clock;
+    private final Scheduler scheduler = new ThreadScheduler();
+    private final Network network;
+    private final MemberFiles files;
+    private final RandomGenerator random = new SecureRandom();
+    private final CoreFactory coreFactory;
+    private final Optional<ShippingSetup> backup;
+
+    /** @throws StartException if a file that the flags name is invalid, or a port is in use */
+    public SystemEnvironment(MemberConfig config, Clock clock) throws StartException {
+        this.config = config;
+        this.clock = clock;
+        this.network = new SocketNetwork(config);
+        this.files = new DiskFiles(config);
+        this.coreFactory = TraceFile.open();
+        Optional<MemberConfig.BackupSettings> settings =
+                config.storage().recovery().backup();
+        this.backup = settings.isPresent() ? Optional.of(setupOf(settings.get())) : Optional.empty();
+    }
+
+    private static ShippingSetup setupOf(MemberConfig.BackupSettings settings) throws StartException {
+        try {
+            return new ShippingSetup(
+                    settings.url().open(),
+                    BackupKey.read(settings.keyFile()),
+                    ShippingPolicy.of(
+                            settings.retention(),
+                            settings.baseInterval(),
+                            Runtime.getRuntime().maxMemory()));
+        } catch (IOException e) {
+            throw new StartException("--backup-key-file: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public Optional<ShippingSetup> backup() {
+        return backup;
+    }
+
+    @Override
+    public Clock clock() {
+        return clock;
+    }
+
+    @Override
+    public Scheduler scheduler() {
+        return scheduler;
+    }
+
+    @Override
+    public Network network() {
+        return network;
+    }
+
+    @Override
+    public MemberFiles files() {
+        return files;
+    }
+
+    @Override
+    public RandomGenerator random() {
+        return random;
+    }
+
+    @Override
+    public CoreFactory coreFactory() {
+        return coreFactory;
+    }
+
+    @Override
+    public MemoryLimits memoryLimits() {
+        return MemoryLimits.ofHeap(Runtime.getRuntime().maxMemory());
+    }
+
+    @Override
+    public List<StoreObserver> newMonitors() {
+        List<StoreObserver> monitors = new ArrayList<>();
+        monitors.add(new HeapMonitor());
+        monitors.add(new ManyKeysMark(DataDir.of(config).manyKeysMark(), MANY_KEYS));
+        if (Boolean.getBoolean(HeapGrowthLimit.PROPERTY)) {
+            monitors.add(new HeapGrowthLimit(Runtime.getRuntime()::totalMemory, System::gc));
+        }
+        return monitors;
+    }
+}

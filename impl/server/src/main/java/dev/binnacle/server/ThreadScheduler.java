@@ -1,0 +1,35 @@
+package dev.binnacle.server;
+
+import dev.binnacle.node.agent.Agent;
+import dev.binnacle.node.agent.AgentRunner;
+import dev.binnacle.node.agent.Scheduler;
+import dev.binnacle.node.agent.WakeupSignal;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Gives each agent a thread, and each executor one while it has work. */
+public final class ThreadScheduler implements Scheduler {
+    private static final long IDLE_SECONDS_MAX = 10;
+
+    @Override
+    public AgentRunner newRunner(String name, WakeupSignal wakeupSignal, Consumer<Throwable> onFailure, Agent agent) {
+        return new AgentThread(name, wakeupSignal, onFailure, agent);
+    }
+
+    @Override
+    public ScheduledExecutorService newExecutor(String name) {
+        ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
+        var executor = new ScheduledThreadPoolExecutor(1, task -> {
+            Thread thread = new Thread(task, name);
+            thread.setDaemon(true);
+            thread.setContextClassLoader(classLoader);
+            return thread;
+        });
+        executor.setKeepAliveTime(IDLE_SECONDS_MAX, TimeUnit.SECONDS);
+        executor.allowCoreThreadTimeOut(true);
+        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        return executor;
+    }
+}
