@@ -5,7 +5,6 @@ import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.store.storage.StorageBackend.Size;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -52,14 +51,16 @@ class Database {
         this.copies = new OpenCopies(System::nanoTime, TimeUnit.MILLISECONDS.toNanos(config.stallTimeoutMs()));
         this.failure = new CompletableFuture<>();
         try {
-            durableFiles.createDirectories(path);
+            durableFiles.createDirectories(path, DurableFiles.OWNER_ONLY_DIRECTORY);
             lock = DatabaseLock.acquire(path);
             files = new RocksFiles(directory.prepare(config), config, RocksFiles.Mode.WRITE);
             state = recover(files);
         } catch (IOException | DiskFullException e) {
             release(lock);
             throw new BackendException(
-                    "cannot open database in " + path + ": " + e + "; check the free space and the permissions", e);
+                    "cannot open database in " + path + ": " + e
+                            + "; check the disk, its free space and the permissions",
+                    e);
         } catch (RuntimeException | Error e) {
             release(lock);
             throw e;
@@ -88,7 +89,7 @@ class Database {
     private static StoredState recover(RocksFiles files) {
         try {
             if (files.fileBytes() <= CHECKED_AT_START_BYTES_MAX) {
-                new FileCheck(files).checkAll();
+                new FileCheck(files, FileInspection.Source.CACHE).checkAll();
             }
             StoredState stored = files.state(files.get(Family.TABLES, StoredState.KEY));
             Revision first = stored.lastRecord().next();
@@ -253,7 +254,7 @@ class Database {
         try {
             lock.close();
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            LOG.warn("cannot close the lock file of the database: {}", e.toString()); // the lock is released anyway
         }
     }
 }

@@ -7,8 +7,11 @@ import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backend.lmdb.LmdbFile;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +69,8 @@ final class DatabaseDirectory {
             return entries.filter(entry -> NUMBERED.matcher(String.valueOf(entry.getFileName()))
                             .matches())
                     .toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
     }
 
@@ -77,33 +82,46 @@ final class DatabaseDirectory {
     void deleteLeftovers() throws IOException {
         DurableFiles.deleteTree(unfinished());
         DurableFiles.deleteAll(path, "{new.mdb*,received.mdb*,copy-*,data.mdb-lock}");
-        Optional<Path> newest = newest();
-        for (Path each : numbered()) {
-            if (!each.equals(newest.orElseThrow())) {
-                DurableFiles.deleteTree(each);
-            }
+        List<Path> oldestFirst = numbered().stream()
+                .sorted(Comparator.comparingLong(DatabaseDirectory::numberOf))
+                .toList();
+        for (int i = 0; i < oldestFirst.size() - 1; i++) {
+            files.forceDirectory(path); // the name of the newest one may not be durable yet
+            DurableFiles.deleteTree(oldestFirst.get(i));
         }
     }
 
     /** Converts or creates the database if necessary, and returns its directory. */
     Path prepare(BackendConfig config) throws IOException {
+        try {
+            return prepareOnce(config);
+        } catch (DatabaseDamagedException first) {
+            return prepareOnce(config); // damage counts only when it is seen twice
+        }
+    }
+
+    private Path prepareOnce(BackendConfig config) throws IOException {
         deleteLeftovers();
         Path dataFile = path.resolve(DATA_FILE);
-        if (Files.isRegularFile(dataFile)) {
+        if (DurableFiles.attributesOf(dataFile)
+                .filter(BasicFileAttributes::isRegularFile)
+                .isPresent()) {
             convert(dataFile, config);
+            files.forceDirectory(path); // an earlier attempt may have failed just before this
             Files.delete(dataFile);
             deleteLeftovers();
         } else if (newest().isEmpty()) {
-            if (Files.exists(dataFile)) {
+            if (DurableFiles.exists(dataFile)) {
                 throw DatabaseDamagedException.of(path, "its directory " + PREFIX + "N is missing", null);
             }
             createEmpty(config);
         }
-        if (!Files.exists(dataFile)) {
-            files.createDirectories(dataFile);
+        if (!DurableFiles.exists(dataFile)) {
+            files.createDirectories(dataFile, DurableFiles.OWNER_ONLY_DIRECTORY);
             Files.writeString(dataFile.resolve("README"), NOTE);
         }
-        return newest().orElseThrow();
+        return newest().orElseThrow(
+                        () -> new NoSuchFileException(path.resolve(PREFIX + "N").toString()));
     }
 
     private void createEmpty(BackendConfig config) throws IOException {

@@ -1,21 +1,11 @@
 package dev.binnacle.backend;
 
-import dev.binnacle.backend.RocksFiles.Family;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.rocksdb.LiveFileMetaData;
-import org.rocksdb.Options;
-import org.rocksdb.RocksDB;
-import org.rocksdb.RocksDBException;
-import org.rocksdb.SstFileReader;
 
 /**
  * Verifies the checksums of all files, one file a step, in endless passes. So damage is found while the other members
@@ -32,23 +22,26 @@ final class FileCheck {
     private static final int PAUSE_FACTOR = 10;
 
     private final RocksFiles files;
+    private final FileInspection.Source source;
     private final Deque<LiveFileMetaData> remaining = new ArrayDeque<>();
     private long passMs;
 
-    FileCheck(RocksFiles files) {
+    FileCheck(RocksFiles files, FileInspection.Source source) {
         this.files = files;
+        this.source = source;
     }
 
     /**
      * Returns the time until the next step.
      *
      * @throws DatabaseDamagedException if the file is damaged or missing
+     * @throws BackendException if the file cannot be read; the next pass tries it again
      */
     long checkNext() {
         if (remaining.isEmpty()) {
             passMs = 0;
-            checkManifest();
             remaining.addAll(files.db().getLiveFilesMetaData());
+            require(FileInspection::ofManifest);
         }
         LiveFileMetaData file = remaining.poll();
         long stepMs = file == null ? 0 : check(file) / BYTES_PER_MS;
@@ -65,51 +58,19 @@ final class FileCheck {
 
     /** Returns the number of bytes that were read. */
     private long check(LiveFileMetaData file) {
-        Path path = Path.of(file.path(), file.fileName());
-        try (Options options = new Options();
-                SstFileReader reader = new SstFileReader(options)) {
-            reader.open(path.toString());
-            reader.verifyChecksum();
-            return file.size();
-        } catch (RocksDBException e) {
-            List<LiveFileMetaData> live = files.db().getLiveFilesMetaData();
-            if (live.stream().anyMatch(each -> each.fileName().equals(file.fileName()))) {
-                throw files.failed("read", e);
-            }
-            return 0; // a merge has replaced the file since the pass began
-        }
+        require(inspection -> inspection.ofLiveTable(files.db(), file, source));
+        return file.size();
     }
 
-    /** Reads RocksDB's list of its files. The first attempt can fail because RocksDB is just replacing the list. */
-    private void checkManifest() {
-        for (int attempt = 0; attempt < 2; attempt++) {
-            if (isManifestReadable()) {
-                return;
-            }
-        }
-        // Opening one more file also fails if the process has too many; this call then reports that instead.
-        requireReadableDirectory();
-        throw files.damaged("its file CURRENT or MANIFEST cannot be read", null);
-    }
-
-    /** The binding drops the error of this call, and returns what was read before it. */
-    private boolean isManifestReadable() {
-        try (Options options = new Options()) {
-            return RocksDB.listColumnFamilies(options, files.directory().toString())
-                            .size()
-                    == Family.values().length;
-        } catch (RocksDBException e) {
-            throw files.failed("read", e);
-        }
-    }
-
-    private void requireReadableDirectory() {
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(files.directory())) {
-            var unused = entries.iterator().hasNext();
-        } catch (NoSuchFileException e) {
-            throw files.damaged("its directory is missing", e);
+    private void require(FileInspection.Look look) {
+        Optional<String> damage;
+        try {
+            damage = files.inspection().twice(look);
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw files.unusable("read", e.toString(), e);
+        }
+        if (damage.isPresent()) {
+            throw files.damaged(damage.get(), null);
         }
     }
 }

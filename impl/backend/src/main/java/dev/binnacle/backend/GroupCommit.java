@@ -61,9 +61,6 @@ final class GroupCommit {
         void run() {
             try {
                 result.complete(action.call());
-            } catch (BackendException e) {
-                result.completeExceptionally(e);
-                throw e;
             } catch (Exception e) {
                 result.completeExceptionally(e);
             }

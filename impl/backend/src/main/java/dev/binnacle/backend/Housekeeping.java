@@ -35,7 +35,7 @@ final class Housekeeping implements AutoCloseable {
         files.acquire();
         this.files = files;
         this.copies = copies;
-        this.check = new FileCheck(files);
+        this.check = new FileCheck(files, FileInspection.Source.DISK);
         this.reclaimer = new SpaceReclaimer(files, usedBytes);
         this.fileBytes = files.fileBytes();
         thread = new ScheduledThreadPoolExecutor(1, task -> {
@@ -126,7 +126,7 @@ final class Housekeeping implements AutoCloseable {
             task.run();
         } catch (RuntimeException e) {
             if (!thread.isShutdown() && !(e instanceof DatabaseDamagedException)) {
-                LOG.warn("cannot check or tidy the files of the database: {}", e.toString());
+                LOG.warn("cannot check or tidy the files of the database, and tries again later: {}", e.toString());
             }
         }
     }

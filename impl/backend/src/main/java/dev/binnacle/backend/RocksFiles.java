@@ -2,15 +2,20 @@ package dev.binnacle.backend;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.backend.file.NativePath;
 import dev.binnacle.backend.file.RecordCodec;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.backend.file.TableEntry;
 import dev.binnacle.store.storage.StorageBackend.Table;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -20,7 +25,6 @@ import org.rocksdb.FlushOptions;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 
 /**
@@ -48,6 +52,9 @@ final class RocksFiles {
     }
 
     private final Path directory;
+    private final Mode mode;
+    private final NativePath nativePath;
+    private final FileInspection inspection;
     private final RocksOptions options;
     private final List<ColumnFamilyHandle> families = new ArrayList<>();
     private final RocksDB db;
@@ -58,18 +65,49 @@ final class RocksFiles {
     RocksFiles(Path directory, BackendConfig config, Mode mode) {
         NativeLibrary.load();
         this.directory = directory;
+        this.mode = mode;
+        try {
+            if (mode == Mode.CREATE) {
+                Files.createDirectories(directory, DurableFiles.OWNER_ONLY_DIRECTORY);
+            }
+            this.nativePath = NativePath.of(directory);
+        } catch (IOException e) {
+            throw unusable("open", e.toString(), e);
+        }
+        this.inspection = new FileInspection(directory, nativePath);
         this.options = new RocksOptions(config, mode == Mode.CREATE);
         try {
-            String path = directory.toString();
-            db = mode == Mode.READ
-                    ? RocksDB.openReadOnly(options.database, path, options.families, families)
-                    : RocksDB.open(options.database, path, options.families, families);
-        } catch (RocksDBException e) {
+            db = open();
+        } catch (RuntimeException e) {
             options.close();
-            // Files and column families that do not exist are invalid arguments to RocksDB.
-            boolean isIncomplete = codeOf(e) == Status.Code.InvalidArgument || codeOf(e) == Status.Code.NotFound;
-            throw isIncomplete && mode != Mode.CREATE ? damaged(String.valueOf(e.getMessage()), e) : failed("open", e);
+            nativePath.close();
+            throw e;
         }
+    }
+
+    /** Reports damage only if two attempts fail, and the files show the same damage after both. */
+    private RocksDB open() {
+        Optional<String> seen = Optional.empty();
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return mode == Mode.READ
+                        ? RocksDB.openReadOnly(options.database, nativePath.name(), options.families, families)
+                        : RocksDB.open(options.database, nativePath.name(), options.families, families);
+            } catch (RocksDBException e) {
+                Optional<String> damage = damageBehind(e, files -> files.afterFailedOpening(e));
+                if (damage.isPresent() && damage.equals(seen)) {
+                    throw damaged(damage.get(), e);
+                }
+                if (damage.isEmpty() || attempt == 2) {
+                    throw withoutDamage("open", e);
+                }
+                seen = damage;
+            }
+        }
+    }
+
+    FileInspection inspection() {
+        return inspection;
     }
 
     Path directory() {
@@ -176,23 +214,36 @@ final class RocksFiles {
 
     /** @param action what could not be done, as in "cannot read database" */
     RuntimeException failed(String action, RocksDBException cause) {
-        String reason = String.valueOf(cause.getMessage());
-        String message = "cannot " + action + " database " + directory + ": " + reason;
-        if (reason.contains("No space left") || reason.contains("Disk quota exceeded")) {
-            return new DiskFullException(message, cause);
-        }
-        boolean isUnreadable = reason.contains("No such file")
-                || (reason.contains("While pread") && reason.contains("Input/output error"));
-        if (isUnreadable || codeOf(cause) == Status.Code.Corruption) {
-            return damaged(reason, cause);
-        }
-        return new BackendException(
-                message + "; check the disk and the permissions of the files, then restart the member", cause);
+        Optional<String> damage = damageBehind(cause, files -> files.afterFailedCall(db, cause));
+        return damage.isPresent() ? damaged(damage.get(), cause) : withoutDamage(action, cause);
     }
 
-    private static Status.Code codeOf(RocksDBException exception) {
-        Status status = exception.getStatus();
-        return status == null ? Status.Code.Undefined : status.getCode();
+    /** A database that is being created has no data that could be lost. */
+    private Optional<String> damageBehind(RocksDBException failure, FileInspection.Look look) {
+        try {
+            return mode == Mode.CREATE ? Optional.empty() : inspection.twice(look);
+        } catch (IOException e) {
+            failure.addSuppressed(e);
+            return Optional.empty();
+        }
+    }
+
+    private RuntimeException withoutDamage(String action, RocksDBException cause) {
+        String reason = inspection.reasonOf(cause);
+        if (reason.contains("No space left") || reason.contains("Disk quota exceeded")) {
+            return new DiskFullException("cannot " + action + " database " + directory + ": " + reason, cause);
+        }
+        // RocksDB calls a file missing that it may not access. The inspection has then met the real error.
+        Throwable[] ofInspection = cause.getSuppressed();
+        return unusable(action, ofInspection.length == 0 ? reason : reason + " (" + ofInspection[0] + ")", cause);
+    }
+
+    /** A failure that says nothing about the contents of the files. */
+    BackendException unusable(String action, String reason, Exception cause) {
+        return new BackendException(
+                "cannot " + action + " database " + directory + ": " + reason
+                        + "; check the disk, the permissions of the files and the limits of the process",
+                cause);
     }
 
     DatabaseDamagedException damaged(String what, @Nullable Throwable cause) {
@@ -217,6 +268,7 @@ final class RocksFiles {
             families.forEach(ColumnFamilyHandle::close);
             db.close();
             options.close();
+            nativePath.close();
             closed.complete(true);
         }
     }

@@ -149,14 +149,58 @@ class DamageTest {
         assertFoundByCheck(Path.of("db-1/CURRENT"), Files::delete);
     }
 
+    @Test
+    void the_check_of_the_files_finds_a_flipped_bit_in_the_manifest() throws IOException {
+        assertFoundByCheck(
+                Path.of("db-1/CURRENT"),
+                current -> flip(current.resolveSibling(Files.readString(current).strip()), 0.0));
+    }
+
+    @Test
+    void a_file_that_cannot_be_read_is_no_damage() throws IOException {
+        Path away = directory.resolve("away");
+        for (Path name :
+                Stream.concat(files().stream(), Stream.of(Path.of("data.mdb"))).toList()) {
+            Path copy = BackendFixtures.copyTree(database, directory.resolve("copy-" + copyCount++));
+            Path file = copy.resolve(name);
+            Files.move(file, away);
+            Files.createSymbolicLink(file, file); // every call fails with ELOOP, also for root
+
+            assertThatThrownBy(() -> RocksBackend.open(copy, commitOnFlush()))
+                    .as(name.toString())
+                    .isExactlyInstanceOf(BackendException.class)
+                    .hasMessageContaining("symbolic links");
+
+            Files.delete(file);
+            Files.move(away, file);
+            try (RocksBackend backend = RocksBackend.open(copy, commitOnFlush())) {
+                assertThat(backend.appliedIndex()).isEqualTo(ENTRY_COUNT);
+            }
+        }
+    }
+
+    @Test
+    void a_path_with_unusual_characters_is_no_damage() throws IOException {
+        String emoji = "UTF-8".equals(System.getProperty("sun.jnu.encoding")) ? Character.toString(0x1f600) : "";
+        Path unusual = directory.resolve("No space left; IO error 000009.sst " + emoji);
+        try (RocksBackend backend = RocksBackend.open(unusual, commitOnFlush())) {
+            BackendFixtures.applyEntry(backend, 1);
+        }
+
+        try (RocksBackend backend = RocksBackend.open(unusual, commitOnFlush())) {
+            assertThat(contentsOf(backend)).isEqualTo(BackendFixtures.contentsAfter(1));
+        }
+    }
+
     private void assertFoundByCheck(Path file, Damage damage) throws IOException {
         Path copy = BackendFixtures.copyTree(database, directory.resolve("copy-" + copyCount++));
         Database open = new Database(copy, commitOnFlush(), DurableFiles.DISK);
         try {
-            new FileCheck(open.files()).checkAll();
+            new FileCheck(open.files(), FileInspection.Source.DISK).checkAll();
             damage.applyTo(copy.resolve(file));
 
-            assertThatThrownBy(new FileCheck(open.files())::checkAll).isInstanceOf(DatabaseDamagedException.class);
+            assertThatThrownBy(new FileCheck(open.files(), FileInspection.Source.DISK)::checkAll)
+                    .isInstanceOf(DatabaseDamagedException.class);
             assertThat(open.failure().getNow(null)).isInstanceOf(DatabaseDamagedException.class);
         } finally {
             open.close();

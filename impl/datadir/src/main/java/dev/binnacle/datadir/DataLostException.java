@@ -35,8 +35,7 @@ public final class DataLostException extends RuntimeException {
         } else if (failure instanceof LogDamagedException damaged) {
             return Optional.of(new DataLostException(damaged.finding()));
         } else if (failure instanceof DatabaseDamagedException damaged) {
-            return Optional.of(
-                    new DataLostException(String.valueOf(damaged.getMessage()).split("; ", 2)[0]));
+            return Optional.of(new DataLostException(damaged.finding()));
         }
         return failure == null ? Optional.empty() : of(failure.getCause());
     }

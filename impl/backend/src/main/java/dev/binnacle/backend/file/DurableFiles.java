@@ -1,19 +1,34 @@
 package dev.binnacle.backend.file;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** File operations that survive a power loss. A rename is durable only after {@link #forceDirectory}. */
 public class DurableFiles {
     public static final DurableFiles DISK = new DurableFiles();
+
+    /** The mode of files with data of the store. */
+    public static final FileAttribute<?> OWNER_ONLY_FILE =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+
+    /** The mode of directories with data of the store. */
+    public static final FileAttribute<?> OWNER_ONLY_DIRECTORY =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
     /** Kept free while a file is written, for the write-ahead log: a member stops if its log cannot grow. */
     private static final long SPACE_FOR_LOG_BYTES_MAX = 16L << 20;
@@ -21,6 +36,30 @@ public class DurableFiles {
     private static final long SPACE_FOR_LOG_BYTES_MIN = 1L << 20;
 
     protected DurableFiles() {}
+
+    /**
+     * Returns nothing only if the file system has answered "no such file" twice. {@link Files#exists} and {@link
+     * Files#isDirectory} give that answer also if the call fails.
+     *
+     * @throws IOException if the file system cannot tell
+     */
+    public static Optional<BasicFileAttributes> attributesOf(Path path, LinkOption... options) throws IOException {
+        Optional<BasicFileAttributes> first = lookUp(path, options);
+        return first.isPresent() ? first : lookUp(path, options);
+    }
+
+    private static Optional<BasicFileAttributes> lookUp(Path path, LinkOption... options) throws IOException {
+        try {
+            return Optional.of(Files.readAttributes(path, BasicFileAttributes.class, options));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** See {@link #attributesOf}. */
+    public static boolean exists(Path path) throws IOException {
+        return attributesOf(path).isPresent();
+    }
 
     public void force(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
@@ -71,11 +110,13 @@ public class DurableFiles {
 
     /** Deletes a directory with everything in it, if it exists. */
     public static void deleteTree(Path directory) throws IOException {
-        if (Files.exists(directory)) {
+        if (attributesOf(directory, LinkOption.NOFOLLOW_LINKS).isPresent()) {
             try (Stream<Path> entries = Files.walk(directory)) {
                 for (Path entry : entries.sorted(Comparator.reverseOrder()).toList()) {
                     Files.delete(entry);
                 }
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
             }
         }
     }
@@ -85,6 +126,8 @@ public class DurableFiles {
             for (Path file : files) {
                 Files.delete(file);
             }
+        } catch (DirectoryIteratorException e) {
+            throw e.getCause();
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.binnacle.wal.chronicle;
 
 import dev.binnacle.wal.disk.FileSystemStorage;
+import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.WalException;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.format.WalStorage;
@@ -34,7 +35,8 @@ public final class ChronicleLog {
      */
     public static Optional<WalIdentity> identityOf(Path directory) {
         try {
-            return IdentityFile.read(new FileSystemStorage(), directory).map(IdentityFile::identity);
+            return LogDamagedException.ifSeenTwice(() -> IdentityFile.read(new FileSystemStorage(), directory))
+                    .map(IdentityFile::identity);
         } catch (IOException e) {
             throw new WalException(
                     WalException.Reason.DISK_FAILED,
@@ -45,6 +47,7 @@ public final class ChronicleLog {
     }
 
     static WriteAheadLog open(WalConfig config, WalStorage storage) {
-        return new LogOpener(config, storage, new MixedSegmentFiles(config, storage), "chronicle").open();
+        return LogDamagedException.ifSeenTwice(
+                () -> new LogOpener(config, storage, new MixedSegmentFiles(config, storage), "chronicle").open());
     }
 }

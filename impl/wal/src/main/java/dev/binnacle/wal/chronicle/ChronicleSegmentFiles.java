@@ -10,9 +10,7 @@ import dev.binnacle.wal.log.SegmentFiles;
 import dev.binnacle.wal.log.WalConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Objects;
 import net.openhft.chronicle.bytes.Bytes;
@@ -96,7 +94,7 @@ final class ChronicleSegmentFiles implements SegmentFiles {
     public void sealExisting(List<Path> files) throws IOException {
         for (Path file : files) {
             if (SegmentRollCycle.numberOf(String.valueOf(file.getFileName())) >= 0) {
-                Files.move(file, Path.of(file + SEALED_SUFFIX), StandardCopyOption.ATOMIC_MOVE);
+                storage.rename(file, file.resolveSibling(file.getFileName() + SEALED_SUFFIX));
             }
         }
     }
@@ -127,7 +125,7 @@ final class ChronicleSegmentFiles implements SegmentFiles {
     private void openQueue() throws IOException {
         // It refers to renamed segments, and to a lock of an earlier process that may have had the same process id.
         Path metadata = config.directory().resolve("metadata.cq4t");
-        if (Files.exists(metadata)) {
+        if (storage.exists(metadata)) {
             storage.delete(metadata);
         }
         queue = SingleChronicleQueueBuilder.binary(config.directory())
@@ -168,7 +166,7 @@ final class ChronicleSegmentFiles implements SegmentFiles {
                 copyRecord(bytes, header, payload, payloadBytes, recordBytes);
                 checkFileNames();
                 writtenBytes = bytes.writePosition();
-            } catch (RuntimeException | Error e) {
+            } catch (IOException | RuntimeException | Error e) {
                 document.rollbackOnClose(); // otherwise closing commits the incomplete record
                 throw e;
             }
@@ -195,13 +193,11 @@ final class ChronicleSegmentFiles implements SegmentFiles {
     }
 
     /** Checks that Chronicle writes to the file that this class forces, and that it has the expected name. */
-    private void checkFileNames() {
+    private void checkFileNames() throws IOException {
         long number = cycle.number();
-        if (writtenBytes == 0) {
-            Invariant.check(
-                    Files.exists(file(number)), "Chronicle's file for segment %d has the expected name", number);
-            Invariant.check(
-                    !Files.exists(precreatedPath(number)), "Chronicle uses the prepared file for segment %d", number);
+        if (writtenBytes == 0 && (!storage.exists(file(number)) || storage.exists(precreatedPath(number)))) {
+            // Chronicle goes on with a file of its own if one of its calls on the prepared file fails.
+            throw new IOException("Chronicle Queue could not take over " + precreatedPath(number));
         }
     }
 
@@ -248,7 +244,14 @@ final class ChronicleSegmentFiles implements SegmentFiles {
 
     @Override
     public void close() throws IOException {
-        closeFile();
+        try {
+            closeFile();
+        } finally {
+            closeQueue();
+        }
+    }
+
+    private void closeQueue() {
         if (appender != null) {
             appender.close();
             appender = null;

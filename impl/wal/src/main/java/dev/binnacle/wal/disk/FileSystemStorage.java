@@ -8,11 +8,16 @@ import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
@@ -28,6 +33,13 @@ public final class FileSystemStorage implements WalStorage {
     /** File systems known to overwrite the blocks of a file in place, unlike btrfs or ZFS. */
     private static final Set<String> IN_PLACE_FILE_SYSTEMS = Set.of("ext2", "ext3", "ext4", "xfs", "tmpfs");
 
+    /** The log has every value that clients have written. */
+    static final FileAttribute<?> OWNER_ONLY_FILE =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+
+    private static final FileAttribute<?> OWNER_ONLY_DIRECTORY =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+
     private static final int WAITING_FILES_MAX = 8;
 
     /** Its thread ends when it has no work. */
@@ -42,13 +54,21 @@ public final class FileSystemStorage implements WalStorage {
 
     @Override
     public StorageFile open(Path file) throws IOException {
-        return new ChannelFile(
-                FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE));
+        return new ChannelFile(FileChannel.open(
+                file,
+                Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE),
+                OWNER_ONLY_FILE));
     }
 
     @Override
     public StorageFile openReadOnly(Path file) throws IOException {
         return new ChannelFile(FileChannel.open(file, StandardOpenOption.READ));
+    }
+
+    @Override
+    public StorageFile openUncached(Path file) throws IOException {
+        Optional<StorageFile> uncached = UncachedFile.open(file);
+        return uncached.isPresent() ? uncached.get() : openReadOnly(file);
     }
 
     @Override
@@ -88,19 +108,32 @@ public final class FileSystemStorage implements WalStorage {
     }
 
     @Override
-    public boolean exists(Path path) {
-        return Files.exists(path);
+    public boolean exists(Path path) throws IOException {
+        boolean isFoundAtOnce = isFound(path);
+        return isFoundAtOnce || isFound(path); // "no such file" counts only when it is seen twice
+    }
+
+    /** {@link Files#exists} would also return false if the call fails. */
+    private static boolean isFound(Path path) throws IOException {
+        try {
+            Files.readAttributes(path, BasicFileAttributes.class);
+            return true;
+        } catch (NoSuchFileException e) {
+            return false;
+        }
     }
 
     @Override
     public void createDirectory(Path directory) throws IOException {
-        Files.createDirectories(directory);
+        Files.createDirectories(directory, OWNER_ONLY_DIRECTORY);
     }
 
     @Override
     public List<Path> list(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
     }
 

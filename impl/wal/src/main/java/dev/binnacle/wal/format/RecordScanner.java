@@ -39,7 +39,12 @@ public final class RecordScanner implements Closeable {
 
     /** Starts at {@code offset}, which is not inside a record. */
     public RecordScanner(WalStorage storage, Path path, RecordCodec codec, long offset) throws IOException {
-        this.file = storage.openReadOnly(path);
+        this(storage.openReadOnly(path), codec, offset);
+    }
+
+    /** Takes over {@code file}, and closes it when it is closed itself. */
+    public RecordScanner(WalStorage.StorageFile file, RecordCodec codec, long offset) {
+        this.file = file;
         this.codec = codec;
         this.bufferOffset = offset & -RecordCodec.ALIGNMENT_BYTES;
     }

@@ -17,6 +17,11 @@ public interface WalStorage {
     /** Opens an existing file for reading. */
     StorageFile openReadOnly(Path file) throws IOException;
 
+    /** As {@link #openReadOnly}, but reads come from the disk and not from the page cache, where that is possible. */
+    default StorageFile openUncached(Path file) throws IOException {
+        return openReadOnly(file);
+    }
+
     /** Forces the directory of {@code file}, which makes the file's creation, renaming or deletion durable. */
     void forceDirectoryEntry(Path file) throws IOException;
 
@@ -34,6 +39,11 @@ public interface WalStorage {
     /** Atomically renames a file within its directory and replaces any file that has the new name. */
     void rename(Path from, Path to) throws IOException;
 
+    /**
+     * Returns false only if the file system has answered "no such file".
+     *
+     * @throws IOException if the file system cannot tell
+     */
     boolean exists(Path path) throws IOException;
 
     /** Creates a directory and any missing parents. */

@@ -10,6 +10,7 @@ import dev.binnacle.wal.format.WalException.Reason;
 import dev.binnacle.wal.format.WalStorage;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -50,16 +51,24 @@ public final class LogOpener {
             try {
                 return openLocked(lock);
             } catch (IOException | RuntimeException | Error e) {
-                segments.close();
-                lock.close();
+                closeAfter(e, segments::close);
+                closeAfter(e, lock);
                 throw e;
             }
-        } catch (IOException e) {
+        } catch (IOException | UncheckedIOException e) {
             throw new WalException(
                     Reason.DISK_FAILED,
                     "cannot open the log in " + directory + ": " + e
-                            + "; check that this process may read and write the directory",
+                            + "; check the disk, and that this process may read and write the directory",
                     e);
+        }
+    }
+
+    private static void closeAfter(Throwable failure, Closeable resource) {
+        try {
+            resource.close();
+        } catch (IOException | RuntimeException e) {
+            failure.addSuppressed(e);
         }
     }
 

@@ -48,6 +48,10 @@ final class LogVerifier {
 
     /** See {@link WriteAheadLog#verifyNext}. */
     synchronized boolean verifyNext(int sizeBytesMax) throws IOException {
+        return LogDamagedException.ifSeenTwice(() -> verifyOnce(sizeBytesMax));
+    }
+
+    private boolean verifyOnce(int sizeBytesMax) throws IOException {
         if (segment == 0 && IdentityFile.read(storage, config.directory()).isEmpty()) {
             throw new LogDamagedException(config.directory(), "was in use but has no identity file");
         }
@@ -91,7 +95,8 @@ final class LogVerifier {
             throw new LogDamagedException(file, "is missing, although the disk had confirmed it");
         }
         long endOffset = offset + Math.max(1, sizeBytesMax);
-        try (RecordScanner scanner = new RecordScanner(storage, file, new RecordCodec(config.identity()), offset)) {
+        try (RecordScanner scanner =
+                new RecordScanner(storage.openUncached(file), new RecordCodec(config.identity()), offset)) {
             while (sequence <= lastSequence && offset < endOffset) {
                 if (!scanner.next() || scanner.header().sequence > sequence) {
                     throw new LogDamagedException(

@@ -1,5 +1,6 @@
 package dev.binnacle.wal.log;
 
+import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.WalException;
 import dev.binnacle.wal.format.WalStorage;
 
@@ -18,6 +19,7 @@ public final class PlainFileLog {
      *     written
      */
     public static WriteAheadLog open(WalConfig config, WalStorage storage) {
-        return new LogOpener(config, storage, new PlainSegmentFiles(config, storage), "plain").open();
+        return LogDamagedException.ifSeenTwice(
+                () -> new LogOpener(config, storage, new PlainSegmentFiles(config, storage), "plain").open());
     }
 }

@@ -62,7 +62,12 @@ public final class PreallocatedFile implements Closeable {
 
     /** Whether something else has cut off the file. A store through a mapping could then end the process (SIGBUS). */
     boolean isTruncated() throws IOException {
-        return file.read(lastByte.clear(), allocatedBytes - 1) < 0;
+        for (int look = 0; look < 2; look++) {
+            if (file.read(lastByte.clear(), allocatedBytes - 1) >= 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     public void write(ByteBuffer source, long position) throws IOException {

@@ -15,6 +15,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -474,7 +475,22 @@ final class SegmentedLog implements WriteAheadLog {
     }
 
     private WalException fail(Throwable cause) {
-        failure = WriteFailure.toWalException(segments.file(activeSegment), state.lastIndex, cause);
+        Path file = segments.file(activeSegment);
+        failure = cause instanceof NoSuchFileException missing && isGone(missing)
+                ? new LogDamagedException(file, "cannot be continued, because " + missing.getFile() + " is gone")
+                : WriteFailure.toWalException(file, state.lastIndex, cause);
         return failure;
+    }
+
+    /** Whether a second look confirms that the directory, or an earlier segment that the failure names, is missing. */
+    private boolean isGone(NoSuchFileException failed) {
+        Path named = config.directory().getFileSystem().getPath(String.valueOf(failed.getFile()));
+        long number = segments.numberOf(named);
+        try {
+            return !storage.exists(number >= 0 && number < activeSegment ? named : config.directory());
+        } catch (IOException e) {
+            failed.addSuppressed(e);
+            return false;
+        }
     }
 }

@@ -1,10 +1,8 @@
 package dev.binnacle.wal.log;
 
-import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.WalException;
 import dev.binnacle.wal.format.WalException.Reason;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Locale;
 
@@ -15,9 +13,6 @@ final class WriteFailure {
     static WalException toWalException(Path file, long lastIndex, Throwable cause) {
         if (cause instanceof WalException walException) {
             return walException;
-        }
-        if (cause instanceof NoSuchFileException missing) {
-            return new LogDamagedException(file, "cannot be continued, because " + missing.getFile() + " is gone");
         }
         String description = "cannot write " + file + " after entry " + lastIndex + ": " + cause;
         if (isOutOfSpace(cause)) {
