@@ -57,13 +57,13 @@ class SizeLimitsTest {
     }
 
     @Test
-    void a_seventh_parameter_is_found_in_methods_constructors_and_records() {
+    void a_seventh_parameter_is_found_in_methods_and_constructors_but_not_in_records() {
         String seven = "int a, int b, int c, int d, int e, int f, int g";
 
-        assertThat(exceedingLimit("class A { void m(%s) {} A(%s) {} record R(%s) { static int H; } }"
-                        .formatted(seven, seven, seven)))
+        assertThat(exceedingLimit(
+                        "class A { void m(%s) {} A(%s) {} record R(%s) { R {} } }".formatted(seven, seven, seven)))
                 .extracting(Measure::name)
-                .containsExactly("A.java#A.m/7", "A.java#A.<init>/7", "A.java#A.R.record/0");
+                .containsExactly("A.java#A.m/7", "A.java#A.<init>/7");
     }
 
     @Test

@@ -6,7 +6,6 @@ import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.LineMap;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
-import com.sun.source.tree.VariableTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreeScanner;
@@ -20,7 +19,6 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import javax.lang.model.element.Modifier;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
@@ -102,10 +100,6 @@ final class SourceSizes extends TreeScanner<@Nullable Void, @Nullable Void> {
     @Override
     public @Nullable Void visitClass(ClassTree tree, @Nullable Void unused) {
         classes.addLast(tree.getSimpleName().toString());
-        if (tree.getKind() == Tree.Kind.RECORD) {
-            add(Limit.PARAMETERS, member("record", 0), (int)
-                    tree.getMembers().stream().filter(SourceSizes::isComponent).count());
-        }
         super.visitClass(tree, null);
         classes.removeLast();
         return null;
@@ -115,7 +109,8 @@ final class SourceSizes extends TreeScanner<@Nullable Void, @Nullable Void> {
     public @Nullable Void visitMethod(MethodTree tree, @Nullable Void unused) {
         int parameterCount = tree.getParameters().size();
         String name = member(tree.getName().toString(), parameterCount);
-        if (!isOverride(tree)) { // the overridden method may belong to a library
+        // An overridden method may belong to a library. A record is plain data, and may have any number of components.
+        if (!isOverride(tree) && !isCompactConstructor(tree)) {
             add(Limit.PARAMETERS, name, parameterCount);
         }
         add(Limit.METHOD_LINES, name, lineCount(tree));
@@ -134,10 +129,11 @@ final class SourceSizes extends TreeScanner<@Nullable Void, @Nullable Void> {
                         annotation -> annotation.getAnnotationType().toString().equals("Override"));
     }
 
-    /** A record has no other fields than its components and its constants. */
-    private static boolean isComponent(Tree member) {
-        return member instanceof VariableTree variable
-                && !variable.getModifiers().getFlags().contains(Modifier.STATIC);
+    /** The parser gives a compact constructor the components of its record as parameters, which stand before it. */
+    private boolean isCompactConstructor(MethodTree tree) {
+        return !tree.getParameters().isEmpty()
+                && positions.getStartPosition(unit, tree.getParameters().get(0))
+                        < positions.getStartPosition(unit, tree);
     }
 
     private int lineCount(Tree tree) {
