@@ -53,7 +53,7 @@ enum ProcessMutant {
     FORCED_WHEN_THE_NEXT_COMES(
             "a write is acknowledged before it is synced",
             new SourceEdit(
-                    "node/storage/WalAgent",
+                    "node/log/WalAgent",
                     "            log.force();\n",
                     "",
                     "log.append(hardState, persist.entries());",
@@ -220,7 +220,7 @@ enum ProcessMutant {
     RING_LOSES_ITEMS(
             "a full ring buffer loses an item",
             new SourceEdit(
-                    "node/agent/AgentQueue",
+                    "node/runtime/AgentQueue",
                     "return queue.drain(",
                     "if (queue.size() > 8) { queue.poll(); } return queue.drain("),
             new DetectionScenario(
@@ -281,7 +281,7 @@ enum ProcessMutant {
             new DetectionScenario(3, "workloads register", "rate 50", "at 2s suspend-clients follower for 10s")),
     LOG_LIMITED_BY_OWN_FLAG(
             "a member ends at an entry above its own --max-request-bytes",
-            new SourceEdit("node/storage/WalAgent", "log.append(hardState, persist.entries());", """
+            new SourceEdit("node/log/WalAgent", "log.append(hardState, persist.entries());", """
                     if (persist.entries().stream().anyMatch(entry -> entry.payload().length > 1_600_000)
                             && !System.getProperty("sun.java.command").contains("--max-request-bytes")) {
                         throw new IllegalArgumentException("the entry is too large");
@@ -291,12 +291,13 @@ enum ProcessMutant {
             new DetectionScenario(3, "workloads register", "at 2s other-flags one")),
     LEADER_STOPS_WITHOUT_TRANSFER(
             "SIGTERM ends a leader without a transfer of leadership",
-            new SourceEdit("node/member/LeadershipRelease", "if (successor.isEmpty()) {", "if (!timeout.isZero()) {"),
+            new SourceEdit(
+                    "node/leadership/LeadershipRelease", "if (successor.isEmpty()) {", "if (!timeout.isZero()) {"),
             new DetectionScenario(2, "workloads register", "at 2s rolling-restart")),
     LEASE_CLOCK_FROM_OLD_VIEW(
             "a new leader starts no clock for the leases that it applied last",
             new SourceEdit(
-                    "node/background/LeaderLeases",
+                    "node/leases/LeaderLeases",
                     "public void published(View view, long appliedTerm) {",
                     "View last; public void published(View newest, long appliedTerm) {"
                             + " View view = last == null ? newest : last; last = newest;",
@@ -368,7 +369,7 @@ enum ProcessMutant {
             new DetectionScenario(2, "workloads register lease", "at 5s freeze-disk leader for 8s")),
     SLOW_WRITE_TAKEN_FOR_FAILED(
             "a member ends when a write to its log takes long",
-            new SourceEdit("node/storage/WalAgent", "metrics.recordAppend(startNs);", """
+            new SourceEdit("node/log/WalAgent", "metrics.recordAppend(startNs);", """
                     if (persist.persistId() > 100 && System.nanoTime() - startNs > 120_000_000) {
                         throw new IllegalStateException("the disk has failed");
                     }

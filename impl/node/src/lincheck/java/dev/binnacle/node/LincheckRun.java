@@ -1,7 +1,7 @@
 package dev.binnacle.node;
 
-import dev.binnacle.node.agent.AgentQueue;
-import dev.binnacle.node.agent.WakeupSignal;
+import dev.binnacle.node.runtime.AgentQueue;
+import dev.binnacle.node.runtime.WakeupSignal;
 import dev.binnacle.node.consensus.PendingProposals;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;

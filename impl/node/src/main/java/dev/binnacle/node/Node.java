@@ -8,21 +8,12 @@ import dev.binnacle.config.StartException;
 import dev.binnacle.datadir.DataDirRecord;
 import dev.binnacle.datadir.MemberStorage;
 import dev.binnacle.etcd.rpc.MetricFactory;
-import dev.binnacle.node.agent.AgentRunner;
-import dev.binnacle.node.agent.Clock;
-import dev.binnacle.node.agent.EventLoopAgentRunner;
-import dev.binnacle.node.agent.WakeupSignal;
-import dev.binnacle.node.agent.Worker;
-import dev.binnacle.node.background.AutoCompaction;
-import dev.binnacle.node.background.ClusterVersionProposer;
-import dev.binnacle.node.background.FirstElection;
-import dev.binnacle.node.background.LeaderLeases;
-import dev.binnacle.node.background.MemberPublisher;
-import dev.binnacle.node.background.MembershipMonitor;
-import dev.binnacle.node.background.RequestTimeouts;
-import dev.binnacle.node.background.RevisionCompactor;
-import dev.binnacle.node.background.WatchProgressTimer;
+import dev.binnacle.node.apply.SlowApplyMonitor;
+import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.backup.MemberBackup;
+import dev.binnacle.node.compaction.AutoCompaction;
+import dev.binnacle.node.compaction.CompactionMetrics;
+import dev.binnacle.node.compaction.RevisionCompactor;
 import dev.binnacle.node.consensus.ConsensusClient;
 import dev.binnacle.node.consensus.ConsensusInbox;
 import dev.binnacle.node.consensus.ConsensusState;
@@ -34,35 +25,43 @@ import dev.binnacle.node.consensus.agent.CommitIndexCoalescer;
 import dev.binnacle.node.consensus.agent.ConsensusAgent;
 import dev.binnacle.node.consensus.agent.CoreDriver;
 import dev.binnacle.node.consensus.agent.DiskStallDetector;
+import dev.binnacle.node.consensus.agent.HeartbeatMonitor;
 import dev.binnacle.node.consensus.agent.OutputDispatcher;
 import dev.binnacle.node.consensus.agent.RequestQueues;
+import dev.binnacle.node.consensus.agent.RequestTimeouts;
 import dev.binnacle.node.consensus.agent.TickTimer;
 import dev.binnacle.node.corruption.CorruptionChecks;
 import dev.binnacle.node.corruption.MemberHash;
+import dev.binnacle.node.feature.MemberCondition;
 import dev.binnacle.node.healing.HealingLeader;
-import dev.binnacle.node.healing.LogVerifier;
 import dev.binnacle.node.healing.PeerAdmission;
-import dev.binnacle.node.member.LeadershipRelease;
-import dev.binnacle.node.member.LeaseRequests;
-import dev.binnacle.node.member.LocalMember;
-import dev.binnacle.node.member.MemberCondition;
-import dev.binnacle.node.member.MembershipRequests;
-import dev.binnacle.node.member.StoreRequests;
+import dev.binnacle.node.healing.PeriodicLogCheck;
+import dev.binnacle.node.leadership.FirstElection;
+import dev.binnacle.node.leadership.LeadershipRelease;
+import dev.binnacle.node.leases.LeaderLeases;
+import dev.binnacle.node.leases.Leases;
+import dev.binnacle.node.log.WalAgent;
+import dev.binnacle.node.log.WalMetrics;
+import dev.binnacle.node.maintenance.Maintenance;
+import dev.binnacle.node.membership.ClusterVersionProposer;
+import dev.binnacle.node.membership.MemberPublisher;
+import dev.binnacle.node.membership.MembershipMonitor;
+import dev.binnacle.node.membership.MembershipRequests;
 import dev.binnacle.node.membership.ReconfigurationRules;
-import dev.binnacle.node.metrics.CompactionMetrics;
-import dev.binnacle.node.metrics.HeartbeatMonitor;
-import dev.binnacle.node.metrics.PeerMetrics;
-import dev.binnacle.node.metrics.SnapshotMetrics;
+import dev.binnacle.node.peer.PeerMetrics;
 import dev.binnacle.node.peer.PeerNetwork;
 import dev.binnacle.node.peer.PeerRequestHandler;
+import dev.binnacle.node.runtime.AgentRunner;
+import dev.binnacle.node.runtime.Clock;
+import dev.binnacle.node.runtime.EventLoopAgentRunner;
+import dev.binnacle.node.runtime.WakeupSignal;
+import dev.binnacle.node.runtime.Worker;
 import dev.binnacle.node.snapshot.LogCompactor;
+import dev.binnacle.node.snapshot.SnapshotMetrics;
 import dev.binnacle.node.snapshot.SnapshotWorker;
 import dev.binnacle.node.space.MemberGauges;
 import dev.binnacle.node.space.SpaceLimits;
-import dev.binnacle.node.storage.SlowApplyMonitor;
-import dev.binnacle.node.storage.StoreAgent;
-import dev.binnacle.node.storage.WalAgent;
-import dev.binnacle.node.storage.WalMetrics;
+import dev.binnacle.node.watch.Watches;
 import dev.binnacle.raft.Consensus;
 import dev.binnacle.raft.RaftConfig;
 import dev.binnacle.store.ClusterMember;
@@ -310,7 +309,7 @@ final class Node {
         LeaderLeases leases = new LeaderLeases(
                 clock,
                 config.timing().electionMs(),
-                callback -> LeaseRequests.passRenewalPath(condition, consensus, store, callback),
+                callback -> Leases.passRenewalPath(condition, consensus, store, callback),
                 (term, revoke) -> consensus.proposeOnceInTerm(
                         term, store.view().authState().asRoot(revoke)));
         store.addObserver(leases);
@@ -333,7 +332,7 @@ final class Node {
                 consensusState,
                 consensus,
                 createStoreRequests(compactor),
-                new LeaseRequests(leaderRequests, consensus, store, leases, peers),
+                new Leases(leaderRequests, consensus, store, leases, peers),
                 membership);
         store.addObserver(member);
         NodeMetrics metrics = new NodeMetrics(registry);
@@ -346,7 +345,7 @@ final class Node {
         return member;
     }
 
-    private StoreRequests createStoreRequests(RevisionCompactor compactor) {
+    private Maintenance createStoreRequests(RevisionCompactor compactor) {
         SpaceLimits space = new SpaceLimits(
                 storage.identity().memberId(),
                 config.storage().quotaBytes(),
@@ -354,7 +353,7 @@ final class Node {
                 new MemberGauges(store, environment.files(), peers, consensusState),
                 this::proposeAsRoot);
         store.addObserver(space);
-        return new StoreRequests(store, compactor, space);
+        return new Maintenance(store, compactor, space);
     }
 
     private FirstElection firstElection() {
@@ -387,7 +386,7 @@ final class Node {
         store.addObserver(corruptionChecks);
         store.addObserver(
                 new AutoCompaction(config.storage().compaction(), consensusState::isLeader, this::proposeAsRoot));
-        store.addObserver(new WatchProgressTimer(
+        store.addObserver(new Watches(
                 store.hub(), TimeUnit.MILLISECONDS.toNanos(config.timing().watchProgressMs())));
         store.addObserver(new RequestTimeouts(
                 pendingProposals,
@@ -443,7 +442,7 @@ final class Node {
         consensusRunner =
                 new EventLoopAgentRunner(peers.eventLoop(), clock, consensusSignal, this::onFailure, consensusAgent);
         consensusRunner.start();
-        new LogVerifier(storage.wal(), fileWorker).start();
+        new PeriodicLogCheck(storage.wal(), fileWorker).start();
         if (backup != null) {
             backup.start(
                     environment.backup().orElseThrow(),

@@ -1,7 +1,7 @@
 package dev.binnacle.node;
 
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.node.background.FirstElection;
+import dev.binnacle.node.leadership.FirstElection;
 import dev.binnacle.raft.RaftConfig;
 import java.util.concurrent.TimeUnit;
 

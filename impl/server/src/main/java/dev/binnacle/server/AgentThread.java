@@ -1,8 +1,8 @@
 package dev.binnacle.server;
 
-import dev.binnacle.node.agent.Agent;
-import dev.binnacle.node.agent.AgentRunner;
-import dev.binnacle.node.agent.WakeupSignal;
+import dev.binnacle.node.runtime.Agent;
+import dev.binnacle.node.runtime.AgentRunner;
+import dev.binnacle.node.runtime.WakeupSignal;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.LockSupport;

@@ -14,7 +14,7 @@ import dev.binnacle.config.log.LogSetup;
 import dev.binnacle.etcd.EtcdServer;
 import dev.binnacle.node.Member;
 import dev.binnacle.node.Termination;
-import dev.binnacle.node.agent.Clock;
+import dev.binnacle.node.runtime.Clock;
 import dev.binnacle.server.jvm.HeapGrowthLimit;
 import dev.binnacle.tls.HostNames;
 import java.io.PrintStream;

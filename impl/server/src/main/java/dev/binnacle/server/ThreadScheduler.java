@@ -1,9 +1,9 @@
 package dev.binnacle.server;
 
-import dev.binnacle.node.agent.Agent;
-import dev.binnacle.node.agent.AgentRunner;
-import dev.binnacle.node.agent.Scheduler;
-import dev.binnacle.node.agent.WakeupSignal;
+import dev.binnacle.node.runtime.Agent;
+import dev.binnacle.node.runtime.AgentRunner;
+import dev.binnacle.node.runtime.Scheduler;
+import dev.binnacle.node.runtime.WakeupSignal;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;

@@ -2,8 +2,8 @@ package dev.binnacle.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.node.agent.Agent;
-import dev.binnacle.node.agent.WakeupSignal;
+import dev.binnacle.node.runtime.Agent;
+import dev.binnacle.node.runtime.WakeupSignal;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,6 @@
 package dev.binnacle.node.consensus;
 
-import dev.binnacle.node.agent.Clock;
+import dev.binnacle.node.runtime.Clock;
 import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Membership;

@@ -1,8 +1,8 @@
 package dev.binnacle.node.consensus;
 
 import dev.binnacle.datadir.ProposalHeader;
-import dev.binnacle.node.agent.AgentQueue;
-import dev.binnacle.node.agent.WakeupSignal;
+import dev.binnacle.node.runtime.AgentQueue;
+import dev.binnacle.node.runtime.WakeupSignal;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.Input;
 

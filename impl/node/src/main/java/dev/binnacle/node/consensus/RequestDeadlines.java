@@ -1,6 +1,6 @@
 package dev.binnacle.node.consensus;
 
-import dev.binnacle.node.agent.Clock;
+import dev.binnacle.node.runtime.Clock;
 
 /** @param timeoutNs how long a request of a client may take */
 public record RequestDeadlines(Clock clock, long timeoutNs) {

@@ -1,11 +1,11 @@
 package dev.binnacle.node.healing;
 
+import dev.binnacle.node.apply.StoreAgent;
+import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.node.consensus.ConsensusClient;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.peer.DataDirApi;
 import dev.binnacle.node.peer.PeerNetwork;
-import dev.binnacle.node.storage.StoreAgent;
-import dev.binnacle.node.storage.StoreObserver;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.ServerIds;
 import dev.binnacle.store.ClusterMember;

@@ -1,7 +1,7 @@
 package dev.binnacle.node.peer;
 
-import dev.binnacle.node.agent.Worker;
 import dev.binnacle.node.peer.PeerRpcCodec.ClusterMembers;
+import dev.binnacle.node.runtime.Worker;
 import dev.binnacle.store.request.ResponseCallback;
 import dev.binnacle.transport.Transport;
 import java.net.URI;

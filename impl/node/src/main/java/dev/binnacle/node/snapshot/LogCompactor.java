@@ -1,10 +1,10 @@
 package dev.binnacle.node.snapshot;
 
 import dev.binnacle.datadir.MembershipCodec;
+import dev.binnacle.node.apply.StoreAgent;
+import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.node.consensus.ConsensusInbox;
-import dev.binnacle.node.storage.StoreAgent;
-import dev.binnacle.node.storage.StoreObserver;
-import dev.binnacle.node.storage.WalAgent;
+import dev.binnacle.node.log.WalAgent;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.Input;
 import dev.binnacle.raft.SnapshotMeta;

@@ -2,10 +2,10 @@ package dev.binnacle.node.space;
 
 import dev.binnacle.datadir.DiskSpace;
 import dev.binnacle.datadir.MemberFiles;
+import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.peer.PeerNetwork;
 import dev.binnacle.node.peer.PeerRpcCodec;
-import dev.binnacle.node.storage.StoreAgent;
 import dev.binnacle.store.storage.StorageBackend.Size;
 import dev.binnacle.transport.PeerStats;
 import java.util.List;

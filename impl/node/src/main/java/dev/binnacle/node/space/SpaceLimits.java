@@ -1,7 +1,7 @@
 package dev.binnacle.node.space;
 
 import dev.binnacle.datadir.DiskSpace;
-import dev.binnacle.node.storage.StoreObserver;
+import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.Command;

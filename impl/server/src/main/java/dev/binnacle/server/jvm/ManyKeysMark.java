@@ -1,6 +1,6 @@
 package dev.binnacle.server.jvm;
 
-import dev.binnacle.node.storage.StoreObserver;
+import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.command.RangeQuery;

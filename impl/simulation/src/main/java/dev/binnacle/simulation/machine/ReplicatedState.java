@@ -3,7 +3,7 @@ package dev.binnacle.simulation.machine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.binnacle.backup.format.TableChange;
-import dev.binnacle.node.storage.StoreObserver;
+import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.simulation.invariant.CheckedInvariants;

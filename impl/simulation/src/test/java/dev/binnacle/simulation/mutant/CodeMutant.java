@@ -216,23 +216,23 @@ enum CodeMutant {
     HANGING_LEADER_KEEPS_LEADING(
             "node/consensus/agent/DiskStallDetector", "return ++behindTicks % electionTicks == 0;", "return false;"),
     LEASES_EXPIRE_WHILE_NOT_SERVED(
-            "node/background/LeaderLeases", "OVERDUE_NS = 200_000_000L;", "OVERDUE_NS = 200_000_000_000L;"),
+            "node/leases/LeaderLeases", "OVERDUE_NS = 200_000_000L;", "OVERDUE_NS = 200_000_000_000L;"),
     LEASES_EXPIRE_WHILE_ALL_DISKS_HANG(
-            "node/member/LeaseRequests", "if (condition.isDiskHanging()) {", "if (condition == null) {"),
+            "node/leases/Leases", "if (condition.isDiskHanging()) {", "if (condition == null) {"),
     LEASE_OF_NEW_GRANT_NEVER_RENEWED(
-            "node/background/LeaderLeases",
+            "node/leases/LeaderLeases",
             "long ttlSeconds = clock.renew(nowMs(), leaseId);",
             "long ttlSeconds = clock.hasExpired(nowMs(), leaseId) ? 0 : 2;"),
     PERSISTED_WITHOUT_SYNC(
-            "node/storage/WalAgent",
+            "node/log/WalAgent",
             "needsSync |= changesTermOrVote || !persist.entries().isEmpty();",
             "needsSync |= changesTermOrVote;"),
     VOTE_WITHOUT_SYNC(
-            "node/storage/WalAgent",
+            "node/log/WalAgent",
             "needsSync |= changesTermOrVote || !persist.entries().isEmpty();",
             "needsSync |= !persist.entries().isEmpty();"),
     READ_SERVED_BEFORE_ITS_INDEX(
-            "node/storage/StoreAgent", "if (index <= appliedIndex) {", "if (index <= appliedIndex + 1) {"),
+            "node/apply/StoreAgent", "if (index <= appliedIndex) {", "if (index <= appliedIndex + 1) {"),
     RESPONSE_OF_ANOTHER_MEMBER(
             "node/consensus/PendingProposals",
             "return ProposalHeader.proposerId(payload) == memberId;",
@@ -241,7 +241,7 @@ enum CodeMutant {
             "node/snapshot/LogCompactor",
             "store.backend().flushAsync();",
             "java.util.concurrent.CompletableFuture.completedFuture(0L);"),
-    WATCHES_MISS_A_SNAPSHOT("node/storage/StoreAgent", "        hub.snapshotInstalled(view);\n", ""),
+    WATCHES_MISS_A_SNAPSHOT("node/apply/StoreAgent", "        hub.snapshotInstalled(view);\n", ""),
     LEARNER_LIMIT_OF_EACH_MEMBER("node/Node", "  Integer.MAX_VALUE,", "  config.cluster().learnersMax(),"),
     REFUSED_PROPOSAL_STAYS_QUEUED(
             "node/consensus/ConsensusClient",
@@ -278,7 +278,7 @@ enum CodeMutant {
     UNCOMMITTED_ENTRY_BACKED_UP(
             "node/Node",
             "return new MemberBackup(journal, store, consensus, standing);",
-            "store.addObserver(new dev.binnacle.node.storage.StoreObserver() {"
+            "store.addObserver(new dev.binnacle.node.apply.StoreObserver() {"
                     + " public void published(dev.binnacle.store.mvcc.View view, long term) {"
                     + " journal.add(new dev.binnacle.backup.format.Point("
                     + " consensusState.raftStatus().positions().lastIndex(), view.revision(), clock.wallTimeMs())); }});"

@@ -5,7 +5,7 @@ import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.StartException;
 import dev.binnacle.node.Member;
 import dev.binnacle.node.Termination;
-import dev.binnacle.node.agent.Clock;
+import dev.binnacle.node.runtime.Clock;
 import dev.binnacle.server.SystemEnvironment;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;

@@ -1,9 +1,9 @@
 package dev.binnacle.node.consensus.agent;
 
-import dev.binnacle.node.agent.Agent;
 import dev.binnacle.node.consensus.ConsensusInbox;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.consensus.ReadRequest;
+import dev.binnacle.node.runtime.Agent;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.Input;
 import dev.binnacle.raft.Message;

@@ -1,9 +1,9 @@
 package dev.binnacle.node.consensus.agent;
 
+import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
-import dev.binnacle.node.storage.StoreAgent;
-import dev.binnacle.node.storage.WalAgent;
+import dev.binnacle.node.log.WalAgent;
 import dev.binnacle.raft.Consensus;
 import dev.binnacle.raft.Input;
 import dev.binnacle.raft.Output;

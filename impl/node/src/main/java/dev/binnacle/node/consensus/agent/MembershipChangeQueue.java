@@ -1,12 +1,12 @@
 package dev.binnacle.node.consensus.agent;
 
 import dev.binnacle.datadir.ProposalHeader;
+import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
 import dev.binnacle.node.consensus.PendingProposals;
 import dev.binnacle.node.consensus.RequestDeadlines;
 import dev.binnacle.node.membership.ReconfigurationRules;
-import dev.binnacle.node.storage.StoreAgent;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.store.request.RequestFailure;
 import java.util.ArrayDeque;

@@ -1,11 +1,11 @@
 package dev.binnacle.node.consensus.agent;
 
 import dev.binnacle.datadir.DataLostException;
+import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.consensus.ReadRequest;
+import dev.binnacle.node.log.WalAgent;
 import dev.binnacle.node.snapshot.SnapshotWorker;
-import dev.binnacle.node.storage.StoreAgent;
-import dev.binnacle.node.storage.WalAgent;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.Output;

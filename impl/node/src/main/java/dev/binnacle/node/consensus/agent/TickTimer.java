@@ -1,6 +1,6 @@
 package dev.binnacle.node.consensus.agent;
 
-import dev.binnacle.node.agent.Clock;
+import dev.binnacle.node.runtime.Clock;
 
 /** Turns the time of a clock into ticks of the core. Consensus thread only. */
 public final class TickTimer {

@@ -1,0 +1,107 @@
+package dev.binnacle.node.apply;
+
+import dev.binnacle.etcd.rpc.MetricFactory;
+import dev.binnacle.store.Result;
+import dev.binnacle.store.StoreResponse;
+import dev.binnacle.store.command.Command;
+import dev.binnacle.store.command.RangeQuery;
+import dev.binnacle.store.command.TxnOp;
+import dev.binnacle.store.mvcc.View;
+import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.IntSupplier;
+
+/** Counts the operations on keys and leases. Only reads arrive on other threads than that of the store. */
+public final class StoreMetrics implements StoreObserver {
+    private static final long INTERVAL_NS = 5_000_000_000L;
+
+    private final LongAdder ranges = new LongAdder();
+    private final LongAdder puts = new LongAdder();
+    private final LongAdder putBytes = new LongAdder();
+    private final LongAdder deletes = new LongAdder();
+    private final LongAdder txns = new LongAdder();
+    private final LongAdder grantedLeases = new LongAdder();
+    private final LongAdder revokedLeases = new LongAdder();
+    private final DistributionDataPoint leaseTtls;
+    private final IntSupplier slowWatchers;
+    private volatile int slowWatcherCount;
+    private long nextNs;
+
+    /** @param slowWatchers counts the watchers that lag behind; called on the thread of the store */
+    public StoreMetrics(MetricFactory factory, IntSupplier slowWatchers) {
+        this.slowWatchers = slowWatchers;
+        factory.counter("etcd_mvcc_range_total", "Ranges read by this member.", ranges::sum);
+        factory.counter("etcd_mvcc_put_total", "Puts seen by this member.", puts::sum);
+        factory.counter("etcd_mvcc_delete_total", "Deletes seen by this member.", deletes::sum);
+        factory.counter("etcd_mvcc_txn_total", "Transactions with several operations.", txns::sum);
+        factory.gauge("etcd_debugging_mvcc_total_put_size_in_bytes", "Bytes of put keys and values.", putBytes::sum);
+        factory.gauge("etcd_debugging_mvcc_slow_watcher_total", "Watchers that lag behind.", () -> slowWatcherCount);
+        factory.counter("etcd_debugging_lease_granted_total", "Granted leases.", grantedLeases::sum);
+        factory.counter("etcd_debugging_lease_revoked_total", "Revoked leases.", revokedLeases::sum);
+        leaseTtls = factory.histogram("etcd_debugging_lease_ttl_total", "Seconds that leases last.", 1, 24);
+    }
+
+    /** Counts the ranges of one read request. Any thread. */
+    public void countRanges(int count) {
+        ranges.add(count);
+        if (count > 1) {
+            txns.increment();
+        }
+    }
+
+    @Override
+    public void applied(Command command, StoreResponse response) {
+        Result result = response.result();
+        if (result instanceof Result.Refused) {
+            return;
+        }
+        if (command instanceof TxnOp operation) {
+            if (count(operation, result) > 1) {
+                txns.increment();
+            }
+        } else if (result instanceof Result.LeaseGrant lease) {
+            grantedLeases.increment();
+            leaseTtls.observe((double) lease.ttlSeconds());
+        } else if (command instanceof Command.LeaseRevoke) {
+            revokedLeases.increment();
+        }
+    }
+
+    /** Returns the number of operations, without transactions. */
+    private int count(TxnOp operation, Result result) {
+        if (operation instanceof TxnOp.Txn txn && result instanceof Result.Txn executed) {
+            List<TxnOp> branch = executed.succeeded() ? txn.success() : txn.failure();
+            int count = 0;
+            for (int i = 0; i < branch.size(); i++) {
+                count += count(branch.get(i), executed.responses().get(i).result());
+            }
+            return count;
+        }
+        if (operation instanceof TxnOp.Put put) {
+            puts.increment();
+            putBytes.add(put.key().length + put.value().length);
+        } else if (operation instanceof TxnOp.DeleteRange) {
+            deletes.increment();
+        } else if (operation instanceof RangeQuery) {
+            ranges.increment();
+        }
+        return 1;
+    }
+
+    @Override
+    public void started(long nowNs) {
+        nextNs = nowNs;
+    }
+
+    @Override
+    public void runPeriodic(long nowNs, View view) {
+        nextNs = nowNs + INTERVAL_NS;
+        slowWatcherCount = slowWatchers.getAsInt();
+    }
+
+    @Override
+    public long nextRunNs(long nowNs) {
+        return nextNs;
+    }
+}

@@ -1,0 +1,33 @@
+package dev.binnacle.node.compaction;
+
+import dev.binnacle.etcd.rpc.MetricFactory;
+import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Measures how old revisions are removed. */
+public final class CompactionMetrics {
+    private static final String PREFIX = "etcd_debugging_mvcc_db_compaction_";
+
+    private final DistributionDataPoint slices;
+    private final DistributionDataPoint totals;
+    private final AtomicLong lastSeconds = new AtomicLong();
+    private final AtomicLong removedRecords = new AtomicLong();
+
+    public CompactionMetrics(MetricFactory factory) {
+        slices = factory.histogram(
+                PREFIX + "pause_duration_milliseconds", "How long a part of a compaction stops writes.", 1, 13);
+        totals = factory.histogram(PREFIX + "total_duration_milliseconds", "How long a compaction takes.", 100, 14);
+        factory.gauge(PREFIX + "last", "Unix time of the last compaction.", lastSeconds::get);
+        factory.counter(PREFIX + "keys_total", "Records that compactions removed.", removedRecords::get);
+    }
+
+    public void recordSlice(long durationNs, long removedRecordCount) {
+        slices.observe(durationNs / 1e6);
+        removedRecords.addAndGet(removedRecordCount);
+    }
+
+    public void recordEnd(long durationNs) {
+        totals.observe(durationNs / 1e6);
+        lastSeconds.set(System.currentTimeMillis() / 1000);
+    }
+}

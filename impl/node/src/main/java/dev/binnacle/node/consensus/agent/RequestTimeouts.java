@@ -1,0 +1,98 @@
+package dev.binnacle.node.consensus.agent;
+
+import dev.binnacle.node.apply.StoreObserver;
+import dev.binnacle.node.consensus.ConsensusState;
+import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
+import dev.binnacle.node.consensus.LeaderRequests;
+import dev.binnacle.node.consensus.PendingProposals;
+import dev.binnacle.node.consensus.TransferWaiters;
+import dev.binnacle.store.mvcc.View;
+import dev.binnacle.store.request.RequestFailure;
+import java.util.function.BooleanSupplier;
+
+/** Fails requests whose deadline has passed. */
+public final class RequestTimeouts implements StoreObserver {
+    private static final long INTERVAL_NS = 250_000_000L;
+
+    /**
+     * How long a proposal may take from an old leader to the new one. An old leader that transferred its leadership
+     * forwards the proposals that reach it afterwards.
+     */
+    private static final long FORWARDING_NS_MAX = 1_000_000_000L;
+
+    private final PendingProposals pendingProposals;
+    private final TransferWaiters transferWaiters;
+    private final LeaderRequests leaderRequests;
+    private final ConsensusState state;
+    private final BooleanSupplier isIsolated;
+    private final long requestTimeoutNs;
+    private long nextNs;
+    private long appliedTerm;
+    private long observedTerm;
+    private long failOlderTermsNs = Long.MAX_VALUE;
+
+    /**
+     * @param isIsolated whether this member has peers and no connection to any of them
+     * @param requestTimeoutNs time from the start of a request to its deadline
+     */
+    public RequestTimeouts(
+            PendingProposals pendingProposals,
+            TransferWaiters transferWaiters,
+            LeaderRequests leaderRequests,
+            ConsensusState state,
+            BooleanSupplier isIsolated,
+            long requestTimeoutNs) {
+        this.pendingProposals = pendingProposals;
+        this.transferWaiters = transferWaiters;
+        this.leaderRequests = leaderRequests;
+        this.state = state;
+        this.isIsolated = isIsolated;
+        this.requestTimeoutNs = requestTimeoutNs;
+    }
+
+    @Override
+    public void published(View view, long newAppliedTerm) {
+        appliedTerm = newAppliedTerm;
+    }
+
+    @Override
+    public void started(long nowNs) {
+        nextNs = nowNs;
+    }
+
+    @Override
+    public void runPeriodic(long nowNs, View view) {
+        nextNs = nowNs + INTERVAL_NS;
+        if (appliedTerm != observedTerm) {
+            observedTerm = appliedTerm;
+            failOlderTermsNs = nowNs + FORWARDING_NS_MAX;
+        } else if (nowNs >= failOlderTermsNs) {
+            failOlderTermsNs = Long.MAX_VALUE;
+            pendingProposals.failOlderTerms(observedTerm, RequestFailure.TIMEOUT_LEADER_LOST);
+        }
+        pendingProposals.expire(nowNs, this::failureOf);
+        transferWaiters.expire(nowNs);
+        leaderRequests.retryAndExpire(nowNs);
+    }
+
+    /** As in etcd, which distinguishes these cases. */
+    RequestFailure failureOf(long deadlineNs, boolean wasProposed) {
+        LeadershipStatus leadership = state.leadership();
+        if (!wasProposed) {
+            return RequestFailure.TIMEOUT_WITHOUT_LEADER;
+        }
+        if (!leadership.isLeaderKnown()) {
+            return RequestFailure.TIMEOUT;
+        }
+        if (isIsolated.getAsBoolean()) {
+            return RequestFailure.TIMEOUT_CONNECTION_LOST;
+        }
+        boolean hasLeaderChanged = leadership.sinceNs() - (deadlineNs - requestTimeoutNs) > 0;
+        return hasLeaderChanged ? RequestFailure.TIMEOUT_LEADER_LOST : RequestFailure.TIMEOUT;
+    }
+
+    @Override
+    public long nextRunNs(long nowNs) {
+        return nextNs;
+    }
+}

@@ -1,0 +1,213 @@
+package dev.binnacle.node.leases;
+
+import dev.binnacle.node.apply.StoreObserver;
+import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
+import dev.binnacle.node.runtime.Clock;
+import dev.binnacle.raft.RoleName;
+import dev.binnacle.store.Result;
+import dev.binnacle.store.StoreError;
+import dev.binnacle.store.StoreResponse;
+import dev.binnacle.store.command.Command;
+import dev.binnacle.store.lease.LeaseClock;
+import dev.binnacle.store.mvcc.View;
+import dev.binnacle.store.mvcc.View.LeaseInfo;
+import dev.binnacle.store.request.LeaseTimes;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+
+/**
+ * The remaining time of each lease, which only the leader knows. It renews leases, and proposes to revoke those that
+ * have expired. All methods but {@link #leadershipEpoch} run on the store thread.
+ *
+ * <p>No lease ends while its renewals cannot be served. Before each scan the leader goes the way of a renewal, and the
+ * time of all leases stands still while that is overdue.
+ */
+public final class LeaderLeases implements StoreObserver {
+    private static final long SCAN_INTERVAL_NS = 500_000_000L;
+    private static final long OVERDUE_NS = 200_000_000L;
+    private static final int REVOKES_PER_SCAN_MAX = 500;
+
+    private final LeaseClock clock = new LeaseClock();
+    private final Clock time;
+    private final RenewalPath renewalPath;
+    private final long electionMs;
+    private final RevokeProposer revokeProposer;
+    private boolean isPrimary;
+    private boolean awaitsFirstEntry;
+    private long term;
+    private volatile long leadershipEpoch; // written on the store thread, read by any
+    private long nextScanNs;
+    private volatile boolean isScanning;
+    private long overdueFromNs;
+    private long stoodStillNs;
+    private final LongAdder renewals = new LongAdder();
+    private final LongAdder expirations = new LongAdder();
+
+    /**
+     * Proposes to revoke an expired lease, but only if this member still is the leader of {@code term}. If the revoke
+     * went to another leader, it could end a lease that was renewed there. A revoke that gets lost is proposed again.
+     * TLA+: {@code Lease!ProposeRevoke}.
+     */
+    public interface RevokeProposer {
+        void propose(long term, Command.LeaseRevoke revoke);
+    }
+
+    /** What a renewal must pass before it is served. */
+    public interface RenewalPath {
+        /** Calls back on the store thread with true, or on any thread with false. */
+        void pass(Consumer<Boolean> callback);
+    }
+
+    public LeaderLeases(Clock time, long electionMs, RenewalPath renewalPath, RevokeProposer revokeProposer) {
+        this.time = time;
+        this.electionMs = electionMs;
+        this.renewalPath = renewalPath;
+        this.revokeProposer = revokeProposer;
+    }
+
+    /**
+     * A new leader starts the times only when it has applied the first entry of its term, in {@link #published}. Before
+     * that, entries of earlier terms can still grant and revoke leases.
+     */
+    public void roleChanged(LeadershipStatus leadership) {
+        boolean isLeader = leadership.role() == RoleName.LEADER;
+        term = leadership.term();
+        awaitsFirstEntry = isLeader && !isPrimary;
+        if (!isLeader && isPrimary) {
+            clock.demote();
+            isPrimary = false;
+        }
+    }
+
+    @Override
+    public void published(View view, long appliedTerm) {
+        if (awaitsFirstEntry && appliedTerm == term) {
+            onRenewalsServed();
+            clock.promote(nowMs(), electionMs, view.leases());
+            leadershipEpoch = clock.leadershipEpoch();
+            awaitsFirstEntry = false;
+            isPrimary = true;
+        }
+    }
+
+    /** Whether this member knows the times: it is the leader and has applied an entry of its term. */
+    public boolean isPrimary() {
+        return isPrimary;
+    }
+
+    /** Identifies the current leadership of this member. A request takes it before its ReadIndex round. Any thread. */
+    public long leadershipEpoch() {
+        return leadershipEpoch;
+    }
+
+    /**
+     * Whether this member has been the leader since a request took {@code epoch}; only then may it serve the request.
+     */
+    public boolean isStillPrimary(long epoch) {
+        return isPrimary && clock.isCurrentEpoch(epoch);
+    }
+
+    /** Restarts the time of a lease. Returns its granted TTL in seconds, or 0 if it does not exist or has expired. */
+    public long renew(long leaseId) {
+        long ttlSeconds = clock.renew(nowMs(), leaseId);
+        if (ttlSeconds > 0) {
+            renewals.increment();
+        }
+        return ttlSeconds;
+    }
+
+    /** How often this member has renewed a lease. Any thread. */
+    public long renewalCount() {
+        return renewals.sum();
+    }
+
+    /** How many leases expired while this member was the leader. Any thread. */
+    public long expirationCount() {
+        return expirations.sum();
+    }
+
+    /** For an unknown lease the remaining time is -1. */
+    public LeaseTimes timeToLive(long leaseId, boolean wantsKeys, View view) {
+        LeaseInfo lease = view.lease(leaseId);
+        if (lease == null) {
+            return new LeaseTimes(-1, 0, List.of());
+        }
+        long remainingSeconds = clock.remainingSeconds(nowMs(), leaseId);
+        return new LeaseTimes(remainingSeconds, lease.grantedTtlSeconds(), wantsKeys ? lease.keys() : List.of());
+    }
+
+    /** The ids of all leases. On the leader, those that end first come first. */
+    public List<Long> leaseIds(View view) {
+        return isPrimary
+                ? clock.byDeadline()
+                : view.leases().stream().map(LeaseInfo::leaseId).toList();
+    }
+
+    @Override
+    public void applied(Command command, StoreResponse response) {
+        if (!isPrimary) {
+            return;
+        }
+        if (response.result() instanceof Result.LeaseGrant grant) {
+            clock.granted(nowMs(), grant.leaseId(), grant.ttlSeconds());
+        } else if (command instanceof Command.LeaseRevoke revoke && isLeaseRemoved(response.result())) {
+            if (clock.remainingSeconds(nowMs(), revoke.leaseId()) <= 0) {
+                expirations.increment();
+            }
+            clock.revoked(revoke.leaseId());
+        }
+    }
+
+    /** A revoke is rejected if its user may not write the keys of the lease; the lease continues then. */
+    private static boolean isLeaseRemoved(Result revokeResult) {
+        return !(revokeResult instanceof Result.Refused refused) || refused.error() == StoreError.LEASE_NOT_FOUND;
+    }
+
+    @Override
+    public void started(long nowNs) {
+        nextScanNs = nowNs;
+    }
+
+    @Override
+    public void runPeriodic(long nowNs, View view) {
+        nextScanNs = nowNs + SCAN_INTERVAL_NS;
+        if (isPrimary && clock.isEmpty()) {
+            onRenewalsServed();
+        } else if (isPrimary && !isScanning) {
+            isScanning = true;
+            long epoch = leadershipEpoch;
+            renewalPath.pass(isPassed -> {
+                isScanning = false;
+                if (isPassed && isStillPrimary(epoch)) {
+                    onRenewalsServed();
+                    revokeExpired();
+                }
+            });
+        }
+    }
+
+    private void onRenewalsServed() {
+        long nowNs = time.nowNs();
+        stoodStillNs += isPrimary ? Math.max(0, nowNs - overdueFromNs) : 0;
+        nextScanNs = nowNs + SCAN_INTERVAL_NS;
+        overdueFromNs = nextScanNs + OVERDUE_NS;
+    }
+
+    private void revokeExpired() {
+        for (long leaseId : clock.expired(nowMs(), REVOKES_PER_SCAN_MAX)) {
+            revokeProposer.propose(term, new Command.LeaseRevoke(leaseId));
+        }
+    }
+
+    @Override
+    public long nextRunNs(long nowNs) {
+        return isPrimary ? nextScanNs : nowNs + NEVER_NS;
+    }
+
+    private long nowMs() {
+        long overdueNs = Math.max(0, time.nowNs() - overdueFromNs);
+        return Math.floorDiv(time.leaseTimeNs() - stoodStillNs - overdueNs, TimeUnit.MILLISECONDS.toNanos(1));
+    }
+}

@@ -1,0 +1,163 @@
+package dev.binnacle.node.log;
+
+import dev.binnacle.node.runtime.Agent;
+import dev.binnacle.node.runtime.AgentQueue;
+import dev.binnacle.node.runtime.WakeupSignal;
+import dev.binnacle.raft.Entry;
+import dev.binnacle.raft.EntryKind;
+import dev.binnacle.raft.HardState;
+import dev.binnacle.raft.Output;
+import dev.binnacle.raft.SnapshotMeta;
+import dev.binnacle.wal.log.WriteAheadLog;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Owns the write-ahead log. It appends everything that waits in its queue and then syncs the disk once (group commit).
+ * It publishes the newest durable persist id, which the consensus agent reads.
+ */
+public final class WalAgent implements Agent {
+    private static final int QUEUE_CAPACITY = 1 << 12;
+    private static final int BATCH_COUNT_MAX = 1024;
+
+    private final WriteAheadLog log;
+    private final AgentQueue<WalTask> tasks;
+    private final WakeupSignal consensusSignal;
+    private final WalMetrics metrics;
+    private final boolean isSynced;
+
+    private volatile long persistedId; // written by this agent
+
+    // owned by this agent
+    private long appendedId;
+    private boolean needsSync;
+    private long term;
+    private long votedFor;
+    private long changeIndex; // of a change of the membership whose commitment may not be durable yet
+
+    /**
+     * @param hardState that was recovered from the log
+     * @param isSynced whether to wait for the disk: not with {@code --unsafe-no-fsync}
+     */
+    public WalAgent(
+            WriteAheadLog log,
+            HardState hardState,
+            WakeupSignal wakeupSignal,
+            WakeupSignal consensusSignal,
+            WalMetrics metrics,
+            boolean isSynced) {
+        this.log = log;
+        this.tasks = new AgentQueue<>(QUEUE_CAPACITY, wakeupSignal);
+        this.consensusSignal = consensusSignal;
+        this.metrics = metrics;
+        this.isSynced = isSynced;
+        this.term = hardState.term();
+        this.votedFor = hardState.votedFor();
+        this.changeIndex = hardState.commitIndex() + 1;
+    }
+
+    /** Work for the thread of this agent. */
+    private interface WalTask {
+        void run(WalAgent agent);
+    }
+
+    /** Consensus agent only. */
+    public void persist(Output.Persist persist) {
+        tasks.put(agent -> agent.append(persist));
+    }
+
+    /**
+     * The state machine holds {@code snapshot} durably; files whose entries all end at or before
+     * {@code compactThroughIndex} may go.
+     */
+    public void recordSnapshot(SnapshotMeta snapshot, long compactThroughIndex) {
+        tasks.put(agent -> agent.log.recordSnapshot(snapshot, compactThroughIndex));
+    }
+
+    /**
+     * Replaces the log by an empty one that starts after {@code snapshot}; then runs {@code onReset} on the thread of
+     * this agent.
+     */
+    public void resetTo(SnapshotMeta snapshot, Runnable onReset) {
+        tasks.put(agent -> {
+            agent.log.resetTo(snapshot);
+            onReset.run();
+        });
+    }
+
+    /** Any thread. Returns the entries that the request asks for, or none if the log no longer has them. */
+    public List<Entry> read(Output.ReadEntries request) throws IOException {
+        return log.read(request.fromIndex(), request.throughIndex(), request.sizeBytesMax());
+    }
+
+    /** Any thread. Returns the size of the log written since the start of this member. */
+    public long writtenBytes() {
+        return log.writtenBytes();
+    }
+
+    /** Everything up to this persist id is durable. */
+    public long persistedId() {
+        return persistedId;
+    }
+
+    @Override
+    public int doWork() {
+        int workCount = tasks.drain(task -> task.run(this), BATCH_COUNT_MAX);
+        if (workCount > 0) {
+            commitGroup();
+        }
+        return workCount;
+    }
+
+    private void append(Output.Persist persist) {
+        HardState hardState = persist.hardState();
+        long startNs = System.nanoTime();
+        log.append(hardState, persist.entries());
+        metrics.recordAppend(startNs);
+        for (Entry entry : persist.entries()) {
+            metrics.recordWrite(entry.sizeBytes());
+            changeIndex = entry.kind() == EntryKind.CONFIGURATION ? entry.index() : changeIndex;
+        }
+        // Term and vote must be durable. The commit index may be lost: it is volatile state in figure 2 of the Raft
+        // paper.
+        boolean changesTermOrVote = hardState != null && (hardState.term() != term || hardState.votedFor() != votedFor);
+        if (hardState != null) {
+            term = hardState.term();
+            votedFor = hardState.votedFor();
+        }
+        needsSync |= changesTermOrVote || !persist.entries().isEmpty();
+        // A removed member ends, and may have been the only one who could say that its removal is committed.
+        if (hardState != null && hardState.commitIndex() >= changeIndex) {
+            changeIndex = Long.MAX_VALUE;
+            needsSync = true;
+        }
+        appendedId = persist.persistId();
+    }
+
+    private void commitGroup() {
+        if (needsSync && isSynced) {
+            long startNs = System.nanoTime();
+            log.force();
+            metrics.recordSync(System.nanoTime() - startNs);
+        } else if (needsSync) {
+            log.flush(); // what is acknowledged must still survive the end of this process
+        }
+        needsSync = false;
+        if (persistedId != appendedId) {
+            persistedId = appendedId;
+            consensusSignal.wake();
+        }
+    }
+
+    @Override
+    public long idleNs(long nowNs) {
+        return Long.MAX_VALUE;
+    }
+
+    @Override
+    public void close() {
+        try (log) {
+            doWork();
+        }
+    }
+}

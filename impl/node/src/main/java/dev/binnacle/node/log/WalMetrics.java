@@ -1,0 +1,39 @@
+package dev.binnacle.node.log;
+
+import dev.binnacle.etcd.rpc.MetricFactory;
+import io.prometheus.metrics.core.metrics.Histogram;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Metrics of the write-ahead log, under etcd's names. */
+public final class WalMetrics {
+    private static final double NS_PER_SECOND = 1e9;
+
+    private final LongAdder writtenBytes = new LongAdder();
+    private final Histogram syncDuration;
+    private final Histogram appendDuration;
+
+    public WalMetrics(PrometheusRegistry registry) {
+        MetricFactory factory = new MetricFactory(registry);
+        syncDuration = factory.histogram(
+                "etcd_disk_wal_fsync_duration_seconds",
+                "How long the write-ahead log took to become durable.",
+                0.001,
+                14);
+        appendDuration = factory.histogram(
+                "etcd_disk_wal_write_duration_seconds", "How long it took to write to the write-ahead log.", 0.001, 14);
+        factory.gauge("etcd_disk_wal_write_bytes_total", "Bytes written to the write-ahead log.", writtenBytes::sum);
+    }
+
+    void recordAppend(long startNs) {
+        appendDuration.observe(MetricFactory.secondsSince(startNs));
+    }
+
+    void recordWrite(int sizeBytes) {
+        writtenBytes.add(sizeBytes);
+    }
+
+    void recordSync(long durationNs) {
+        syncDuration.observe(durationNs / NS_PER_SECOND);
+    }
+}

@@ -1,0 +1,254 @@
+package dev.binnacle.node.membership;
+
+import dev.binnacle.datadir.ClusterIds;
+import dev.binnacle.node.apply.StoreAgent;
+import dev.binnacle.node.consensus.ConsensusClient;
+import dev.binnacle.node.consensus.ConsensusState;
+import dev.binnacle.node.consensus.LeaderRequests;
+import dev.binnacle.node.peer.PeerNetwork;
+import dev.binnacle.node.peer.PeerRpcCodec;
+import dev.binnacle.raft.ConfigurationChange;
+import dev.binnacle.raft.RaftStatus;
+import dev.binnacle.store.ClusterMember;
+import dev.binnacle.store.Result;
+import dev.binnacle.store.StoreError;
+import dev.binnacle.store.command.Command;
+import dev.binnacle.store.request.MemberAddResult;
+import dev.binnacle.store.request.RequestFailure;
+import dev.binnacle.store.request.ResponseCallback;
+import dev.binnacle.transport.PeerStats;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.ToLongFunction;
+
+/** Adds, removes, updates and promotes members. */
+public final class MembershipRequests {
+    /** Shorter than the two seconds that kubeadm gives a call. */
+    private static final long PROMOTION_WAIT_NS_MAX = 1_000_000_000L;
+
+    private static final long PROMOTION_CHECK_INTERVAL_MS = 10;
+    private static final int WAITING_PROMOTION_COUNT_MAX = 16;
+
+    private final long memberId;
+    private final ConsensusState state;
+    private final LeaderRequests leaderRequests;
+    private final ConsensusClient consensus;
+    private final StoreAgent store;
+    private final PeerNetwork peers;
+    private final boolean isStrict;
+    private final Semaphore waitingPromotions = new Semaphore(WAITING_PROMOTION_COUNT_MAX);
+    private final LongAdder promotions = new LongAdder();
+    private final Map<RequestFailure, LongAdder> promotionFailures = new ConcurrentHashMap<>();
+
+    /** @param isStrict whether changes are rejected that could cost the quorum ({@code --strict-reconfig-check}) */
+    public MembershipRequests(
+            ConsensusState state,
+            LeaderRequests leaderRequests,
+            ConsensusClient consensus,
+            StoreAgent store,
+            PeerNetwork peers,
+            boolean isStrict) {
+        this.memberId = consensus.memberId();
+        this.state = state;
+        this.leaderRequests = leaderRequests;
+        this.consensus = consensus;
+        this.store = store;
+        this.peers = peers;
+        this.isStrict = isStrict;
+    }
+
+    private List<ClusterMember> members() {
+        return store.view().members();
+    }
+
+    public void add(List<String> peerUrls, boolean isLearner, ResponseCallback<MemberAddResult> callback) {
+        Optional<RequestFailure> risk =
+                isStrict ? ReconfigurationRules.riskOfAdding(members(), isLearner, connectedForMs()) : Optional.empty();
+        if (risk.isPresent()) {
+            callback.fail(risk.get());
+            return;
+        }
+        long addedId = ClusterIds.ofAddedMember(peerUrls, store.clock().wallTimeMs() / 1000);
+        ClusterMember added = new ClusterMember(addedId, "", peerUrls, List.of(), isLearner);
+        ConfigurationChange.Kind kind =
+                isLearner ? ConfigurationChange.Kind.ADD_LEARNER : ConfigurationChange.Kind.ADD_VOTER;
+        replicate(kind, addedId, new Command.AddMember(added), (members, failure) -> {
+            if (members != null) {
+                callback.succeed(new MemberAddResult(added, members));
+            } else {
+                callback.fail(failure == null ? RequestFailure.STOPPED : failure);
+            }
+        });
+    }
+
+    public void remove(long targetId, ResponseCallback<List<ClusterMember>> callback) {
+        ClusterMember target = ClusterMember.find(members(), targetId);
+        if (target == null) {
+            callback.fail(RequestFailure.MEMBER_NOT_FOUND);
+            return;
+        }
+        Optional<RequestFailure> risk =
+                isStrict ? ReconfigurationRules.riskOfRemoving(members(), target, connectedForMs()) : Optional.empty();
+        if (risk.isPresent()) {
+            callback.fail(risk.get());
+            return;
+        }
+        replicate(ConfigurationChange.Kind.REMOVE, targetId, new Command.RemoveMember(targetId), callback);
+    }
+
+    public void update(long targetId, List<String> peerUrls, ResponseCallback<List<ClusterMember>> callback) {
+        replicate(ConfigurationChange.Kind.UPDATE, targetId, new Command.UpdateMember(targetId, peerUrls), callback);
+    }
+
+    /** The leader decides, because only it knows how much of the log a learner has. */
+    public void promote(long learnerId, ResponseCallback<List<ClusterMember>> callback) {
+        leaderRequests.run(
+                (leadership, attemptCallback) -> {
+                    if (leadership.leaderId() == memberId) {
+                        promoteAsLeader(learnerId, attemptCallback);
+                    } else {
+                        peers.request(
+                                leadership.leaderId(),
+                                PeerRpcCodec.PROMOTE,
+                                PeerRpcCodec.encodeLong(learnerId),
+                                reply ->
+                                        PeerRpcCodec.decodeClusterMembers(reply).members(),
+                                attemptCallback);
+                    }
+                },
+                callback);
+    }
+
+    /** Learners that this member has promoted as the leader. */
+    public long promotionCount() {
+        return promotions.sum();
+    }
+
+    /** Why this member, as the leader, has refused promotions, and how often. */
+    public Map<RequestFailure, LongAdder> promotionFailures() {
+        return promotionFailures;
+    }
+
+    public void promoteAsLeader(long learnerId, ResponseCallback<List<ClusterMember>> callback) {
+        ResponseCallback<List<ClusterMember>> counted = (members, failure) -> {
+            if (failure == null) {
+                promotions.increment();
+            } else if (failure != RequestFailure.LEADER_CHANGED) {
+                promotionFailures
+                        .computeIfAbsent(failure, each -> new LongAdder())
+                        .increment();
+            }
+            callback.accept(members, failure);
+        };
+        long deadlineNs = store.clock().nowNs() + PROMOTION_WAIT_NS_MAX;
+        consensus.withCurrentStatus(() -> decidePromotion(learnerId, deadlineNs, counted));
+    }
+
+    private void decidePromotion(long learnerId, long deadlineNs, ResponseCallback<List<ClusterMember>> callback) {
+        if (!state.isLeader()) {
+            callback.fail(RequestFailure.LEADER_CHANGED);
+            return;
+        }
+        ClusterMember learner = ClusterMember.find(members(), learnerId);
+        RaftStatus status = state.raftStatus();
+        if (learner == null) {
+            callback.fail(RequestFailure.MEMBER_NOT_FOUND);
+        } else if (!learner.isLearner()) {
+            callback.fail(RequestFailure.MEMBER_NOT_LEARNER);
+        } else if (isStrict && ReconfigurationRules.riskOfPromoting(members()).isPresent()) {
+            callback.fail(RequestFailure.NOT_ENOUGH_STARTED_MEMBERS);
+        } else if (!ReconfigurationRules.isLearnerReady(
+                status.matchIndexes().getOrDefault(learnerId, 0L),
+                status.positions().commitIndex())) {
+            awaitLearner(learnerId, deadlineNs, callback);
+        } else {
+            replicate(ConfigurationChange.Kind.PROMOTE, learnerId, new Command.PromoteMember(learnerId), callback);
+        }
+    }
+
+    /**
+     * A learner applies committed entries, and says that it is ready, before it has synced and acknowledged them. In a
+     * new cluster one entry is more than a tenth of the log, so the leader waits for the acknowledgement.
+     */
+    private void awaitLearner(long learnerId, long deadlineNs, ResponseCallback<List<ClusterMember>> callback) {
+        boolean isOverdue = deadlineNs - store.clock().nowNs() <= 0;
+        if (isOverdue || !peers.isConnected(learnerId) || !waitingPromotions.tryAcquire()) {
+            callback.fail(RequestFailure.LEARNER_NOT_READY);
+            return;
+        }
+        Runnable checkAgain = () -> consensus.withCurrentStatus(() -> {
+            waitingPromotions.release();
+            decidePromotion(learnerId, deadlineNs, callback);
+        });
+        var unused = peers.eventLoop().schedule(checkAgain, PROMOTION_CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private void replicate(
+            ConfigurationChange.Kind kind,
+            long targetId,
+            Command command,
+            ResponseCallback<List<ClusterMember>> callback) {
+        consensus.replicateMembershipChange(kind, targetId, command, (response, failure) -> {
+            if (response == null) {
+                callback.fail(failure == null ? RequestFailure.STOPPED : failure);
+            } else if (response.result() instanceof Result.Members changed) {
+                callback.succeed(changed.members());
+            } else if (response.result() instanceof Result.Refused refused) {
+                callback.fail(failureOf(refused.error()));
+            } else {
+                callback.succeed(members());
+            }
+        });
+    }
+
+    private static RequestFailure failureOf(StoreError error) {
+        return switch (error) {
+            case MEMBER_NOT_FOUND -> RequestFailure.MEMBER_NOT_FOUND;
+            case MEMBER_ID_EXISTS -> RequestFailure.MEMBER_ID_EXISTS;
+            case PEER_URL_EXISTS -> RequestFailure.PEER_URL_EXISTS;
+            case MEMBER_NOT_LEARNER -> RequestFailure.MEMBER_NOT_LEARNER;
+            case TOO_MANY_LEARNERS -> RequestFailure.TOO_MANY_LEARNERS;
+            case NO_SPACE -> RequestFailure.NO_SPACE;
+            case CORRUPT -> RequestFailure.CORRUPT;
+            case KEY_NOT_FOUND,
+                    COMPACTED,
+                    FUTURE_REVISION,
+                    LEASE_NOT_FOUND,
+                    LEASE_EXISTS,
+                    ROOT_USER_MISSING,
+                    ROOT_ROLE_MISSING,
+                    USER_EXISTS,
+                    USER_EMPTY,
+                    USER_NOT_FOUND,
+                    ROLE_EXISTS,
+                    ROLE_EMPTY,
+                    ROLE_NOT_FOUND,
+                    ROLE_NOT_GRANTED,
+                    PERMISSION_NOT_GRANTED,
+                    PERMISSION_DENIED,
+                    AUTH_FAILED,
+                    AUTH_NOT_ENABLED,
+                    AUTH_OLD_REVISION,
+                    RESPONSE_TOO_LARGE,
+                    INVALID_AUTH_MANAGEMENT ->
+                throw new AssertionError("a membership change never fails with " + error);
+        };
+    }
+
+    /** How long each member has been connected; this member counts as connected for ever. */
+    private ToLongFunction<ClusterMember> connectedForMs() {
+        Map<Long, PeerStats> stats = peers.stats();
+        return member -> {
+            if (member.memberId() == memberId) {
+                return Long.MAX_VALUE;
+            }
+            PeerStats peer = stats.get(member.memberId());
+            return peer == null ? PeerStats.NOT_CONNECTED : peer.connectedForMs();
+        };
+    }
+}

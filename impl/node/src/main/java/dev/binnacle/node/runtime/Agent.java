@@ -1,0 +1,14 @@
+package dev.binnacle.node.runtime;
+
+/** A part of a member that owns its state and runs on one thread. */
+public interface Agent extends AutoCloseable {
+    /** Does a bounded amount of the work that waits. Returns how much it did, 0 if there was none. */
+    int doWork();
+
+    /** How long after {@code nowNs} the thread may sleep if no work arrives. */
+    long idleNs(long nowNs);
+
+    /** Called on the agent's thread when it stops, also after a failure. */
+    @Override
+    default void close() {}
+}

@@ -1,0 +1,16 @@
+package dev.binnacle.node.runtime;
+
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
+
+/** Decides when the parts of a member run. A process has threads for that; a simulation runs one part at a time. */
+public interface Scheduler {
+    /**
+     * @param wakeupSignal the signal of all queues that the agent drains
+     * @param onFailure called when the agent throws; it does not run again, and the member must stop
+     */
+    AgentRunner newRunner(String name, WakeupSignal wakeupSignal, Consumer<Throwable> onFailure, Agent agent);
+
+    /** Runs tasks one at a time, in their order. They may wait for the disk. */
+    ScheduledExecutorService newExecutor(String name);
+}

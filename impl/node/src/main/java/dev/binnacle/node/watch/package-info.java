@@ -1,0 +1,5 @@
+/** The watch streams of clients. */
+@NullMarked
+package dev.binnacle.node.watch;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,100 @@
+package dev.binnacle.node.consensus.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.node.consensus.ConsensusState;
+import dev.binnacle.node.consensus.LeaderRequests;
+import dev.binnacle.node.consensus.PendingProposals;
+import dev.binnacle.node.consensus.RequestDeadlines;
+import dev.binnacle.node.consensus.TransferWaiters;
+import dev.binnacle.node.runtime.Clock;
+import dev.binnacle.raft.HardState;
+import dev.binnacle.raft.Membership;
+import dev.binnacle.raft.Output;
+import dev.binnacle.raft.RaftStatus;
+import dev.binnacle.raft.RoleName;
+import dev.binnacle.store.mvcc.KeySpace;
+import dev.binnacle.store.mvcc.StoreConfig;
+import dev.binnacle.store.mvcc.View;
+import dev.binnacle.store.request.RequestFailure;
+import dev.binnacle.store.storage.MemoryBackend;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class RequestTimeoutsTest {
+    private static final long SECOND_NS = 1_000_000_000L;
+    private static final long TIMEOUT_NS = 7_000_000_000L;
+
+    private final ConsensusState state = new ConsensusState(
+            new RaftStatus(
+                    RoleName.FOLLOWER,
+                    new HardState(4, HardState.NONE, 0),
+                    HardState.NONE,
+                    new RaftStatus.Positions(1, 9, 5, 5),
+                    Membership.EMPTY,
+                    Map.of()),
+            Clock.SYSTEM,
+            id -> id);
+    private final PendingProposals proposals = new PendingProposals(1, 0, 1 << 16, 1L << 20);
+    private boolean isIsolated;
+    private final RequestTimeouts timeouts = new RequestTimeouts(
+            proposals,
+            new TransferWaiters(),
+            new LeaderRequests(state, new RequestDeadlines(Clock.SYSTEM, TIMEOUT_NS)),
+            state,
+            () -> isIsolated,
+            TIMEOUT_NS);
+
+    private long elect() {
+        state.setLeadership(new Output.Transition(RoleName.FOLLOWER, RoleName.FOLLOWER, 5, 2, "heard of a leader"));
+        return state.leadership().sinceNs();
+    }
+
+    /** The client may then repeat the write: it has not reached any log. */
+    @Test
+    void a_write_that_found_no_leader_has_no_effect() {
+        assertThat(timeouts.failureOf(0, false)).isEqualTo(RequestFailure.TIMEOUT_WITHOUT_LEADER);
+    }
+
+    @Test
+    void a_write_whose_leader_is_gone_times_out() {
+        isIsolated = true;
+
+        assertThat(timeouts.failureOf(0, true)).isEqualTo(RequestFailure.TIMEOUT);
+    }
+
+    @Test
+    void a_write_that_began_before_the_election_may_be_lost_with_the_old_leader() {
+        long electedNs = elect();
+
+        assertThat(timeouts.failureOf(electedNs - 1 + TIMEOUT_NS, true)).isEqualTo(RequestFailure.TIMEOUT_LEADER_LOST);
+        assertThat(timeouts.failureOf(electedNs + 1 + TIMEOUT_NS, true)).isEqualTo(RequestFailure.TIMEOUT);
+    }
+
+    /** A leader that transfers its leadership forwards them, so they can still be applied. */
+    @Test
+    void writes_of_an_earlier_term_fail_only_after_a_while() {
+        View view = KeySpace.open(new MemoryBackend(), StoreConfig.DEFAULT).view();
+        List<RequestFailure> failures = new ArrayList<>();
+        long sequence = proposals.register((response, failure) -> failures.add(failure), Long.MAX_VALUE, 1);
+        proposals.setTerm(sequence, 4);
+        timeouts.published(view, 5);
+
+        timeouts.runPeriodic(0, view);
+        timeouts.runPeriodic(SECOND_NS - 1, view);
+        assertThat(failures).isEmpty();
+
+        timeouts.runPeriodic(SECOND_NS, view);
+        assertThat(failures).containsExactly(RequestFailure.TIMEOUT_LEADER_LOST);
+    }
+
+    @Test
+    void a_member_without_connections_says_so() {
+        elect();
+        isIsolated = true;
+
+        assertThat(timeouts.failureOf(0, true)).isEqualTo(RequestFailure.TIMEOUT_CONNECTION_LOST);
+    }
+}

@@ -1,0 +1,97 @@
+package dev.binnacle.node.leases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
+import dev.binnacle.node.runtime.Clock;
+import dev.binnacle.raft.RoleName;
+import dev.binnacle.store.Result;
+import dev.binnacle.store.StoreError;
+import dev.binnacle.store.StoreResponse;
+import dev.binnacle.store.command.Command;
+import dev.binnacle.store.mvcc.View;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class LeaderLeasesTest {
+    private static final View NO_LEASES = (View) Proxy.newProxyInstance(
+            View.class.getClassLoader(), new Class<?>[] {View.class}, (proxy, method, arguments) -> List.of());
+
+    private static final LeadershipStatus FOLLOWER = new LeadershipStatus(RoleName.FOLLOWER, 3, 2, 0);
+
+    private static final long AFTER_EXPIRY_NS = Long.MAX_VALUE / 2;
+
+    private final LeaderLeases leases =
+            new LeaderLeases(Clock.withLeaseTime(() -> 0), 1_000, path -> path.accept(true), (term, revoke) -> {});
+
+    private static LeadershipStatus leaderIn(long term) {
+        return new LeadershipStatus(RoleName.LEADER, term, 1, 0);
+    }
+
+    /** Makes the member the leader of {@code term}, and applies the first entry of that term. */
+    private static void lead(LeaderLeases leases, long term, View view) {
+        leases.roleChanged(leaderIn(term));
+        leases.published(view, term);
+    }
+
+    @Test
+    void only_the_leader_is_primary_for_leases() {
+        assertThat(leases.isStillPrimary(leases.leadershipEpoch())).isFalse();
+
+        lead(leases, 2, NO_LEASES);
+        assertThat(leases.isStillPrimary(leases.leadershipEpoch())).isTrue();
+
+        leases.roleChanged(FOLLOWER);
+        assertThat(leases.isStillPrimary(leases.leadershipEpoch())).isFalse();
+    }
+
+    /** The log may have brought along the revoke of the lease that would be renewed. spec: Lease!Prove. */
+    @Test
+    void a_request_from_an_earlier_leadership_is_not_served_in_a_later_one() {
+        lead(leases, 2, NO_LEASES);
+        long leadershipEpoch = leases.leadershipEpoch();
+        leases.roleChanged(FOLLOWER);
+        lead(leases, 4, NO_LEASES);
+
+        assertThat(leases.isStillPrimary(leadershipEpoch)).isFalse();
+        assertThat(leases.isStillPrimary(leases.leadershipEpoch())).isTrue();
+    }
+
+    /**
+     * A leader that was paused found leases at their end, and its revokes reached the leader that had renewed them
+     * meanwhile (seed 2039 of a campaign on real processes). spec: Lease!ProposeRevoke.
+     */
+    @Test
+    void a_revoke_is_proposed_only_in_the_term_in_which_the_lease_expired() {
+        List<Long> terms = new ArrayList<>();
+        View oneLease = (View) Proxy.newProxyInstance(
+                View.class.getClassLoader(),
+                new Class<?>[] {View.class},
+                (proxy, method, arguments) -> List.of(new View.LeaseInfo(7, 2, 0, List.of())));
+        AtomicLong clockNs = new AtomicLong();
+        LeaderLeases expiredLeases = new LeaderLeases(
+                Clock.withLeaseTime(clockNs::get), 1_000, path -> path.accept(true), (term, revoke) -> terms.add(term));
+
+        lead(expiredLeases, 5, oneLease);
+        clockNs.set(AFTER_EXPIRY_NS);
+        expiredLeases.runPeriodic(0, oneLease);
+
+        assertThat(terms).containsExactly(5L);
+    }
+
+    @Test
+    void a_revoke_denied_to_a_user_keeps_the_lease() {
+        Command revoke = new Command.LeaseRevoke(7);
+        lead(leases, 2, NO_LEASES);
+        leases.applied(new Command.LeaseGrant(7, 60), new StoreResponse(1, new Result.LeaseGrant(7, 60)));
+
+        leases.applied(revoke, new StoreResponse(1, new Result.Refused(StoreError.PERMISSION_DENIED)));
+        assertThat(leases.renew(7)).isEqualTo(60);
+
+        leases.applied(revoke, new StoreResponse(1, new Result.Done()));
+        assertThat(leases.renew(7)).isZero();
+    }
+}
