@@ -19,6 +19,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.timeout.IdleStateEvent;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,8 @@ final class InboundConnection extends FrameDecoder {
     private @Nullable PeerCounters counters;
     private @Nullable ChannelHandlerContext context;
     private boolean isHandshakeDone;
+    private byte @Nullable [] lastPing;
+    private long lastPongNs;
 
     InboundConnection(TransportContext transportContext, PeerServer server) {
         this.transportContext = transportContext;
@@ -62,13 +65,27 @@ final class InboundConnection extends FrameDecoder {
                         VarintCodec.readRemaining(body),
                         new RequestResponder(frameContext, requestId));
             }
-            case PING -> {
-                byte[] echo = VarintCodec.readRemaining(body);
-                send(frameContext, FrameType.PONG, out -> out.writeBytes(echo));
-            }
+            case PING -> pong(frameContext, VarintCodec.readRemaining(body));
             case HELLO, HELLO_REPLY, REPLY_OK, REPLY_REFUSED, PONG ->
                 throw new FrameException("a " + type + " frame from the member that opened the connection");
         }
+    }
+
+    private void pong(ChannelHandlerContext target, byte[] ping) {
+        lastPing = ping;
+        lastPongNs = System.nanoTime();
+        var unused = send(target, FrameType.PONG, out -> out.writeBytes(ping));
+    }
+
+    /** Repeats the last pong while pings wait behind a large frame. The sender would otherwise give up for silence. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext readContext) throws Exception {
+        long silenceNsMax =
+                TimeUnit.MILLISECONDS.toNanos(transportContext.config.timing().idleTimeoutMs()) / 2;
+        if (lastPing != null && System.nanoTime() - lastPongNs > silenceNsMax) {
+            pong(readContext, lastPing);
+        }
+        super.channelReadComplete(readContext);
     }
 
     private void handleHello(ChannelHandlerContext frameContext, FrameType type, ByteBuf body) throws FrameException {

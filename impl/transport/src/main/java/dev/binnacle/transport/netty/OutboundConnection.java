@@ -32,7 +32,8 @@ final class OutboundConnection extends FrameDecoder {
 
         default void onReceived(long bytes) {}
 
-        default void onRoundTrip(long nanoseconds) {}
+        /** @param sentNs as {@link OutboundConnection#ping} has returned it */
+        default void onPong(long sentNs) {}
 
         /**
          * The connection could not be opened or is closed.
@@ -90,12 +91,15 @@ final class OutboundConnection extends FrameDecoder {
         pendingRequests.remove(requestId);
     }
 
-    void ping() {
+    /** Returns the time that the pong will carry. */
+    long ping() {
+        long sentNs = System.nanoTime();
         ByteBuf out = channel().alloc().ioBuffer(FrameEncoder.OVERHEAD_BYTES + Long.BYTES);
         int start = encoder.beginFrame(out, FrameType.PING);
-        out.writeLong(System.nanoTime());
+        out.writeLong(sentNs);
         encoder.endFrame(out, start);
         channel().writeAndFlush(out);
+        return sentNs;
     }
 
     /** Closes the connection, or stops opening it. */
@@ -154,7 +158,7 @@ final class OutboundConnection extends FrameDecoder {
                     request.refuse(VarintCodec.readText(body));
                 }
             }
-            case PONG -> listener.onRoundTrip(System.nanoTime() - readPingTimeNs(body));
+            case PONG -> listener.onPong(readPingTimeNs(body));
             case HELLO, HELLO_REPLY, MESSAGE, REQUEST, PING ->
                 throw new FrameException("a " + type + " frame from the member that accepted the connection");
         }

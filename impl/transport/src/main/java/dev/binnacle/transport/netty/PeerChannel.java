@@ -1,5 +1,6 @@
 package dev.binnacle.transport.netty;
 
+import dev.binnacle.raft.Message;
 import dev.binnacle.transport.HandshakeRefusal;
 import dev.binnacle.transport.TransportConfig;
 import dev.binnacle.transport.codec.FrameEncoder;
@@ -20,9 +21,10 @@ import org.jspecify.annotations.Nullable;
  * A bounded queue of frames for one member, and the connection that sends them in order. It reconnects whenever the
  * connection breaks.
  *
- * <p>Each member has two channels, so that snapshot chunks of a megabyte do not delay heartbeats. The channel for
- * messages is always connected, which also shows whether the member is reachable. The channel for snapshots connects
- * when there is a chunk to send and closes when idle.
+ * <p>Each member has three channels, so that snapshot chunks and entries do not delay heartbeats and votes. The channel
+ * for messages is always connected, which also shows whether the member is reachable. The channel for snapshots
+ * connects when there is a chunk to send and closes when idle. The channel for {@link UrgentMessages} connects when the
+ * one for messages first has a {@link Backlog}, and stays open.
  *
  * <p>Senders add frames to the queue and schedule one task on the event loop. It encodes all queued frames into few
  * buffers and flushes once. While the member is unreachable the queue accepts nothing: Raft sends again what is still
@@ -31,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 final class PeerChannel implements OutboundConnection.Listener {
     enum Purpose {
         MESSAGES,
-        SNAPSHOTS
+        SNAPSHOTS,
+        URGENT
     }
 
     /** Small frames are combined into buffers of about this size. */
@@ -49,6 +52,8 @@ final class PeerChannel implements OutboundConnection.Listener {
     private final AtomicLong queuedBytes = new AtomicLong();
     private final AtomicBoolean isDrainScheduled = new AtomicBoolean();
     private final Runnable drain = this::drain;
+    private final Backlog backlog = new Backlog();
+    private final @Nullable PeerChannel urgent; // of the channel for messages
     private volatile boolean isAccepting;
     private volatile String lastFailure = "not connected yet";
 
@@ -57,6 +62,7 @@ final class PeerChannel implements OutboundConnection.Listener {
     private int urlIndex;
     private int failedRounds;
     private int idlePings;
+    private long lastPongSentNs;
     private boolean isClosed;
     private @Nullable OutboundConnection connection; // set while connecting, too
     private @Nullable ScheduledFuture<?> retry;
@@ -72,10 +78,22 @@ final class PeerChannel implements OutboundConnection.Listener {
         this.queue = new ManyToOneConcurrentArrayQueue<>(
                 transportContext.config.limits().queueCountMax());
         this.isAccepting = true;
+        this.urgent = purpose == Purpose.MESSAGES ? new PeerChannel(connector, memberId, Purpose.URGENT, loop) : null;
     }
 
     EventLoop loop() {
         return loop;
+    }
+
+    /** As {@link #offer}. If the message would wait behind earlier ones, an urgent one may go ahead of it. */
+    void send(Message message) {
+        if (urgent != null && backlog.isLate()) {
+            Message ahead = UrgentMessages.aheadOf(message);
+            if (ahead != null) {
+                urgent.offer(new OutboundFrame.MessageFrame(ahead));
+            }
+        }
+        offer(new OutboundFrame.MessageFrame(message));
     }
 
     /**
@@ -157,7 +175,17 @@ final class PeerChannel implements OutboundConnection.Listener {
             write(channel, batch);
         }
         idlePings = 0;
+        measureBacklog(current);
         channel.flush();
+    }
+
+    private void measureBacklog(OutboundConnection current) {
+        if (urgent != null && backlog.needsPing()) {
+            backlog.onPing(current.ping());
+            if (urgent.isAccepting && urgent.connection == null) {
+                urgent.connect();
+            }
+        }
     }
 
     private void append(OutboundFrame frame, OutboundConnection current, ByteBuf batch) {
@@ -177,6 +205,7 @@ final class PeerChannel implements OutboundConnection.Listener {
 
     private void write(Channel channel, ByteBuf batch) {
         counters.sentBytes.addAndGet(batch.readableBytes());
+        backlog.onWritten(batch.readableBytes());
         channel.write(batch, channel.voidPromise());
     }
 
@@ -184,6 +213,9 @@ final class PeerChannel implements OutboundConnection.Listener {
     void setUrls(List<URI> newUrls) {
         if (isClosed || newUrls.equals(urls)) {
             return;
+        }
+        if (urgent != null) {
+            urgent.setUrls(newUrls);
         }
         urls = newUrls;
         urlIndex = 0;
@@ -245,6 +277,7 @@ final class PeerChannel implements OutboundConnection.Listener {
 
     private void clearConnection() {
         connection = null;
+        backlog.clear();
         cancel(pingTask);
         pingTask = null;
     }
@@ -260,8 +293,15 @@ final class PeerChannel implements OutboundConnection.Listener {
     }
 
     @Override
-    public void onRoundTrip(long nanoseconds) {
-        counters.setRoundTrip(nanoseconds);
+    public void onPong(long sentNs) {
+        boolean isRepeated = sentNs == lastPongSentNs;
+        lastPongSentNs = sentNs;
+        if (!backlog.onPong(sentNs) && !isRepeated) {
+            counters.setRoundTrip(System.nanoTime() - sentNs);
+        }
+        if (connection != null) {
+            measureBacklog(connection);
+        }
     }
 
     @Override
@@ -283,7 +323,7 @@ final class PeerChannel implements OutboundConnection.Listener {
         }
         logLostConnection(lost, wasReady, reason);
         retry(wasReady);
-        if (wasReady) {
+        if (wasReady && purpose != Purpose.URGENT) {
             transportContext.handler.onUnreachable(memberId);
         }
         if (refusal != null) {
@@ -321,6 +361,9 @@ final class PeerChannel implements OutboundConnection.Listener {
 
     /** Runs on the event loop. */
     void close() {
+        if (urgent != null) {
+            urgent.close();
+        }
         isClosed = true;
         lastFailure = "it is no longer a member";
         isAccepting = false;

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each member connects to every other member. It sends messages and requests only on the connections that it opened
  * itself, so it alone is responsible for reopening them. Messages may be lost when a connection breaks. They are never
- * repeated or reordered, which is all that Raft requires.
+ * repeated or reordered, except for snapshot chunks and {@link UrgentMessages}, which have connections of their own.
  *
  * <p>Every frame has a checksum; an invalid frame closes only its own connection. All methods are thread-safe and,
  * except for {@link #start} and {@link #close}, do not block.
@@ -97,7 +97,7 @@ public final class PeerTransport implements Transport {
             return;
         }
         PeerChannel channel = message instanceof SnapshotChunk ? peer.snapshots() : peer.messages();
-        channel.offer(new OutboundFrame.MessageFrame(message));
+        channel.send(message);
     }
 
     @Override
