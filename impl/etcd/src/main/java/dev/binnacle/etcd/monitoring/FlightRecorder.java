@@ -8,8 +8,11 @@ import java.nio.file.Path;
 import java.text.ParseException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToLongFunction;
+import java.util.regex.Pattern;
 import jdk.jfr.Configuration;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
@@ -21,6 +24,16 @@ import jdk.jfr.consumer.RecordingFile;
 /** Records events of the Java process with its flight recorder. */
 final class FlightRecorder {
     private static final Duration SAMPLE_PERIOD = Duration.ofMillis(10);
+
+    /**
+     * The beginnings of the names of events that describe only code and its costs. Other events have the environment,
+     * system properties, command lines or the messages of exceptions, and a trace needs no login.
+     */
+    private static final Pattern TRACED_EVENTS =
+            Pattern.compile("jdk\\.(ExecutionSample|NativeMethodSample|ObjectAllocation"
+                    + "|Thread(Start|End|Sleep|Park|CPULoad|Allocation|ContextSwitch)|JavaMonitor|JavaThread|CPULoad|GC|G1|Metaspace"
+                    + "|(Young|Old|ParallelOld)?GarbageCollection|Safepoint|ExecuteVMOperation|Compil|CodeCache|Deoptimization"
+                    + "|File(Read|Write|Force))");
 
     private FlightRecorder() {}
 
@@ -54,11 +67,16 @@ final class FlightRecorder {
         }
     }
 
-    /** Records everything that the JDK's configuration "profile" has, as a file of the flight recorder. */
-    static byte[] everything(Duration duration) throws IOException, InterruptedException {
-        try (Recording recording = new Recording(Configuration.getConfiguration("profile"))) {
+    /** Records threads, memory, collections and compilations, as a file of the flight recorder. */
+    static byte[] trace(Duration duration) throws IOException, InterruptedException {
+        try (Recording recording = new Recording(traceSettings())) {
             Path file = run(recording, duration);
             try {
+                if (jdk.jfr.FlightRecorder.getFlightRecorder().getRecordings().size() > 1) {
+                    // All recordings of a process write to the same files.
+                    throw new IOException(
+                            "another recording of the flight recorder exists, whose events may have secrets");
+                }
                 return Files.readAllBytes(file);
             } finally {
                 Files.delete(file);
@@ -66,6 +84,13 @@ final class FlightRecorder {
         } catch (ParseException e) {
             throw new IOException("the configuration of the flight recorder is damaged", e);
         }
+    }
+
+    private static Map<String, String> traceSettings() throws IOException, ParseException {
+        Map<String, String> settings =
+                new HashMap<>(Configuration.getConfiguration("profile").getSettings());
+        settings.keySet().removeIf(setting -> !TRACED_EVENTS.matcher(setting).lookingAt());
+        return settings;
     }
 
     private static Path run(Recording recording, Duration duration) throws IOException, InterruptedException {

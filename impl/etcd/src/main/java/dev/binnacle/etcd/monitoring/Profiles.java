@@ -51,7 +51,7 @@ final class Profiles {
             case "block" -> recorded("jdk.ThreadPark", new ValueType("delay", "nanoseconds"), seconds(request, 5));
             case "mutex" ->
                 recorded("jdk.JavaMonitorEnter", new ValueType("delay", "nanoseconds"), seconds(request, 5));
-            case "trace" -> binary(FlightRecorder.everything(seconds(request, 1)), "trace.jfr");
+            case "trace" -> binary(FlightRecorder.trace(seconds(request, 1)), "trace.jfr");
             case "goroutine" -> isText(request) ? HttpResponse.text(200, threadDump()) : threads();
             case "heap" -> heap(request);
             default -> HttpResponse.text(404, "Unknown profile\n");

@@ -7,9 +7,10 @@ import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -19,6 +20,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class RuntimeVars {
     private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
+
+    private static final String SECRET_FLAG = "--?discovery-(password|user|token)";
 
     private RuntimeVars() {}
 
@@ -35,15 +38,30 @@ final class RuntimeVars {
         return vars.toString();
     }
 
-    /** The arguments of this process, without the password that one of them may have. */
+    /** The arguments of this process, {@link #withoutSecrets}. */
     static List<String> commandLine() {
         try {
-            return Arrays.stream(Files.readString(COMMAND_LINE).split("\0"))
-                    .map(argument -> argument.replaceFirst("^(--?discovery-(password|user)=).*", "$1..."))
-                    .toList();
+            return withoutSecrets(
+                    List.of(new String(Files.readAllBytes(COMMAND_LINE), StandardCharsets.UTF_8).split("\0")));
         } catch (IOException e) {
             return ProcessHandle.current().info().command().stream().toList(); // not Linux
         }
+    }
+
+    /** Hides the values of secret flags, of system properties and of the options of agents, and the logins in URLs. */
+    static List<String> withoutSecrets(List<String> arguments) {
+        List<String> shown = new ArrayList<>();
+        String previous = "";
+        for (String argument : arguments) {
+            shown.add(
+                    previous.matches(SECRET_FLAG)
+                            ? "..."
+                            : argument.replaceFirst(
+                                            "(?s)^(" + SECRET_FLAG + "|-D[^=]*|-(java)?agent[^=]*)=.*", "$1=...")
+                                    .replaceAll("://[^/,]*@", "://...@"));
+            previous = argument;
+        }
+        return shown;
     }
 
     private static JsonObject memory() {

@@ -89,6 +89,32 @@ class DebugEndpointsTest {
     }
 
     @Test
+    void a_trace_has_nothing_of_the_environment_or_the_command_line() throws IOException, InterruptedException {
+        String trace = text("/debug/pprof/trace?seconds=0");
+
+        assertThat(trace.startsWith("FLR")).as("a recording").isTrue();
+        assertThat(List.of(System.getenv("PATH"), System.getProperty("java.class.path")))
+                .noneMatch(trace::contains);
+    }
+
+    @Test
+    void the_command_line_has_no_secrets() {
+        List<String> arguments = List.of(
+                "-Daws.secretAccessKey=secret",
+                "-javaagent:a.jar=secret",
+                "--discovery-password",
+                "secret",
+                "-discovery-user=me:secret",
+                "--discovery-endpoints=https://me:secret@a,https://b",
+                "--name",
+                "a");
+
+        assertThat(String.join(" ", RuntimeVars.withoutSecrets(arguments)))
+                .isEqualTo("-Daws.secretAccessKey=... -javaagent:a.jar=... --discovery-password ... -discovery-user=..."
+                        + " --discovery-endpoints=https://...@a,https://b --name a");
+    }
+
+    @Test
     void profiles_must_be_enabled() throws IOException, InterruptedException {
         try (TestServer usual = new TestServer()) {
             URI uri = URI.create("http://127.0.0.1:" + usual.address().getPort() + "/debug/pprof/");
