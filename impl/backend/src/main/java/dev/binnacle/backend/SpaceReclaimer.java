@@ -1,13 +1,13 @@
 package dev.binnacle.backend;
 
 import dev.binnacle.backend.RocksFiles.Family;
-import java.util.Arrays;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
+import org.rocksdb.LevelMetaData;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileMetaData;
 import org.rocksdb.TableProperties;
@@ -55,8 +55,8 @@ final class SpaceReclaimer implements AutoCloseable {
             }
             removedBytes = 0;
         }
-        mergeNewestSmallFiles(Family.RECORDS);
-        mergeNewestSmallFiles(Family.HEADS);
+        mergeSmallFiles(Family.RECORDS);
+        mergeSmallFiles(Family.HEADS);
     }
 
     void reclaimAll() {
@@ -65,14 +65,18 @@ final class SpaceReclaimer implements AutoCloseable {
                     "the disk of " + files.directory() + " has no room to rewrite its files; free space on it", null);
         }
         for (Family family : Family.values()) {
-            merge(family, null);
+            merge(family, null, null);
         }
     }
 
     /** A merge that fills the disk would stop the log. Its output is at most the files' share that is in use. */
     private boolean hasSpaceForAll() {
         double shareInUse = Math.min(1, usedBytes.getAsLong() / (storedRecordBytes() + 1.0));
-        long neededBytes = Math.min(STEP_BYTES_MAX, (long) (files.fileBytes() * shareInUse));
+        return hasSpaceFor((long) (files.fileBytes() * shareInUse));
+    }
+
+    private boolean hasSpaceFor(long outputBytes) {
+        long neededBytes = Math.min(STEP_BYTES_MAX, outputBytes);
         return files.directory().toFile().getUsableSpace() > neededBytes + GARBAGE_BYTES_MIN;
     }
 
@@ -95,22 +99,44 @@ final class SpaceReclaimer implements AutoCloseable {
         }
     }
 
-    private void mergeNewestSmallFiles(Family family) {
-        Comparator<SstFileMetaData> byKey = Comparator.comparing(SstFileMetaData::smallestKey, Arrays::compareUnsigned);
-        List<SstFileMetaData> small = files.db().getColumnFamilyMetaData(files.family(family)).levels().stream()
-                .flatMap(level -> level.files().stream())
-                .sorted(byKey.reversed())
-                .takeWhile(file -> file.size() < SMALL_FILE_BYTES)
-                .toList();
-        if (small.size() > SMALL_FILE_COUNT_MAX) {
-            merge(family, small.get(small.size() - 1).smallestKey());
+    /** Turns each run of neighbouring small files into one, so that there are hardly more small files than others. */
+    private void mergeSmallFiles(Family family) {
+        List<List<SstFileMetaData>> runs = new ArrayList<>();
+        for (LevelMetaData level :
+                files.db().getColumnFamilyMetaData(files.family(family)).levels()) {
+            if (level.level() > 0) { // the few files of level 0 overlap, and RocksDB moves them on by itself
+                addRunsOfSmallFiles(level.files(), runs);
+            }
+        }
+        if (runs.stream().mapToInt(run -> run.size() - 1).sum() > SMALL_FILE_COUNT_MAX) {
+            for (List<SstFileMetaData> run : runs) {
+                if (hasSpaceFor(run.stream().mapToLong(SstFileMetaData::size).sum())) {
+                    merge(
+                            family,
+                            run.get(0).smallestKey(),
+                            run.get(run.size() - 1).largestKey());
+                }
+            }
         }
     }
 
-    /** @param from null for the whole column family */
-    private void merge(Family family, byte @Nullable [] from) {
+    /** @param level in the order of the keys */
+    private static void addRunsOfSmallFiles(List<SstFileMetaData> level, List<List<SstFileMetaData>> runs) {
+        int start = 0;
+        for (int end = 0; end <= level.size(); end++) {
+            if (end == level.size() || level.get(end).size() >= SMALL_FILE_BYTES) {
+                if (end - start > 1) {
+                    runs.add(level.subList(start, end));
+                }
+                start = end + 1;
+            }
+        }
+    }
+
+    /** Merges the files with the keys between the two, both included; null stands for no bound. */
+    private void merge(Family family, byte @Nullable [] from, byte @Nullable [] through) {
         try {
-            files.db().compactRange(files.family(family), from, from == null ? null : Database.END.encode(), options);
+            files.db().compactRange(files.family(family), from, through, options);
         } catch (RocksDBException e) {
             throw files.failed("rewrite", e);
         }

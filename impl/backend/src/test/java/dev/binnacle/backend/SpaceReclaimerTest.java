@@ -34,7 +34,11 @@ class SpaceReclaimerTest {
     }
 
     private void appendRandom(long main) {
-        byte[] value = new byte[VALUE_BYTES];
+        appendRandom(main, VALUE_BYTES);
+    }
+
+    private void appendRandom(long main, int sizeBytes) {
+        byte[] value = new byte[sizeBytes];
         random.nextBytes(value);
         backend.append(main, 0, new MvccKeyValue(new byte[] {1}, 1, main, main, value, 0));
         backend.markApplied(main, 1);
@@ -66,6 +70,19 @@ class SpaceReclaimerTest {
 
         assertThat(database.files().fileBytes()).isLessThan(400L * VALUE_BYTES);
         assertThat(BackendFixtures.records(backend, 0, 1_000)).hasSize(333);
+    }
+
+    @Test
+    void small_files_between_larger_ones_are_merged() {
+        for (int main = 1; main <= 60; main++) {
+            appendRandom(main, main % 20 == 0 ? 2_400_000 : VALUE_BYTES);
+            backend.flush();
+        }
+
+        reclaim();
+
+        assertThat(database.files().db().getLiveFilesMetaData()).hasSizeLessThan(25);
+        assertThat(BackendFixtures.records(backend, 0, 1_000)).hasSize(60);
     }
 
     @Test
