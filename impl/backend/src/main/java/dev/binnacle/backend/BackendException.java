@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
  * The database cannot be opened, written or read. After a failed write the backend accepts no further writes, and
  * {@link DurableBackend#flushedIndex} stays valid. The message names the database, the fault and the remedy.
  */
-public sealed class BackendException extends RuntimeException permits DatabaseDamagedException {
+public sealed class BackendException extends RuntimeException
+        permits DatabaseDamagedException, ReopeningNeededException {
     private static final long serialVersionUID = 1L;
 
     public BackendException(String message, @Nullable Throwable cause) {

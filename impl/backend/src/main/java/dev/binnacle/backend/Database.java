@@ -193,6 +193,10 @@ class Database {
         }
     }
 
+    boolean hasRoomToFlush() {
+        return directory.hasRoomFor(files.unflushedBytes());
+    }
+
     /** Makes all commits durable. Throws as {@link #commit} does. */
     void flush() {
         if (hasUnflushedCommits) {

@@ -8,13 +8,18 @@ import dev.binnacle.backend.lmdb.LmdbFile;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -36,6 +41,8 @@ final class DatabaseDirectory {
     static final String DATA_FILE = "data.mdb";
 
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseDirectory.class);
+    private static final String PROBE = "space-probe";
+    private static final int PROBE_BLOCK_BYTES = 1 << 20;
     private static final String PREFIX = "db-";
     private static final Pattern NUMBERED = Pattern.compile(PREFIX + "[0-9]{1,18}");
     private static final String NOTE = """
@@ -81,7 +88,7 @@ final class DatabaseDirectory {
     /** Deletes what a crash left behind, also of earlier releases. */
     void deleteLeftovers() throws IOException {
         DurableFiles.deleteTree(unfinished());
-        DurableFiles.deleteAll(path, "{new.mdb*,received.mdb*,copy-*,data.mdb-lock}");
+        DurableFiles.deleteAll(path, "{new.mdb*,received.mdb*,copy-*,data.mdb-lock," + PROBE + "}");
         List<Path> oldestFirst = numbered().stream()
                 .sorted(Comparator.comparingLong(DatabaseDirectory::numberOf))
                 .toList();
@@ -170,6 +177,25 @@ final class DatabaseDirectory {
                     .index();
         } finally {
             converted.release();
+        }
+    }
+
+    /** Tries it out with a file, because the free space of a file system says nothing about a quota. */
+    boolean hasRoomFor(long sizeBytes) {
+        byte[] block = new byte[PROBE_BLOCK_BYTES];
+        new Random(0).nextBytes(block); // a file system could compress zeros
+        try (FileChannel probe = FileChannel.open(
+                path.resolve(PROBE),
+                Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE),
+                DurableFiles.OWNER_ONLY_FILE)) {
+            long writtenBytes = 0;
+            while (writtenBytes <= sizeBytes) {
+                writtenBytes += probe.write(ByteBuffer.wrap(block));
+            }
+            probe.force(false);
+            return true;
+        } catch (IOException e) {
+            return false;
         }
     }
 

@@ -6,7 +6,15 @@ import org.jspecify.annotations.Nullable;
 final class DiskFullException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    DiskFullException(String message, @Nullable Throwable cause) {
+    private final boolean isQuota;
+
+    DiskFullException(String message, boolean isQuota, @Nullable Throwable cause) {
         super(message, cause);
+        this.isQuota = isQuota;
+    }
+
+    /** Whether the write can be repeated only after a {@link ReopeningNeededException}. */
+    boolean isQuota() {
+        return isQuota;
     }
 }

@@ -32,6 +32,7 @@ final class GroupCommit {
 
     private static final long NOT_GATHERING = Long.MIN_VALUE;
     private static final long FULL_DISK_RETRY_NS = 500_000_000L;
+    private static final long QUOTA_PROBE_INTERVAL_NS = 5_000_000_000L;
 
     private final WriteBuffer writeBuffer;
     private final Database database;
@@ -54,6 +55,7 @@ final class GroupCommit {
     // Used only by the commit thread.
     private long gatheringSinceNs = NOT_GATHERING;
     private long flushedNs = System.nanoTime();
+    private long nextQuotaProbeNs = System.nanoTime();
     private boolean isDiskFull;
 
     private record Request<T>(
@@ -259,6 +261,13 @@ final class GroupCommit {
             LOG.warn("{}; new writes stay in memory and in the log until it has free space", cause.getMessage());
         }
         failRequests(new UncheckedIOException(new IOException(cause.getMessage(), cause)), waitingCount);
+        if (cause.isQuota() && System.nanoTime() - nextQuotaProbeNs >= 0) {
+            if (database.hasRoomToFlush()) {
+                throw new ReopeningNeededException(
+                        cause.getMessage() + "; it has room again, and must be opened again", cause);
+            }
+            nextQuotaProbeNs = System.nanoTime() + QUOTA_PROBE_INTERVAL_NS;
+        }
         LockSupport.parkNanos(this, FULL_DISK_RETRY_NS);
     }
 

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -203,6 +204,15 @@ final class RocksFiles {
         }
     }
 
+    /** The size of the writes that are not flushed. */
+    long unflushedBytes() {
+        try {
+            return db.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables");
+        } catch (RocksDBException e) {
+            throw failed("read", e);
+        }
+    }
+
     /** The size of the files with data. */
     long fileBytes() {
         try {
@@ -230,8 +240,9 @@ final class RocksFiles {
 
     private RuntimeException withoutDamage(String action, RocksDBException cause) {
         String reason = inspection.reasonOf(cause);
-        if (reason.contains("No space left") || reason.contains("Disk quota exceeded")) {
-            return new DiskFullException("cannot " + action + " database " + directory + ": " + reason, cause);
+        boolean isQuota = reason.toLowerCase(Locale.ROOT).contains("quota exceeded");
+        if (isQuota || reason.contains("No space left")) {
+            return new DiskFullException("cannot " + action + " database " + directory + ": " + reason, isQuota, cause);
         }
         // RocksDB calls a file missing that it may not access. The inspection has then met the real error.
         Throwable[] ofInspection = cause.getSuppressed();

@@ -62,7 +62,9 @@ final class SpaceReclaimer implements AutoCloseable {
     void reclaimAll() {
         if (!hasSpaceForAll()) {
             throw new DiskFullException(
-                    "the disk of " + files.directory() + " has no room to rewrite its files; free space on it", null);
+                    "the disk of " + files.directory() + " has no room to rewrite its files; free space on it",
+                    false,
+                    null);
         }
         for (Family family : Family.values()) {
             merge(family, null, null);

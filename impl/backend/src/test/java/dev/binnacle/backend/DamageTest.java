@@ -192,6 +192,18 @@ class DamageTest {
         }
     }
 
+    @Test
+    void a_refused_second_opening_leaves_the_lock_of_the_process_in_place() throws IOException {
+        try (RocksBackend backend = RocksBackend.open(database, commitOnFlush())) {
+            assertThatThrownBy(() -> RocksBackend.open(database, commitOnFlush()))
+                    .hasMessageContaining("is in use");
+
+            assertThat(backend.appliedIndex()).isEqualTo(ENTRY_COUNT);
+            assertThat(Files.readString(Path.of("/proc/locks")))
+                    .contains(":" + Files.getAttribute(database.resolve("LOCK"), "unix:ino") + " ");
+        }
+    }
+
     private void assertFoundByCheck(Path file, Damage damage) throws IOException {
         Path copy = BackendFixtures.copyTree(database, directory.resolve("copy-" + copyCount++));
         Database open = new Database(copy, commitOnFlush(), DurableFiles.DISK);

@@ -9,10 +9,12 @@ import dev.binnacle.backend.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -126,6 +128,25 @@ class FailedCallTest {
                     assertThat(install(leader, follower)).isEqualTo(2 * ENTRY_COUNT);
                 }
             });
+        }
+    }
+
+    @Test
+    void after_an_exceeded_quota_the_database_asks_to_be_opened_again() throws IOException {
+        try (RocksBackend backend = RocksBackend.open(original, commitOnFlush())) {
+            apply(backend, ENTRY_COUNT + 1, ENTRY_COUNT + 1);
+
+            assertThat(Strace.inject("write", "EDQUOT", "1", () -> runWithoutDamage(backend::flush)))
+                    .isTrue();
+
+            assertThat(backend.failure())
+                    .succeedsWithin(Duration.ofMinutes(1))
+                    .isInstanceOf(ReopeningNeededException.class);
+        }
+        try (RocksBackend backend = RocksBackend.open(original, commitOnFlush())) {
+            apply(backend, ENTRY_COUNT + 1, ENTRY_COUNT + 1);
+            backend.flush();
+            assertThat(contentsOf(backend)).isEqualTo(contentsAfter(ENTRY_COUNT + 1));
         }
     }
 

@@ -127,7 +127,7 @@ class GroupCommitTest {
         CommitControl commits = CommitControl.allowing();
         try (RocksBackend backend = commits.openBackend(directory, commitOnFlush());
                 commits) {
-            commits.failFromNowOn(new DiskFullException("no space", new IOException()));
+            commits.failFromNowOn(new DiskFullException("no space", false, new IOException()));
             backend.append(1, 0, record(1, 0, 10));
             backend.markApplied(1, 1);
             assertThatThrownBy(backend::flush)
@@ -149,7 +149,7 @@ class GroupCommitTest {
         CommitControl commits = CommitControl.holding();
         try (RocksBackend backend = commits.openBackend(directory, commitOnFlush());
                 commits) {
-            commits.failFromNowOn(new DiskFullException("no space", new IOException()));
+            commits.failFromNowOn(new DiskFullException("no space", false, new IOException()));
             backend.append(1, 0, record(1, 0, 10));
             backend.markApplied(1, 1);
             CompletableFuture<Long> first = backend.flushAsync();
@@ -170,7 +170,7 @@ class GroupCommitTest {
     void a_backend_can_be_closed_while_its_disk_is_full() {
         CommitControl commits = CommitControl.allowing();
         RocksBackend backend = commits.openBackend(directory, commitOnFlush());
-        commits.failFromNowOn(new DiskFullException("no space", new IOException()));
+        commits.failFromNowOn(new DiskFullException("no space", false, new IOException()));
         backend.append(1, 0, record(1, 0, 10));
         backend.markApplied(1, 1);
 

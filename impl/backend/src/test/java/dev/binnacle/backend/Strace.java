@@ -51,7 +51,8 @@ final class Strace {
                     .join();
             action.run();
         } finally {
-            strace.toHandle().destroy();
+            // On another thread, because sending a signal also needs calls on files.
+            CompletableFuture.supplyAsync(strace.toHandle()::destroy).join();
             strace.onExit().join();
             strace.destroy();
         }

@@ -2,12 +2,14 @@ package dev.binnacle.inspect;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
+import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.inspect.keys.Folder;
 import dev.binnacle.inspect.keys.KeyIndex;
 import dev.binnacle.inspect.keys.StateSummary;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,7 +46,9 @@ final class InspectPage {
                 .replace("/*SCRIPT*/", resource("page.js"))
                 .replace("DATA", compress(new Gson().toJson(data)));
         Path unfinished = file.toAbsolutePath().resolveSibling(file.getFileName() + ".part");
-        Files.writeString(unfinished, page);
+        try (OutputStream out = DurableFiles.newPrivateFile(unfinished)) {
+            out.write(page.getBytes(StandardCharsets.UTF_8));
+        }
         Files.move(unfinished, file.toAbsolutePath(), StandardCopyOption.REPLACE_EXISTING);
     }
 

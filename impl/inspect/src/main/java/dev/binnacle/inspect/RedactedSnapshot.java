@@ -1,6 +1,7 @@
 package dev.binnacle.inspect;
 
 import dev.binnacle.backend.bolt.BoltWriter;
+import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.inspect.source.Source;
 import dev.binnacle.inspect.source.StoredRecord;
 import dev.binnacle.store.storage.EtcdRecordCodec;
@@ -33,7 +34,7 @@ final class RedactedSnapshot {
         Path unfinished = file.toAbsolutePath().resolveSibling(file.getFileName() + ".part");
         BoltWriter.Layout layout = copy(source, new BoltWriter());
         try {
-            try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(unfinished))) {
+            try (OutputStream out = new BufferedOutputStream(DurableFiles.newPrivateFile(unfinished))) {
                 DigestOutputStream hashed = new DigestOutputStream(out, MessageDigest.getInstance("SHA-256"));
                 copy(source, new BoltWriter(hashed, layout));
                 out.write(hashed.getMessageDigest().digest()); // snapshots end with the hash of all bytes before it

@@ -1,5 +1,6 @@
 package dev.binnacle.node;
 
+import dev.binnacle.backend.ReopeningNeededException;
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.StartException;
@@ -146,7 +147,14 @@ public final class Member {
     // ---- healing
 
     private void onNodeFailure(Node failed, Termination reason) {
-        if (node == failed) {
+        // Opening the files with --force-new-cluster would remove the members that were added since the start.
+        if (node == failed
+                && reason.cause() instanceof ReopeningNeededException
+                && !config.storage().forcesNewCluster()) {
+            LOG.warn("{}", reason.reason());
+            attemptCount++;
+            then(close(false), done -> open());
+        } else if (node == failed) {
             healOrEnd(reason, true);
         }
     }

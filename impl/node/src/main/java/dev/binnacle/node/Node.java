@@ -283,7 +283,7 @@ final class Node {
                 store,
                 pendingProposals,
                 new ReconfigurationRules(config.cluster().learnersMax()),
-                peers::refuseProposals,
+                new RequestQueues.Refusals(peers::refuseProposals, peers::refuseChange),
                 deadlines);
         CommitIndexCoalescer transport = new CommitIndexCoalescer(peers::send, clock::nowNs, task -> {
             var unused = peers.eventLoop().schedule(task, CommitIndexCoalescer.DELAY_NS, TimeUnit.NANOSECONDS);
@@ -371,7 +371,8 @@ final class Node {
                 config.storage().logCompaction().snapshotCount(),
                 memoryLimits.compactionIntervalBytes(),
                 config.storage().logCompaction().catchUpCount(),
-                snapshotWorker::retainedAfterIndex);
+                snapshotWorker::retainedAfterIndex,
+                localMember::hasAmpleDiskSpace);
         return new LogCompactor(store, wal, inbox, recovered, policy);
     }
 

@@ -58,7 +58,8 @@ public final class SelfSignedCertificates {
         if (hosts.isEmpty()) {
             throw new IllegalArgumentException("a certificate needs at least one host");
         }
-        Files.createDirectories(directory);
+        Files.createDirectories(
+                directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(new ECGenParameterSpec("secp256r1"));

@@ -1,7 +1,9 @@
 package dev.binnacle.backend.file;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -16,6 +18,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** File operations that survive a power loss. A rename is durable only after {@link #forceDirectory}. */
@@ -59,6 +62,13 @@ public class DurableFiles {
     /** See {@link #attributesOf}. */
     public static boolean exists(Path path) throws IOException {
         return attributesOf(path).isPresent();
+    }
+
+    /** Creates or replaces a file that only its owner may read. */
+    public static OutputStream newPrivateFile(Path file) throws IOException {
+        Files.deleteIfExists(file);
+        return Channels.newOutputStream(Files.newByteChannel(
+                file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), OWNER_ONLY_FILE));
     }
 
     public void force(Path file) throws IOException {

@@ -41,7 +41,7 @@ final class EtcdMemberWriter {
         Path file = directory.resolve(EtcdMemberData.DATABASE_FILE);
         BoltWriter.Layout layout = copy(database, new BoltWriter());
         DurableFiles.requireSpace(directory, layout.sizeBytes(), "the database for etcd");
-        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
+        try (OutputStream out = new BufferedOutputStream(DurableFiles.newPrivateFile(file))) {
             copy(database, new BoltWriter(out, layout));
         }
         DurableFiles.DISK.force(file);
@@ -147,7 +147,7 @@ final class EtcdMemberWriter {
     /** Writes the first file of the write-ahead log. The member starts in a new term, in which it has not voted. */
     void writeWal(Path file) throws IOException {
         RollingCrc32c checksum = new RollingCrc32c();
-        try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
+        try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(DurableFiles.newPrivateFile(file)))) {
             writeRecord(out, checksum, CHECKSUM_RECORD, ByteString.EMPTY);
             writeRecord(
                     out,

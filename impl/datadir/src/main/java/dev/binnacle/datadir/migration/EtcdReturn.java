@@ -53,7 +53,7 @@ public final class EtcdReturn {
         Path unfinished = dataDir.member().resolve("snap-for-etcd.unfinished");
         try (DataFileReader database = DataFileReader.open(dataDir.database())) {
             DirectoryTree.delete(unfinished);
-            Files.createDirectory(unfinished);
+            Files.createDirectory(unfinished, DurableFiles.OWNER_ONLY_DIRECTORY);
             EtcdMemberWriter writer = new EtcdMemberWriter(state);
             writer.writeSnap(database, unfinished);
             writer.writeWal(preparedWal());
@@ -115,7 +115,7 @@ public final class EtcdReturn {
 
     private static void setAside(Path directory, Predicate<Path> stays) throws IOException {
         Path aside = DataDir.setAsideByReturn(directory);
-        DurableFiles.DISK.createDirectories(aside);
+        DurableFiles.DISK.createDirectories(aside, DurableFiles.OWNER_ONLY_DIRECTORY);
         try (Stream<Path> entries = Files.list(directory)) {
             for (Path entry : entries.toList()) {
                 // A log on a file system of its own has lost+found beside it.

@@ -10,6 +10,7 @@ import dev.binnacle.transport.PeerStats;
 import dev.binnacle.transport.Transport;
 import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -86,6 +87,16 @@ public final class PeerNetwork implements AutoCloseable {
         ByteBuffer body = ByteBuffer.allocate(Long.BYTES * sequences.size());
         sequences.forEach(body::putLong);
         request(proposerId, PeerRpcCodec.PROPOSALS_REFUSED, body.array(), reply -> reply, (reply, failure) -> {});
+    }
+
+    /** Tells a member why its membership change is refused. If this gets lost, the change times out. */
+    public void refuseChange(long proposerId, long sequence, RequestFailure reason) {
+        byte[] name = reason.name().getBytes(StandardCharsets.US_ASCII);
+        byte[] body = ByteBuffer.allocate(Long.BYTES + name.length)
+                .putLong(sequence)
+                .put(name)
+                .array();
+        request(proposerId, PeerRpcCodec.CHANGE_REFUSED, body, reply -> reply, (reply, failure) -> {});
     }
 
     static RequestFailure failureOf(Throwable exception) {

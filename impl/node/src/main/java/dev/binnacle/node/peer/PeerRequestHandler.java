@@ -14,6 +14,7 @@ import dev.binnacle.transport.PeerHandler;
 import dev.binnacle.transport.PeerHttpResponse;
 import dev.binnacle.transport.Responder;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -94,6 +95,13 @@ public final class PeerRequestHandler implements PeerHandler {
                 for (ByteBuffer sequences = ByteBuffer.wrap(body); sequences.hasRemaining(); ) {
                     consensus.offerRefusal(sequences.getLong());
                 }
+                responder.succeed(new byte[0]);
+            }
+            case PeerRpcCodec.CHANGE_REFUSED -> {
+                ByteBuffer refusal = ByteBuffer.wrap(body);
+                consensus.offerChangeRefusal(
+                        refusal.getLong(),
+                        parseFailure(StandardCharsets.US_ASCII.decode(refusal).toString()));
                 responder.succeed(new byte[0]);
             }
             default -> responder.refuse("unknown request " + method);

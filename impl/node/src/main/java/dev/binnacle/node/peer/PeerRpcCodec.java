@@ -41,6 +41,9 @@ public final class PeerRpcCodec {
     /** Nothing → 1 if the disk of the member is far from full, else 0 (8). */
     public static final int HAS_DISK_SPACE = 8;
 
+    /** From the leader: the sequence of a membership change that it refuses, and the name of the failure. */
+    public static final int CHANGE_REFUSED = 9;
+
     private PeerRpcCodec() {}
 
     /** The reply to {@link #REPLACE_DATA_DIR}. */

@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,7 @@ public final class LogCompactor implements StoreObserver {
     private static final int KEPT_INTERVAL_COUNT = 16;
     private static final int DEFAULT_INTERVAL_COUNT = 10_000;
     private static final long PAUSE_NS = 5_000_000_000L;
+    private static final long FULL_DISK_INTERVAL_BYTES = 4L << 20;
 
     private final StoreAgent store;
     private final WalAgent wal;
@@ -37,6 +39,7 @@ public final class LogCompactor implements StoreObserver {
     private final Deque<Long> lastIndexes = new ArrayDeque<>(); // of the last compactions, oldest first
     private long lastIndex;
     private long lastWrittenBytes;
+    private long emptiedAtWrittenBytes = -FULL_DISK_INTERVAL_BYTES;
     private long lastNs;
 
     /**
@@ -47,9 +50,14 @@ public final class LogCompactor implements StoreObserver {
      * @param catchUpCount newest entries that are kept for slow followers ({@code --snapshot-catchup-entries}), at most
      *     those of the last 16 intervals
      * @param retainedAfterIndex the entries after this index are also kept
+     * @param hasAmpleDiskSpace if not, the log is compacted more often, and keeps nothing for slow followers
      */
     public record CompactionPolicy(
-            long intervalCount, long intervalSizeBytes, long catchUpCount, LongSupplier retainedAfterIndex) {}
+            long intervalCount,
+            long intervalSizeBytes,
+            long catchUpCount,
+            LongSupplier retainedAfterIndex,
+            BooleanSupplier hasAmpleDiskSpace) {}
 
     /** @param recovered log of this member at its start */
     public LogCompactor(
@@ -74,10 +82,15 @@ public final class LogCompactor implements StoreObserver {
 
     @Override
     public void published(View view, long appliedTerm) {
-        boolean isDue = (view.appliedIndex() - lastIndex >= policy.intervalCount && !isTooSoon())
+        boolean needsRoom = wal.writtenBytes() - emptiedAtWrittenBytes >= FULL_DISK_INTERVAL_BYTES
+                && !policy.hasAmpleDiskSpace.getAsBoolean();
+        boolean isDue = needsRoom
+                || (view.appliedIndex() - lastIndex >= policy.intervalCount && !isTooSoon())
                 || wal.writtenBytes() - lastWrittenBytes >= policy.intervalSizeBytes;
         if (isDue && view.appliedIndex() > lastIndex && isRunning.compareAndSet(false, true)) {
             long keptAfterIndex = keptAfterIndex(view.appliedIndex());
+            long throughIndex = needsRoom ? view.appliedIndex() : keptAfterIndex;
+            emptiedAtWrittenBytes = needsRoom ? wal.writtenBytes() : emptiedAtWrittenBytes;
             lastIndex = view.appliedIndex();
             lastWrittenBytes = wal.writtenBytes();
             lastNs = store.clock().nowNs();
@@ -85,7 +98,7 @@ public final class LogCompactor implements StoreObserver {
             CompletionStage<Long> flushed = store.backend().flushAsync();
             flushed.whenComplete((flushedIndex, failure) -> {
                 if (failure == null) {
-                    compactLog(meta, keptAfterIndex);
+                    compactLog(meta, throughIndex);
                 }
                 isRunning.set(false); // Node stops the member when the disk fails
             });

@@ -15,6 +15,7 @@ import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.raft.RoleName;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
+import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.storage.MemoryBackend;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +68,9 @@ class FirstElectionTest {
 
         @Override
         public void onStatusRequest(Runnable whenPublished) {}
+
+        @Override
+        public void onChangeRefusal(long sequence, RequestFailure failure) {}
 
         @Override
         public void onRead(ReadRequest request) {}

@@ -1,6 +1,7 @@
 package dev.binnacle.system.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.datadir.migration.DirectoryTree;
 import dev.binnacle.etcd.api.HashKVResponse;
@@ -94,6 +95,18 @@ class RejoinScenarios {
             assertThat(cluster.server(follower).terminate()).isEqualTo(143);
             cluster.restart(follower);
             assertAllAgree(cluster, load);
+        }
+    }
+
+    @Test
+    void a_follower_passes_on_why_the_leader_refuses_a_member() throws IOException, InterruptedException {
+        try (TestCluster cluster = new TestCluster(directory, 3, "--strict-reconfig-check=false").start()) {
+            int follower = (cluster.awaitLeader() + 1) % 3;
+            add(cluster, follower, cluster.reserveMember(), true);
+            int second = cluster.reserveMember();
+
+            assertThatThrownBy(() -> add(cluster, follower, second, true))
+                    .hasStackTraceContaining("too many learner members");
         }
     }
 

@@ -46,6 +46,7 @@ final class MixedSegmentFiles implements SegmentFiles {
 
     @Override
     public void sealExisting(List<Path> files) throws IOException {
+        files.stream().filter(file -> numberOf(file) >= 0).forEach(storage::makePrivate);
         chronicle.sealExisting(files);
         files.stream().map(plain::numberOf).filter(number -> number >= 0).forEach(plainSegments::add);
     }

@@ -14,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
@@ -99,6 +100,19 @@ public final class FileSystemStorage implements WalStorage {
             Files.delete(file);
         } finally {
             CLOSER.execute(() -> CloseHelper.quietClose(open));
+        }
+    }
+
+    /** The group keeps its access: Kubernetes grants it in order to hand a volume to another user. */
+    @Override
+    public void makePrivate(Path file) {
+        try {
+            Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
+            if (permissions.removeAll(PosixFilePermissions.fromString("------rwx"))) {
+                Files.setPosixFilePermissions(file, permissions);
+            }
+        } catch (IOException e) {
+            return; // a file of another owner, or a file system without modes, must not prevent a start
         }
     }
 

@@ -34,6 +34,9 @@ public interface WalStorage {
         return true;
     }
 
+    /** Takes away the access of other users to a file, if possible. Earlier releases left that to the umask. */
+    default void makePrivate(Path file) {}
+
     void delete(Path file) throws IOException;
 
     /** Atomically renames a file within its directory and replaces any file that has the new name. */

@@ -116,6 +116,31 @@ class FailedCallTest {
     }
 
     @Test
+    void the_segments_of_earlier_releases_become_private() throws IOException {
+        WalConfig config = smallSegmentConfig(temp);
+        LogFixture.write(LogImplementation.CHRONICLE, config, 1);
+        Files.setPosixFilePermissions(
+                LogImplementation.CHRONICLE.file(config, 1), PosixFilePermissions.fromString("rw-r--r--"));
+
+        ChronicleLog.open(config).close();
+
+        assertThat(Files.getPosixFilePermissions(LogImplementation.CHRONICLE.file(config, 1)))
+                .isEqualTo(PosixFilePermissions.fromString("rw-r-----"));
+    }
+
+    @Test
+    void a_refused_second_opening_leaves_the_lock_of_the_process_in_place() throws IOException {
+        try (WriteAheadLog log = ChronicleLog.open(smallSegmentConfig(temp))) {
+            assertThatThrownBy(() -> ChronicleLog.open(smallSegmentConfig(temp)))
+                    .hasMessageContaining("has locked");
+
+            assertThat(log.segmentCount()).isOne();
+            assertThat(Files.readString(Path.of("/proc/locks")))
+                    .contains(":" + Files.getAttribute(temp.resolve("LOCK"), "unix:ino") + " ");
+        }
+    }
+
+    @Test
     void only_the_owner_may_read_the_files_of_a_log() throws IOException {
         LogFixture.write(LogImplementation.CHRONICLE, smallSegmentConfig(temp), 2);
 

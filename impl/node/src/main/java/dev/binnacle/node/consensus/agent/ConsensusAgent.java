@@ -73,6 +73,11 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
     }
 
     @Override
+    public void onChangeRefusal(long sequence, RequestFailure failure) {
+        requests.changes().failOwn(sequence, failure);
+    }
+
+    @Override
     public void onRead(ReadRequest request) {
         requests.reads().add(request);
     }

@@ -24,6 +24,7 @@ final class MembershipChangeQueue {
     private final StoreAgent store;
     private final PendingProposals pendingProposals;
     private final ReconfigurationRules rules;
+    private final RequestQueues.ChangeRefusalSender refusals;
     private final RequestDeadlines deadlines;
     private long lastChangeIndex;
 
@@ -34,7 +35,9 @@ final class MembershipChangeQueue {
             StoreAgent store,
             PendingProposals pendingProposals,
             ReconfigurationRules rules,
+            RequestQueues.ChangeRefusalSender refusals,
             RequestDeadlines deadlines) {
+        this.refusals = refusals;
         this.state = state;
         this.store = store;
         this.pendingProposals = pendingProposals;
@@ -54,7 +57,17 @@ final class MembershipChangeQueue {
     }
 
     void fail(ConfigurationChange change, RequestFailure failure) {
-        pendingProposals.fail(change.context(), failure);
+        long proposerId = ProposalHeader.proposerId(change.context());
+        long sequence = ProposalHeader.sequence(change.context());
+        if (proposerId == pendingProposals.memberId()) {
+            failOwn(sequence, failure);
+        } else if (proposerId != ProposalHeader.NO_PROPOSER) {
+            refusals.send(proposerId, sequence, failure);
+        }
+    }
+
+    void failOwn(long sequence, RequestFailure failure) {
+        pendingProposals.fail(sequence, failure);
     }
 
     /** The entry at {@code index} changes the membership. */

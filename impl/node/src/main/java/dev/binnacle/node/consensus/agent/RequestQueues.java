@@ -8,6 +8,7 @@ import dev.binnacle.node.membership.ReconfigurationRules;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.Input;
 import dev.binnacle.raft.Message;
+import dev.binnacle.store.request.RequestFailure;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
@@ -25,17 +26,25 @@ public final class RequestQueues {
         void send(long proposerId, List<Long> sequences);
     }
 
+    /** Tells another member why the membership change that it has forwarded is refused. */
+    public interface ChangeRefusalSender {
+        void send(long proposerId, long sequence, RequestFailure failure);
+    }
+
+    /** How the leader answers the forwarded requests that it refuses. */
+    public record Refusals(RefusalSender ofProposals, ChangeRefusalSender ofChanges) {}
+
     public RequestQueues(
             ConsensusState state,
             StoreAgent store,
             PendingProposals pendingProposals,
             ReconfigurationRules rules,
-            RefusalSender refusals,
+            Refusals refusals,
             RequestDeadlines deadlines) {
         this.deadlines = deadlines;
         this.state = state;
-        this.proposals = new ProposalQueue(pendingProposals, refusals, deadlines.timeoutNs());
-        this.changes = new MembershipChangeQueue(state, store, pendingProposals, rules, deadlines);
+        this.proposals = new ProposalQueue(pendingProposals, refusals.ofProposals, deadlines.timeoutNs());
+        this.changes = new MembershipChangeQueue(state, store, pendingProposals, rules, refusals.ofChanges, deadlines);
     }
 
     /**
