@@ -103,10 +103,13 @@ class RejoinScenarios {
         try (TestCluster cluster = new TestCluster(directory, 3, "--strict-reconfig-check=false").start()) {
             int follower = (cluster.awaitLeader() + 1) % 3;
             add(cluster, follower, cluster.reserveMember(), true);
-            int second = cluster.reserveMember();
+            MemberAddRequest second = MemberAddRequest.newBuilder()
+                    .addPeerURLs(cluster.peerUrl(cluster.reserveMember()))
+                    .setIsLearner(true)
+                    .build();
 
-            assertThatThrownBy(() -> add(cluster, follower, second, true))
-                    .hasStackTraceContaining("too many learner members");
+            assertThatThrownBy(() -> cluster.client(follower).cluster().memberAdd(second))
+                    .hasMessageContaining("too many learner members");
         }
     }
 
