@@ -3,6 +3,7 @@ package dev.binnacle.checker;
 import dev.binnacle.checker.search.Progress;
 import dev.binnacle.checker.search.Reductions;
 import java.time.Duration;
+import java.util.Map;
 
 /**
  * What a history is checked against, and the limits of the check. Start with {@link #defaults} and use the methods that
@@ -86,24 +87,54 @@ public record CheckOptions(
     /** Names the model instead of inferring it; {@code binnacle check --models} lists them. */
     public CheckOptions withModel(String model) {
         return withExpectation(new Expectation(
-                model, expectation.initial(), expectation.consistency(), expectation.countsReadsOfNil()));
+                model,
+                expectation.initial(),
+                expectation.consistency(),
+                expectation.countsReadsOfNil(),
+                expectation.renamedFunctions()));
     }
 
     /** Names the value that registers start with. */
     public CheckOptions withInitial(Object initial) {
         return withExpectation(new Expectation(
-                expectation.model(), initial, expectation.consistency(), expectation.countsReadsOfNil()));
+                expectation.model(),
+                initial,
+                expectation.consistency(),
+                expectation.countsReadsOfNil(),
+                expectation.renamedFunctions()));
     }
 
-    /** Names the consistency model that transactions must satisfy, for example {@code snapshot-isolation}. */
+    /** Names the consistency model that the history must satisfy, for example {@code snapshot-isolation}. */
     public CheckOptions withConsistency(String consistency) {
         return withExpectation(new Expectation(
-                expectation.model(), expectation.initial(), consistency, expectation.countsReadsOfNil()));
+                expectation.model(),
+                expectation.initial(),
+                consistency,
+                expectation.countsReadsOfNil(),
+                expectation.renamedFunctions()));
     }
 
     /** Makes a read of nil in a history of Jepsen say that the register was absent, instead of matching every value. */
     public CheckOptions withReadsOfNilCounted() {
-        return withExpectation(
-                new Expectation(expectation.model(), expectation.initial(), expectation.consistency(), true));
+        return withExpectation(new Expectation(
+                expectation.model(),
+                expectation.initial(),
+                expectation.consistency(),
+                true,
+                expectation.renamedFunctions()));
+    }
+
+    /**
+     * Gives functions, or steps of transactions, the names that the model has for them.
+     *
+     * @param newNames by the name in the history, for example {@code Map.of("fetch", "read")}
+     */
+    public CheckOptions withRenamedFunctions(Map<String, String> newNames) {
+        return withExpectation(new Expectation(
+                expectation.model(),
+                expectation.initial(),
+                expectation.consistency(),
+                expectation.countsReadsOfNil(),
+                newNames));
     }
 }

@@ -6,11 +6,11 @@ import dev.binnacle.checker.etcd.HistoryFiles;
 import dev.binnacle.checker.model.Specification;
 import dev.binnacle.checker.parallel.ParallelCheck;
 import dev.binnacle.checker.report.Report;
-import dev.binnacle.checker.report.SearchReport;
 import dev.binnacle.history.History;
 import dev.binnacle.history.MalformedHistoryException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 
 /**
  * Decides whether a history is linearizable, or satisfies what {@link CheckOptions} name. The entry point for programs:
@@ -30,7 +30,9 @@ public final class Checker {
     @SuppressWarnings("deprecation") // compiled programs need this result type
     public static <S> Judgement<S> check(History history, Specification<S> specification, CheckOptions options) {
         OptionRules.requireFit(specification, options.expectation());
-        return ParallelCheck.check(OptionRules.operationsFor(history, specification, options), specification, options);
+        OptionRules.requireRealTime(history, "linearizability");
+        History renamed = history.withRenamedFunctions(options.expectation().renamedFunctions());
+        return ParallelCheck.check(OptionRules.operationsFor(renamed, specification, options), specification, options);
     }
 
     /** Like {@link #check}, with a limit of steps instead of time, so that the verdict is the same in every run. */
@@ -50,7 +52,8 @@ public final class Checker {
      * @throws IllegalArgumentException like {@link #report(History, CheckOptions)}
      */
     public static Report report(Path file, CheckOptions options) throws IOException, MalformedHistoryException {
-        return report(HistoryFiles.read(file), options);
+        History history = HistoryFiles.read(file, options.expectation().renamedFunctions());
+        return report(history, options.withRenamedFunctions(Map.of()));
     }
 
     /**
@@ -75,13 +78,6 @@ public final class Checker {
      * @throws IllegalArgumentException like {@link #check}, and if no operation returned anything that could be wrong
      */
     public static <S> Report report(History history, Specification<S> specification, CheckOptions options) {
-        CheckResult<S> result = check(history, specification, options);
-        if (result.verdict() == Verdict.LINEARIZABLE) {
-            MethodChoice.requireObservation(
-                    result.history(),
-                    specification,
-                    history.withReadsOfNil().size() - result.history().size());
-        }
-        return SearchReport.of(result);
+        return new MethodChoice(history, options).report(specification);
     }
 }

@@ -1,18 +1,34 @@
 package dev.binnacle.checker;
 
 import dev.binnacle.history.Nil;
+import java.util.Map;
 
 /**
  * What a history is checked against.
  *
  * @param model the name of a model or of a workload's check; empty to infer it from the history
  * @param initial the value that registers start with; {@link Nil} for the one that the history names, or none
- * @param consistency the consistency model that transactions must satisfy; empty for strict serializability
+ * @param consistency the consistency model that the history must satisfy; empty for the strictest one
  * @param countsReadsOfNil whether a read of nil in a history of Jepsen says that a register was absent
+ * @param renamedFunctions the names that the model has for functions, by their names in the history
  */
-public record Expectation(String model, Object initial, String consistency, boolean countsReadsOfNil) {
+public record Expectation(
+        String model,
+        Object initial,
+        String consistency,
+        boolean countsReadsOfNil,
+        Map<String, String> renamedFunctions) {
     /** Everything is inferred. */
     public static final Expectation INFERRED = new Expectation("", Nil.NIL, "");
+
+    public Expectation {
+        renamedFunctions = Map.copyOf(renamedFunctions);
+    }
+
+    /** An expectation that renames no function. */
+    public Expectation(String model, Object initial, String consistency, boolean countsReadsOfNil) {
+        this(model, initial, consistency, countsReadsOfNil, Map.of());
+    }
 
     /** An expectation for which a read of nil in a history of Jepsen matches every value of a register. */
     public Expectation(String model, Object initial, String consistency) {

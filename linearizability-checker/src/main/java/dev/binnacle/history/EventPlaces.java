@@ -1,10 +1,11 @@
 package dev.binnacle.history;
 
 import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * Where the file has each call and return: the line and, if there is one, the {@code :index}. By event, as in {@link
- * History}.
+ * History}. Also which operations the file marks as final.
  */
 final class EventPlaces {
     static final EventPlaces NONE = new EventPlaces();
@@ -12,6 +13,16 @@ final class EventPlaces {
 
     private int[] lines = {};
     private int[] indexes = {}; // index + 1; empty if no event has one
+
+    private final BitSet finals = new BitSet(); // by operation
+
+    void markFinal(int operation) {
+        finals.set(operation);
+    }
+
+    boolean isFinal(int operation) {
+        return finals.get(operation);
+    }
 
     void set(int event, long line, long index) {
         if (event >= lines.length) {
@@ -36,13 +47,14 @@ final class EventPlaces {
 
     /** Returns the places of these operations, renumbered. */
     EventPlaces inOrder(int[] operations) {
-        if (lines.length == 0) {
+        if (lines.length == 0 && finals.isEmpty()) {
             return NONE;
         }
         EventPlaces ordered = new EventPlaces();
         ordered.lines = new int[2 * operations.length];
         ordered.indexes = new int[indexes.length == 0 ? 0 : 2 * operations.length];
         for (int number = 0; number < operations.length; number++) {
+            ordered.finals.set(number, isFinal(operations[number]));
             for (int side = 0; side < 2; side++) {
                 int event = History.eventOf(operations[number], side == 1);
                 ordered.lines[History.eventOf(number, side == 1)] = line(event);

@@ -2,10 +2,13 @@ package dev.binnacle.history;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -80,9 +83,17 @@ public final class History {
         return places.line(eventOf(operation, isReturn));
     }
 
-    /** The {@code :index} of the call or the return in the file; -1 if it has none. */
+    /**
+     * The {@code :index} of the call or the return in a file of Jepsen, or else its position among the events of that
+     * file; -1 in other formats.
+     */
     public int index(int operation, boolean isReturn) {
         return places.index(eventOf(operation, isReturn));
+    }
+
+    /** Whether the operation is marked as a final read, which the test made after the system had time to converge. */
+    public boolean isFinal(int operation) {
+        return places.isFinal(operation);
     }
 
     /**
@@ -187,6 +198,34 @@ public final class History {
                 : this;
     }
 
+    /**
+     * Returns the same history with other names for some functions and steps of transactions.
+     *
+     * @param newNames by the present name
+     * @throws IllegalArgumentException if the history has no function with one of these names
+     */
+    public History withRenamedFunctions(Map<String, String> newNames) {
+        if (newNames.isEmpty()) {
+            return this;
+        }
+        FunctionRenames renames = new FunctionRenames(newNames);
+        List<Shape> renamed = new ArrayList<>(shapes.size());
+        for (Shape shape : shapes) {
+            String function = renames.function(shape.function());
+            renamed.add(new Shape(
+                    function,
+                    shape.key(),
+                    renames.steps(function, shape.argument()),
+                    renames.steps(function, shape.result()),
+                    shape.outcome()));
+        }
+        renames.requireAllUsed();
+        History history = new History(
+                new HistoryColumns(clients, shapeOf, callNs, returnNs), events, renamed, source, places, clientNames);
+        history.withReadsOfNil = withReadsOfNil == null ? null : withReadsOfNil.withRenamedFunctions(newNames);
+        return history;
+    }
+
     /** The index into {@link #shapes()}. */
     public int shapeIndex(int operation) {
         return shapeOf[operation];
@@ -239,6 +278,40 @@ public final class History {
                     .add(operation);
         }
         return byKey.values().stream().map(each -> each.build().toArray()).toList();
+    }
+
+    /** Whether a client called an operation before its last one returned, so that real time does not order the two. */
+    public boolean hasOverlappingCallsOfOneClient() {
+        Set<Integer> busy = new HashSet<>();
+        for (int event : events) {
+            int operation = operationOf(event);
+            if (isReturn(event)) {
+                busy.remove(client(operation));
+            } else if (returnNs(operation) == Operation.NEVER
+                    ? busy.contains(client(operation))
+                    : !busy.add(client(operation))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Returns the first operation that its client called at an earlier time than its last one returned, so that the
+     * client is no single session; -1 if there is none.
+     */
+    public int firstCallOfBusyClient() {
+        Map<Integer, Long> busyUntilNs = new HashMap<>();
+        int count = source.hasRealTime() && hasOverlappingCallsOfOneClient() ? size() : 0;
+        for (int operation = 0; operation < count; operation++) {
+            if (callNs[operation] < busyUntilNs.getOrDefault(clients[operation], Long.MIN_VALUE)) {
+                return operation;
+            }
+            if (returnNs[operation] != Operation.NEVER) {
+                busyUntilNs.put(clients[operation], returnNs[operation]);
+            }
+        }
+        return -1;
     }
 
     public Operation operation(int id) {

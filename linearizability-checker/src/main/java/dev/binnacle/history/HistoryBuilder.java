@@ -80,6 +80,14 @@ public final class HistoryBuilder {
         places.set(History.eventOf(operation, isReturn), line, index);
     }
 
+    /** Marks a read that the test made after the system had time to converge, as Jepsen's {@code :final?} does. */
+    public void markFinal(int operation) {
+        if (places == EventPlaces.NONE) {
+            places = new EventPlaces();
+        }
+        places.markFinal(operation);
+    }
+
     public int size() {
         return size;
     }
@@ -128,14 +136,23 @@ public final class HistoryBuilder {
     /** Changes all shapes recorded so far. */
     void changeShapes(Path file, ShapeChange change) throws MalformedHistoryException {
         closeOpenCalls();
-        try {
-            for (int index = 0; index < shapes.size(); index++) {
+        for (int index = 0; index < shapes.size(); index++) {
+            try {
                 shapes.set(index, change.change(shapes.get(index)));
+            } catch (IllegalArgumentException e) {
+                throw new MalformedHistoryException(file, firstLineOf(index), String.valueOf(e.getMessage()));
             }
-        } catch (IllegalArgumentException e) {
-            throw new MalformedHistoryException(file, 0, String.valueOf(e.getMessage()));
         }
         indexOfShape.clear();
+    }
+
+    /** Returns the line that completes the first operation with the shape, or else that of its call. */
+    private int firstLineOf(int shape) {
+        int operation = 0;
+        while (shapeOf[operation] != shape) {
+            operation++;
+        }
+        return Math.max(places.line(History.eventOf(operation, false)), places.line(History.eventOf(operation, true)));
     }
 
     private void closeOpenCalls() {

@@ -10,16 +10,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Map;
 
 /**
  * Reads a history in any supported format, which it detects from the content: Jepsen's EDN, JSON, text and binary files
- * and logs, porcupine's key-value lines, and Binnacle's JSON lines. Titles above the data, empty lines and everything
- * that is not an operation are skipped.
+ * and logs, porcupine's key-value lines, Plume's text, and Binnacle's JSON lines. Titles above the data, empty lines
+ * and everything that is not an operation are skipped.
  */
 public final class HistoryReader {
     static final String UNKNOWN_FORMAT =
             "unknown format; expected a history of Jepsen (EDN, JSON, text or a log), porcupine"
-                    + " key-value lines, or JSON lines that start with {\"format\":\"binnacle-history\",\"version\":1}";
+                    + " key-value lines, Plume's text, or JSON lines that start with {\"format\":\"binnacle-history\",\"version\":1}";
 
     private static final int HEAD_BYTES = 4096;
 
@@ -43,12 +44,31 @@ public final class HistoryReader {
      * @param file the name for messages and reports
      */
     public static History read(Path file, InputStream in) throws IOException, MalformedHistoryException {
+        return read(file, in, Map.of());
+    }
+
+    /**
+     * Reads a stream that {@link #open} returned, as if the file had other names for some functions.
+     *
+     * @param newNames by the name in the file
+     * @throws IllegalArgumentException if the file has no function with one of these names
+     */
+    public static History read(Path file, InputStream in, Map<String, String> newNames)
+            throws IOException, MalformedHistoryException {
+        FunctionRenames renames = new FunctionRenames(newNames);
+        History history = readAnyFormat(file, in, renames);
+        renames.requireAllUsed();
+        return history;
+    }
+
+    private static History readAnyFormat(Path file, InputStream in, FunctionRenames renames)
+            throws IOException, MalformedHistoryException {
         String head = head(in);
         if (JepsenFile.fits(head)) {
-            return readBinary(file, in);
+            return readBinary(file, in, renames);
         }
         if (head.contains("jepsen.util - ")) {
-            return JepsenLogFormat.read(file, in);
+            return JepsenLogFormat.read(file, in, renames);
         }
         if (head.isBlank()) {
             throw new MalformedHistoryException(file, 0, "the file is empty");
@@ -56,10 +76,28 @@ public final class HistoryReader {
         boolean isLog = head.contains("INFO") && head.contains("jepsen.") && !startsWithBracket(head, 0);
         int start = isLog ? -1 : startOfData(head);
         if (start < 0) {
-            return JepsenTextFormat.read(file, in, isLog);
+            return !isLog && hasStep(head)
+                    ? PlumeFormat.read(file, in)
+                    : JepsenTextFormat.read(file, in, isLog, renames);
         }
         long firstLine = skipTitle(in);
-        return isJson(head, start) ? JsonLinesFormat.read(file, in, firstLine) : readEdn(file, in, firstLine);
+        return isJson(head, start)
+                ? JsonLinesFormat.read(file, in, firstLine, renames)
+                : readEdn(file, in, firstLine, renames);
+    }
+
+    private static boolean hasStep(String head) {
+        boolean isFound = startsWithStep(head, 0);
+        for (int end = head.indexOf('\n'); end >= 0 && !isFound; end = head.indexOf('\n', end + 1)) {
+            isFound = startsWithStep(head, end + 1);
+        }
+        return isFound;
+    }
+
+    /** Whether a line begins like one of {@link PlumeFormat}: with one letter and a parenthesis. */
+    static boolean startsWithStep(String text, int start) {
+        int letter = indexOfText(text, start);
+        return letter >= 0 && Character.isLetter(text.charAt(letter)) && text.startsWith("(", letter + 1);
     }
 
     /** Skips the lines before the first one that begins with a bracket. Returns the number of that line. */
@@ -74,10 +112,10 @@ public final class HistoryReader {
         return line;
     }
 
-    private static History readEdn(Path file, InputStream in, long firstLine)
+    private static History readEdn(Path file, InputStream in, long firstLine, FunctionRenames renames)
             throws IOException, MalformedHistoryException {
         EdnReader reader = new EdnReader(in, Nil.NIL, firstLine);
-        JepsenEvents events = new JepsenEvents();
+        JepsenEvents events = new JepsenEvents(renames);
         try {
             reader.enterList();
             for (Object value = reader.next(); value != null; value = reader.next()) {
@@ -89,8 +127,9 @@ public final class HistoryReader {
         return events.build(file, "jepsen-edn");
     }
 
-    private static History readBinary(Path file, InputStream in) throws IOException, MalformedHistoryException {
-        JepsenEvents events = new JepsenEvents();
+    private static History readBinary(Path file, InputStream in, FunctionRenames renames)
+            throws IOException, MalformedHistoryException {
+        JepsenEvents events = new JepsenEvents(renames);
         try {
             for (Object event : JepsenFile.readHistory(in, Nil.NIL)) {
                 events.add(event, 0);

@@ -1,5 +1,7 @@
 package dev.binnacle.history;
 
+import java.util.List;
+
 /**
  * The origin of a history and what its format implies.
  *
@@ -8,21 +10,46 @@ package dev.binnacle.history;
  * @param model the specification that the format implies, or {@code ""} if it must be inferred from the operations
  * @param initial the initial value of a register
  * @param hasClock whether times are nanoseconds; otherwise they are line numbers
+ * @param omissions what the file has and the history lacks, each as a phrase such as {@code 2 failed operations}
  */
-public record HistorySource(String name, String format, String model, Object initial, boolean hasClock) {
+public record HistorySource(
+        String name, String format, String model, Object initial, boolean hasClock, List<String> omissions) {
+    public HistorySource {
+        omissions = List.copyOf(omissions);
+    }
+
+    /** The source of a history that has everything that was recorded. */
+    public HistorySource(String name, String format, String model, Object initial, boolean hasClock) {
+        this(name, format, model, initial, hasClock, List.of());
+    }
+
     public static HistorySource of(String name, String format) {
         return new HistorySource(name, format, "", Nil.NIL, false);
     }
 
     public HistorySource withModel(String newModel) {
-        return new HistorySource(name, format, newModel, initial, hasClock);
+        return new HistorySource(name, format, newModel, initial, hasClock, omissions);
     }
 
     public HistorySource withInitial(Object newInitial) {
-        return new HistorySource(name, format, model, newInitial, hasClock);
+        return new HistorySource(name, format, model, newInitial, hasClock, omissions);
     }
 
     public HistorySource withClock(boolean clock) {
-        return new HistorySource(name, format, model, initial, clock);
+        return new HistorySource(name, format, model, initial, clock, omissions);
+    }
+
+    public HistorySource withOmissions(List<String> newOmissions) {
+        return new HistorySource(name, format, model, initial, hasClock, newOmissions);
+    }
+
+    /** Whether the format records which operation returned before another was called, and not only sessions. */
+    public boolean hasRealTime() {
+        return !format.equals(PlumeFormat.NAME);
+    }
+
+    /** Whether a call and its completion have one field for their values, so that a write's completion repeats it. */
+    public boolean repeatsArguments() {
+        return format.startsWith("jepsen-") || format.equals("porcupine-kv");
     }
 }

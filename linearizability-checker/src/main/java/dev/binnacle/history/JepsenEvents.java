@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class JepsenEvents {
     /** Those of the models. */
-    private static final Set<String> FUNCTIONS = Set.of(
+    static final Set<String> FUNCTIONS = Set.of(
             "read",
             "write",
             "cas",
@@ -45,6 +45,7 @@ final class JepsenEvents {
             "expire",
             "alive",
             "drain",
+            "broadcast",
             "read-init");
 
     private static final Set<String> MICRO_OPERATIONS = Set.of("append", "r", "w", "read", "write");
@@ -52,6 +53,9 @@ final class JepsenEvents {
 
     private final HistoryBuilder builder = new HistoryBuilder();
     private final OpenCalls calls = new OpenCalls(builder);
+    private final FunctionRenames renames;
+    private final SkippedInput skipped = new SkippedInput();
+    private int eventCount;
     private boolean hasKeys; // a field :key, as in porcupine's key-value histories
     private boolean hasKeyValueFunctions;
     private final JepsenValues values = new JepsenValues();
@@ -59,6 +63,10 @@ final class JepsenEvents {
     private boolean hasUnusualNames; // of fields: with a namespace, or in another letter case
     private int nemesisEvents;
     private @Nullable Map<?, ?> other; // the first map that is not an event
+
+    JepsenEvents(FunctionRenames renames) {
+        this.renames = renames;
+    }
 
     /** Adds an event, or all events of a list or of a test map. */
     void add(Object value, long line) throws IOException {
@@ -68,6 +76,8 @@ final class JepsenEvents {
                 addEvent(map, word(type), line);
             } else if (field(map, "history") instanceof List<?> history) {
                 add(history, line);
+            } else if (isCallOfClient(map)) {
+                throw new IOException("an operation without :type; there are :invoke :ok :fail :info");
             } else if (other == null) {
                 other = map;
             }
@@ -78,25 +88,46 @@ final class JepsenEvents {
         }
     }
 
+    private boolean isCallOfClient(Map<?, ?> map) {
+        return field(map, "f") != Nil.NIL
+                && !isNemesis(field(map, "process"))
+                && (field(map, "process") != Nil.NIL || builder.size() > 0);
+    }
+
+    private static boolean isNemesis(Object process) {
+        return process instanceof String name && name.strip().equalsIgnoreCase("nemesis");
+    }
+
     private void addEvent(Map<?, ?> event, String type, long line) throws IOException {
+        int position = eventCount++;
         Object process = field(event, "process");
-        if (process instanceof String name && name.strip().equalsIgnoreCase("nemesis")) {
+        if (isNemesis(process)) {
             nemesisEvents++;
             return;
         }
         int client = builder.client(process);
-        Object time = field(event, "time");
-        hasClock |= time instanceof Long;
-        long timeNs = time instanceof Long instant ? instant : line;
         boolean isCall = type.equals("invoke");
-        OpenCalls.Call call = isCall ? invoke(client, timeNs, event) : calls.take(client);
+        long timeNs = line;
+        if (field(event, "time") instanceof Long instant) {
+            hasClock = true;
+            timeNs = instant;
+            skipped.addTime(isCall, instant);
+        }
+        Object named = field(event, "f");
+        Object function = named == Nil.NIL ? named : function(named.toString());
+        OpenCalls.Call call =
+                isCall ? invoke(client, timeNs, function, event) : calls.take(client, function, field(event, "key"));
         Long index = Numbers.whole(field(event, "index"));
-        builder.locate(call.operation(), !isCall, line, index == null ? -1 : index);
+        builder.locate(call.operation(), !isCall, line, index == null ? position : index);
+        if (Boolean.TRUE.equals(event.get("final?"))) {
+            builder.markFinal(call.operation());
+        }
         switch (type) {
             case "invoke" -> {}
             case "ok" -> {
-                values.noteResult(call.function(), field(event, "value"));
-                builder.complete(call.operation(), timeNs, Outcome.OK, field(event, "value"));
+                Object value = renames.steps(call.function(), field(event, "value"));
+                values.noteResult(call.function(), value);
+                builder.complete(call.operation(), timeNs, Outcome.OK, value);
             }
             case "fail" -> completeFailed(call, timeNs);
             case "info" -> builder.complete(call.operation(), timeNs, Outcome.UNKNOWN, Nil.NIL);
@@ -104,31 +135,31 @@ final class JepsenEvents {
         }
     }
 
-    private OpenCalls.Call invoke(int client, long timeNs, Map<?, ?> event) throws IOException {
-        Object value = field(event, "value");
+    /** A transaction may have no function, because Elle needs none. */
+    private OpenCalls.Call invoke(int client, long timeNs, Object named, Map<?, ?> event) throws IOException {
+        String function = named == Nil.NIL ? "txn" : named.toString();
+        Object value = renames.steps(function, field(event, "value"));
+        if (named == Nil.NIL && !isTransaction(value)) {
+            throw new IOException("an operation without :f, whose value is not a transaction: " + Shape.text(value));
+        }
         Object key = field(event, "key");
-        String function = function(field(event, "f"), value);
         hasKeys |= key != Nil.NIL;
         hasKeyValueFunctions |= function.equals("get") || function.equals("append") || function.equals("put");
         values.noteCall(function, value);
-        return calls.invoke(client, timeNs, new OpenCalls.Call(0, function, value), key);
+        return calls.invoke(client, timeNs, function, key, value);
     }
 
-    /** A transaction may have no function, because Elle needs none. */
-    private static String function(Object function, Object value) throws IOException {
-        if (function != Nil.NIL) {
-            String name = function.toString();
-            return FUNCTIONS.contains(name) ? name : similarFunction(name);
-        }
-        boolean isTransaction = value instanceof List<?> steps
+    private String function(String recorded) {
+        String name = renames.function(recorded);
+        return FUNCTIONS.contains(name) ? name : similarFunction(name);
+    }
+
+    private static boolean isTransaction(Object value) {
+        return value instanceof List<?> steps
                 && !steps.isEmpty()
                 && steps.get(0) instanceof List<?> step
                 && !step.isEmpty()
                 && MICRO_OPERATIONS.contains(step.get(0).toString());
-        if (!isTransaction) {
-            throw new IOException("an operation without :f, whose value is not a transaction: " + value);
-        }
-        return "txn";
     }
 
     /** Returns the known function that {@code Write} or {@code ":write "} stands for, or the name as it is. */
@@ -144,6 +175,7 @@ final class JepsenEvents {
             builder.complete(call.operation(), timeNs, Outcome.REFUSED, Nil.NIL);
         } else {
             builder.drop(call.operation());
+            skipped.addFailed();
         }
     }
 
@@ -158,7 +190,8 @@ final class JepsenEvents {
         }
         builder.changeShapes(file, values);
         HistorySource source = HistorySource.of(file.toString(), hasKeys ? "porcupine-kv" : format)
-                .withClock(hasClock);
+                .withClock(hasClock)
+                .withOmissions(skipped.describe());
         History history = builder.build(hasKeys && hasKeyValueFunctions ? source.withModel("key-value") : source);
         return hasKeys ? history : history.withoutReadsOfNil();
     }

@@ -22,16 +22,22 @@ final class JepsenLogFormat {
     private boolean hasOnlyRegisters = true;
     private final EdnReader reader = new EdnReader(Nil.NIL);
 
-    private JepsenLogFormat() {}
+    private final SkippedInput skipped = new SkippedInput();
+    private final FunctionRenames renames;
 
-    static History read(Path file, InputStream in) throws IOException, MalformedHistoryException {
-        JepsenLogFormat format = new JepsenLogFormat();
+    private JepsenLogFormat(FunctionRenames renames) {
+        this.renames = renames;
+    }
+
+    static History read(Path file, InputStream in, FunctionRenames renames)
+            throws IOException, MalformedHistoryException {
+        JepsenLogFormat format = new JepsenLogFormat(renames);
         ByteLineReader lines = new ByteLineReader(in);
         long lineNumber = 0;
         while (lines.next()) {
             lineNumber++;
             byte[] entry = lines.textAfter(MARKER);
-            if (entry != null && beginsWithDigit(entry)) {
+            if (entry != null && isOfClient(entry)) {
                 try {
                     format.readEvent(entry, lineNumber);
                 } catch (IOException e) {
@@ -44,7 +50,24 @@ final class JepsenLogFormat {
         }
         format.builder.changeShapes(file, format.values);
         return format.builder.build(HistorySource.of(file.toString(), "jepsen-log")
-                .withModel(format.hasOnlyRegisters ? "cas-register" : ""));
+                .withModel(format.hasOnlyRegisters ? "cas-register" : "")
+                .withOmissions(format.skipped.describe()));
+    }
+
+    /** A line with a function of a model is one of a client, even if its process is not a number. */
+    private static boolean isOfClient(byte[] entry) {
+        if (beginsWithDigit(entry)) {
+            return true;
+        }
+        String text = new String(entry, StandardCharsets.ISO_8859_1);
+        if (text.contains("nemesis")) {
+            return false;
+        }
+        String[] columns = text.strip().split("\\s+", -1);
+        return columns.length > 2
+                && columns[1].startsWith(":")
+                && columns[2].startsWith(":")
+                && JepsenEvents.FUNCTIONS.contains(columns[2].substring(1));
     }
 
     private static boolean beginsWithDigit(byte[] entry) {
@@ -73,15 +96,16 @@ final class JepsenLogFormat {
         if (!isEvent
                 || !(next() instanceof Long process)
                 || !(next() instanceof String type)
-                || !(next() instanceof String function)) {
+                || !(next() instanceof String named)) {
             throw new IOException("expected 'client :type :function value' but found '" + text.trim() + "'");
         }
         int client = process.intValue();
-        Object value = next();
+        String function = renames.function(named);
+        Object value = renames.steps(function, next());
         boolean isCall = type.equals("invoke");
         OpenCalls.Call call = isCall
-                ? calls.invoke(client, lineNumber, new OpenCalls.Call(0, function, value), Nil.NIL)
-                : calls.take(client);
+                ? calls.invoke(client, lineNumber, function, Nil.NIL, value)
+                : calls.take(client, function, Nil.NIL);
         int operation = call.operation();
         builder.locate(operation, !isCall, lineNumber, -1);
         switch (type) {
@@ -98,6 +122,7 @@ final class JepsenLogFormat {
                     builder.complete(operation, lineNumber, Outcome.REFUSED, Nil.NIL);
                 } else {
                     builder.drop(operation);
+                    skipped.addFailed();
                 }
             }
             case "info" -> builder.complete(operation, lineNumber, Outcome.UNKNOWN, Nil.NIL);

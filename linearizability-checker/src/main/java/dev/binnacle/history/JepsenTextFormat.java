@@ -27,14 +27,17 @@ final class JepsenTextFormat {
 
     private static final Set<String> TYPES = Set.of("invoke", "ok", "fail", "info");
 
-    private final JepsenEvents events = new JepsenEvents();
+    private final JepsenEvents events;
     private final EdnReader reader = new EdnReader(Nil.NIL);
 
-    private JepsenTextFormat() {}
+    private JepsenTextFormat(FunctionRenames renames) {
+        this.events = new JepsenEvents(renames);
+    }
 
     /** @param isLog whether only the lines of {@code jepsen.util} are events */
-    static History read(Path file, InputStream in, boolean isLog) throws IOException, MalformedHistoryException {
-        JepsenTextFormat format = new JepsenTextFormat();
+    static History read(Path file, InputStream in, boolean isLog, FunctionRenames renames)
+            throws IOException, MalformedHistoryException {
+        JepsenTextFormat format = new JepsenTextFormat(renames);
         ByteLineReader lines = new ByteLineReader(in);
         long lineNumber = 0;
         int eventCount = 0;
@@ -85,7 +88,9 @@ final class JepsenTextFormat {
         String plain = type.toString().strip().toLowerCase(Locale.ROOT);
         boolean isQuoted = plain.startsWith(":"); // a keyword in quotes: a program has quoted all columns
         if (!TYPES.contains(isQuoted ? plain.substring(1) : plain)) {
-            boolean isMisspelt = process instanceof Long && function instanceof String && hasKeywords(entry);
+            boolean isMisspelt = process instanceof Long
+                    && function instanceof String name
+                    && (hasKeywords(entry) || JepsenEvents.FUNCTIONS.contains(name));
             if (isMisspelt) {
                 throw new IOException("unknown event type ':" + type + "'; there are :invoke :ok :fail :info");
             }

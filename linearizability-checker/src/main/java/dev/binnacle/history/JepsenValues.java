@@ -13,7 +13,7 @@ import java.util.Set;
 final class JepsenValues implements HistoryBuilder.ShapeChange {
     /** The functions that take a value and return nothing. */
     private static final Set<String> WRITES =
-            Set.of("write", "w", "add", "enqueue", "put", "append", "insert", "transfer", "set");
+            Set.of("write", "w", "add", "enqueue", "put", "append", "insert", "transfer", "set", "broadcast");
 
     /** The other functions that return nothing, so that their completion repeats the call. */
     private static final Set<String> WITHOUT_RESULT = Set.of(
@@ -38,6 +38,11 @@ final class JepsenValues implements HistoryBuilder.ShapeChange {
 
     private boolean isIndependent;
 
+    /** Whether the function is known to return nothing but its success. */
+    static boolean returnsNothing(String function) {
+        return WRITES.contains(function) || WITHOUT_RESULT.contains(function) || function.equals("acquire");
+    }
+
     /** Notes the value of a call. */
     void noteCall(String function, Object value) {
         if (isIndependent || !(value instanceof List<?> pair) || pair.size() != 2) {
@@ -49,8 +54,20 @@ final class JepsenValues implements HistoryBuilder.ShapeChange {
             case "txn" -> hasKey && second instanceof List;
             case "cas" -> hasKey && second instanceof List<?> change && change.size() == 2;
             case "acquire", "release", "alive", "inc", "increment", "dec", "decrement" -> hasKey || second == Nil.NIL;
-            default -> second == Nil.NIL && !WRITES.contains(function);
+            default ->
+                pair.get(0) != Nil.NIL
+                        && !WRITES.contains(function)
+                        && (second == Nil.NIL || (hasKey && WITHOUT_ARGUMENT.contains(function) && hasNil(second)));
         };
+    }
+
+    /** Whether the value has a place for a result, as {@code [nil nil]} and {@code [[r x nil]]} do. */
+    private static boolean hasNil(Object value) {
+        boolean isFound = value == Nil.NIL;
+        for (Object item : value instanceof List<?> items ? items : List.of()) {
+            isFound |= hasNil(item);
+        }
+        return isFound;
     }
 
     /** Notes the value of a successful completion. */
@@ -61,7 +78,7 @@ final class JepsenValues implements HistoryBuilder.ShapeChange {
                 && pair.get(1) instanceof Boolean;
     }
 
-    /** @throws IllegalArgumentException if an operation lacks the key that the others have */
+    /** @throws IllegalArgumentException if an operation lacks the key that the others have, or changes its key */
     @Override
     public Shape change(Shape recorded) {
         Shape shape = isIndependent ? withKey(recorded) : recorded;
@@ -81,8 +98,11 @@ final class JepsenValues implements HistoryBuilder.ShapeChange {
         List<?> call = shape.argument() instanceof List<?> pair && pair.size() == 2 ? pair : null;
         List<?> completion = shape.result() instanceof List<?> pair && pair.size() == 2 ? pair : null;
         if (call != null) {
-            Object result =
-                    completion != null && completion.get(0).equals(call.get(0)) ? completion.get(1) : shape.result();
+            if (completion != null && !completion.get(0).equals(call.get(0))) {
+                throw new IllegalArgumentException(
+                        OpenCalls.otherKey(shape.function(), call.get(0), completion.get(0)));
+            }
+            Object result = completion == null ? shape.result() : completion.get(1);
             return new Shape(shape.function(), call.get(0), call.get(1), result, shape.outcome());
         }
         if (completion != null && shape.argument() == Nil.NIL) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Reads Binnacle's own format, JSON lines. The first line is the header, {@code
@@ -20,30 +21,43 @@ import java.util.Optional;
  *
  * <p>Outcomes: {@code ok}; {@code refused}, if the condition of the operation did not hold; {@code fail}, if the
  * operation certainly did not happen; {@code info}, if its outcome is unknown. Times are nanoseconds of one clock.
+ * {@code "final":true} marks a read that follows the time to converge.
  */
 final class JsonLinesFormat {
     static final int VERSION = 1;
 
+    private static final Set<String> INTERVAL_FIELDS =
+            Set.of("client", "f", "key", "value", "result", "final", "call", "return", "outcome");
+    private static final Set<String> EVENT_FIELDS =
+            Set.of("client", "f", "key", "value", "result", "final", "type", "time");
+
     private final HistoryBuilder builder = new HistoryBuilder();
     private final OpenCalls calls = new OpenCalls(builder);
 
-    private JsonLinesFormat() {}
+    private final SkippedInput skipped = new SkippedInput();
+    private final FunctionRenames renames;
+    private boolean hasIntervals;
+
+    private JsonLinesFormat(FunctionRenames renames) {
+        this.renames = renames;
+    }
 
     /**
      * Reads JSON lines or one JSON array: this format, with or without its header, or Jepsen's events.
      *
      * @param firstLine the number of the first line of the stream
      */
-    static History read(Path file, InputStream in, long firstLine) throws IOException, MalformedHistoryException {
+    static History read(Path file, InputStream in, long firstLine, FunctionRenames renames)
+            throws IOException, MalformedHistoryException {
         JsonReader reader = new JsonReader(in, firstLine);
         try {
             reader.enterArray();
             Object first = reader.next().orElse(Nil.NIL);
             boolean isRecord = first instanceof Map<?, ?> map && map.containsKey("client") && map.containsKey("call");
             if (isRecord || (first instanceof Map<?, ?> map && "binnacle-history".equals(map.get("format")))) {
-                return new JsonLinesFormat().read(file, reader, (Map<?, ?>) first, isRecord);
+                return new JsonLinesFormat(renames).read(file, reader, (Map<?, ?>) first, isRecord);
             }
-            JepsenEvents events = new JepsenEvents();
+            JepsenEvents events = new JepsenEvents(renames);
             for (Optional<Object> event = Optional.of(first); event.isPresent(); event = reader.next()) {
                 events.add(event.get(), reader.line());
             }
@@ -69,7 +83,7 @@ final class JsonLinesFormat {
         if (builder.size() == 0) {
             throw new MalformedHistoryException(file, 0, "the file has a header, but no operation");
         }
-        return builder.build(source);
+        return builder.build(source.withOmissions(skipped.describe()));
     }
 
     private static HistorySource header(Path file, Map<?, ?> header) throws IOException {
@@ -93,17 +107,26 @@ final class JsonLinesFormat {
             return; // a note, for example about a fault
         }
         int client = builder.client(name);
-        if (record.containsKey("call")) {
-            readInterval(client, record, line);
-        } else {
-            readEvent(client, record, line);
+        boolean isInterval = record.containsKey("call");
+        if (builder.size() > 0 && isInterval != hasIntervals) {
+            throw new IOException(
+                    "the file mixes operations that have \"call\" with events that have none; use one kind");
+        }
+        hasIntervals = isInterval;
+        skipped.addUnknownFields(record, isInterval ? INTERVAL_FIELDS : EVENT_FIELDS);
+        int operation = isInterval ? readInterval(client, record, line) : readEvent(client, record, line);
+        if (operation >= 0 && Boolean.TRUE.equals(record.get("final"))) {
+            builder.markFinal(operation);
         }
     }
 
-    private void readInterval(int client, Map<?, ?> record, long line) throws IOException {
-        Optional<Outcome> outcome = outcome(text(record, "outcome"), field(record, "f"));
+    /** Returns the number of the operation, -1 if it is left out. */
+    private int readInterval(int client, Map<?, ?> record, long line) throws IOException {
+        String function = renames.function(text(record, "f"));
+        Optional<Outcome> outcome = outcome(text(record, "outcome"), function);
         if (outcome.isEmpty()) {
-            return;
+            skipped.addFailed();
+            return -1;
         }
         long call = instant(record, "call");
         boolean isOpenFailure =
@@ -115,34 +138,53 @@ final class JsonLinesFormat {
         }
         boolean isKnown = outcome.get() != Outcome.UNKNOWN;
         Shape shape = new Shape(
-                text(record, "f"),
+                function,
                 field(record, "key"),
-                field(record, "value"),
-                isKnown ? field(record, "result") : Nil.NIL,
+                renames.steps(function, field(record, "value")),
+                isKnown ? renames.steps(function, field(record, "result")) : Nil.NIL,
                 outcome.get());
         int operation = builder.add(client, call, returned, shape);
         builder.locate(operation, false, line, -1);
         builder.locate(operation, true, line, -1);
+        return operation;
     }
 
-    private void readEvent(int client, Map<?, ?> record, long line) throws IOException {
+    private int readEvent(int client, Map<?, ?> record, long line) throws IOException {
         String type = text(record, "type");
         long timeNs = instant(record, "time");
-        if (type.equalsIgnoreCase("invoke")) {
-            OpenCalls.Call call = new OpenCalls.Call(0, text(record, "f"), field(record, "value"));
-            builder.locate(
-                    calls.invoke(client, timeNs, call, field(record, "key")).operation(), false, line, -1);
+        boolean isCall = type.equalsIgnoreCase("invoke");
+        skipped.addTime(isCall, timeNs);
+        Object named = isCall || field(record, "f") != Nil.NIL ? renames.function(text(record, "f")) : Nil.NIL;
+        Object key = field(record, "key");
+        OpenCalls.Call call = isCall
+                ? calls.invoke(
+                        client, timeNs, named.toString(), key, renames.steps(named.toString(), field(record, "value")))
+                : calls.take(client, named, key);
+        builder.locate(call.operation(), !isCall, line, -1);
+        if (!isCall) {
+            complete(call, timeNs, outcome(type, call.function()), record);
+        }
+        return call.operation();
+    }
+
+    private void complete(OpenCalls.Call call, long timeNs, Optional<Outcome> outcome, Map<?, ?> record)
+            throws IOException {
+        if (outcome.isEmpty()) {
+            builder.drop(call.operation());
+            skipped.addFailed();
             return;
         }
-        OpenCalls.Call open = calls.take(client);
-        int operation = open.operation();
-        builder.locate(operation, true, line, -1);
-        Optional<Outcome> outcome = outcome(type, open.function());
-        if (outcome.isEmpty()) {
-            builder.drop(operation);
-        } else {
-            builder.complete(operation, timeNs, outcome.get(), field(record, "result"));
+        Object value = renames.steps(call.function(), field(record, "value"));
+        Object result = renames.steps(call.function(), field(record, "result"));
+        if (outcome.get() == Outcome.OK
+                && value != Nil.NIL
+                && !value.equals(call.argument())
+                && !value.equals(result)) {
+            throw new IOException(
+                    "the \"value\" of this completion is " + Shape.text(value) + ", but that of its call is "
+                            + Shape.text(call.argument()) + "; what an operation returned belongs in \"result\"");
         }
+        builder.complete(call.operation(), timeNs, outcome.get(), outcome.get() == Outcome.UNKNOWN ? Nil.NIL : result);
     }
 
     /** A failed transaction is kept, because no read may return its writes. Other failures carry no information. */

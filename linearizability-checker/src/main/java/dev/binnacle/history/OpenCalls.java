@@ -10,29 +10,45 @@ final class OpenCalls {
     private final Map<Integer, Call> open = new HashMap<>();
 
     /** A call that has not returned. */
-    record Call(int operation, String function, Object argument) {}
+    record Call(int operation, String function, Object key, Object argument) {}
 
     OpenCalls(HistoryBuilder builder) {
         this.builder = builder;
     }
 
     /** Returns the call with its number. */
-    Call invoke(int client, long atNs, Call call, Object key) throws IOException {
+    Call invoke(int client, long atNs, String function, Object key, Object argument) throws IOException {
         if (open.containsKey(client)) {
-            throw new IOException(builder.clientName(client) + " calls '" + call.function
+            throw new IOException(builder.clientName(client) + " calls '" + function
                     + "' while its last call is open; a client has one call at a time");
         }
-        int operation = builder.invoke(client, atNs, call.function, key, call.argument);
-        Call opened = new Call(operation, call.function, call.argument);
+        Call opened = new Call(builder.invoke(client, atNs, function, key, argument), function, key, argument);
         open.put(client, opened);
         return opened;
     }
 
-    Call take(int client) throws IOException {
+    /**
+     * Returns the call that a completion belongs to.
+     *
+     * @param function that of the completion, {@link Nil} if it names none; likewise the key
+     */
+    Call take(int client, Object function, Object key) throws IOException {
         Call call = open.remove(client);
         if (call == null) {
             throw new IOException(builder.clientName(client) + " gets a response without an open call");
         }
+        if (function != Nil.NIL && !call.function.equalsIgnoreCase(function.toString())) {
+            throw new IOException(builder.clientName(client) + " called '" + call.function + "', but this completes '"
+                    + function + "'; a completion repeats the function of its call");
+        }
+        if (key != Nil.NIL && !key.equals(call.key)) {
+            throw new IOException(otherKey(call.function, call.key, key));
+        }
         return call;
+    }
+
+    static String otherKey(String function, Object called, Object completed) {
+        return "'" + function + "' was called on the key " + Shape.text(called) + ", but its completion has the key "
+                + Shape.text(completed);
     }
 }

@@ -1,6 +1,10 @@
 package dev.binnacle.history;
 
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * An operation without its client and times. Equal shapes are stored once in a history, so a specification translates
@@ -41,12 +45,17 @@ public record Shape(String function, Object key, Object argument, Object result,
 
     /** Call and result as text: {@code read x -> 4}, or {@code write x 4 -> ?} if the outcome is unknown. */
     public String describe() {
-        String outcomeText = switch (outcome) {
-            case OK -> result == Nil.NIL && argument != Nil.NIL ? "ok" : text(result);
-            case REFUSED -> "refused";
+        return call() + " -> " + describeOutcome();
+    }
+
+    /** The result as text, or one of the words {@code ok}, {@code refused}, {@code failed} and {@code ?}. */
+    public String describeOutcome() {
+        boolean isRead = function.equals("read") || (argument == Nil.NIL && !JepsenValues.returnsNothing(function));
+        return switch (outcome) {
+            case OK -> result == Nil.NIL && !isRead ? "ok" : text(result);
+            case REFUSED -> function.equals("txn") ? "failed" : "refused";
             case UNKNOWN -> "?";
         };
-        return call() + " -> " + outcomeText;
     }
 
     private static void append(StringBuilder text, Object value) {
@@ -55,15 +64,52 @@ public record Shape(String function, Object key, Object argument, Object result,
         }
     }
 
-    /** The value as in EDN: {@code [append x 1]}. */
+    /**
+     * The value as in EDN: {@code [append x 1]}. Text is in quotes unless it is a plain word, so that different values
+     * never look alike.
+     */
     public static String text(Object value) {
-        if (!(value instanceof List<?> list)) {
-            return value.toString();
+        if (value instanceof String word) {
+            return isPlainWord(word) ? word : quoted(word);
         }
-        StringBuilder text = new StringBuilder("[");
-        for (Object item : list) {
-            text.append(text.length() == 1 ? "" : " ").append(text(item));
+        if (value instanceof Map<?, ?> map) {
+            List<String> entries = new ArrayList<>();
+            for (Map.Entry<?, ?> entry : map.entrySet()) {
+                entries.add(text(entry.getKey()) + " " + text(entry.getValue()));
+            }
+            return "{" + String.join(", ", entries) + "}";
         }
-        return text.append(']').toString();
+        if (!(value instanceof Collection<?> items)) {
+            return String.valueOf(value);
+        }
+        List<String> texts = new ArrayList<>(items.size());
+        for (Object item : items) {
+            texts.add(text(item));
+        }
+        return value instanceof Set ? "#{" + String.join(" ", texts) + "}" : "[" + String.join(" ", texts) + "]";
+    }
+
+    private static boolean isPlainWord(String word) {
+        boolean isPlain = !word.isEmpty() && (Character.isLetter(word.charAt(0)) || word.charAt(0) == '/');
+        for (int index = 1; index < word.length() && isPlain; index++) {
+            isPlain = Character.isLetterOrDigit(word.charAt(index)) || "-_./?!".indexOf(word.charAt(index)) >= 0;
+        }
+        return switch (word) {
+            case "nil", "true", "false", "NaN", "Infinity", "ok", "refused", "failed" -> false;
+            default -> isPlain;
+        };
+    }
+
+    private static String quoted(String word) {
+        StringBuilder text = new StringBuilder("\"");
+        for (int index = 0; index < word.length(); index++) {
+            char character = word.charAt(index);
+            if (Character.isISOControl(character)) {
+                text.append("\\u").append(Integer.toHexString(0x10000 | character), 1, 5);
+            } else {
+                text.append(character == '"' || character == '\\' ? "\\" : "").append(character);
+            }
+        }
+        return text.append('"').toString();
     }
 }

@@ -220,6 +220,17 @@ class ModelProperties {
     }
 
     private static Shape shape(Random random, String model) {
+        if (model.equals("versioned-register")) {
+            Shape plain = shape(random, "cas-register");
+            boolean isRead = plain.function().equals("read");
+            Object version = random.nextBoolean() ? NIL : (Object) (long) random.nextInt(3);
+            return new Shape(
+                    plain.function(),
+                    NIL,
+                    isRead ? NIL : List.of(NIL, plain.argument()),
+                    plain.outcome() == Outcome.OK ? List.of(version, isRead ? plain.result() : plain.argument()) : NIL,
+                    plain.outcome());
+        }
         List<String> functions = FUNCTIONS.getOrDefault(model, List.of());
         String function = functions.get(random.nextInt(functions.size()));
         Outcome outcome =

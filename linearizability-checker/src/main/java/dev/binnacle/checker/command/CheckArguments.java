@@ -6,7 +6,9 @@ import dev.binnacle.history.input.Numbers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -19,7 +21,8 @@ final class CheckArguments {
 
             Checks whether histories are linearizable: whether an order of the operations that respects real time
             explains every result. FILE is a run of Jepsen (its directory, or the history as EDN, JSON, text, log,
-            console output or test.jepsen), porcupine key-value lines, JSON lines, or a directory of etcd's
+            console output or test.jepsen), porcupine key-value lines,
+            Plume's text, JSON lines, or a directory of etcd's
             robustness tests, compressed or not; - is the standard input. docs/checker.md has the formats, models
             and anomalies.
 
@@ -29,6 +32,8 @@ final class CheckArguments {
               --initial VALUE      initial value of registers and counters, total of a bank (default: absent)
               --consistency MODEL  for transactions: such as snapshot-isolation or serializable (default:
                                    strict-serializable); all anomalies are reported
+                                   for registers: sequential or causal (default: linearizable)
+              --rename OLD=NEW     give a function the name that the model has for it, such as fetch=read,store=write
               --count-nil-reads    in Jepsen's formats: a read of nil says that the register was absent
                                    (default: it matches every value, as in knossos)
               --time-limit TIME    for each file, such as 500ms, 60s or 5m (default: 60s)
@@ -40,7 +45,7 @@ final class CheckArguments {
               --junit FILE         write all verdicts as JUnit XML
               --github             print annotations for GitHub Actions
               --quiet              print only the verdicts, and write no report by default
-              --models             list the models and consistency models, and exit
+              --models             list the models with their calls and results, and the consistency models, and exit
               --benchmark DIR PORCUPINE [OPERATIONS_MAX [SECONDS [CELLS]]]
                                    (as the only option) compare the speed with porcupine; writes table.csv and
                                    table.svg
@@ -57,6 +62,7 @@ final class CheckArguments {
             """;
 
     private final List<Path> files = new ArrayList<>();
+    private final Map<String, String> renames = new HashMap<>();
     private String model = "";
     private String consistency = "";
     private String classPath = "";
@@ -126,6 +132,7 @@ final class CheckArguments {
         switch (name) {
             case "--model" -> model = value;
             case "--consistency" -> consistency = value;
+            case "--rename" -> addRenames(value);
             case "--class-path" -> classPath = value;
             case "--initial" -> initial = value(value);
             case "--time-limit" -> timeLimitNs = timeNs(value);
@@ -136,6 +143,24 @@ final class CheckArguments {
             case "--junit" -> junit = Optional.of(Path.of(value));
             default -> throw new IllegalArgumentException("unknown option " + name + "; see --help");
         }
+    }
+
+    private void addRenames(String list) {
+        for (String pair : list.split(",", -1)) {
+            String[] names = pair.split("=", -1);
+            if (names.length != 2
+                    || functionName(names[0]).isEmpty()
+                    || functionName(names[1]).isEmpty()) {
+                throw new IllegalArgumentException("--rename takes OLD=NEW, such as fetch=read, not '" + pair + "'");
+            }
+            if (renames.put(functionName(names[0]), functionName(names[1])) != null) {
+                throw new IllegalArgumentException("--rename names the function " + names[0] + " twice");
+            }
+        }
+    }
+
+    private static String functionName(String text) {
+        return text.strip().startsWith(":") ? text.strip().substring(1) : text.strip();
     }
 
     private static Object value(String text) {
@@ -203,6 +228,10 @@ final class CheckArguments {
 
     String model() {
         return model;
+    }
+
+    Map<String, String> renames() {
+        return renames;
     }
 
     String classPath() {

@@ -14,6 +14,7 @@ import dev.binnacle.checker.report.JsonReport;
 import dev.binnacle.checker.report.Report;
 import dev.binnacle.checker.report.UnreadableFile;
 import dev.binnacle.checker.search.Progress;
+import dev.binnacle.checker.signature.Signatures;
 import dev.binnacle.checker.workload.Workload;
 import dev.binnacle.history.History;
 import dev.binnacle.history.HistoryBuilder;
@@ -95,6 +96,14 @@ final class CheckCommand {
         for (ConsistencyModel model : ConsistencyModel.values()) {
             out.println("  " + model);
         }
+        out.println();
+        out.println("consistency models of registers: sequential, causal");
+        out.println();
+        out.println("calls and results:");
+        for (String name : Signatures.names()) {
+            out.println("  " + name);
+            Signatures.of(name).describe().forEach(line -> out.println("    " + line));
+        }
     }
 
     private static int exitCode(List<Report> reports, boolean isBad) {
@@ -153,7 +162,7 @@ final class CheckCommand {
     /** A heap that cannot hold the history makes the result undecided. */
     private Report check(Path file, CheckArguments arguments) throws IOException, MalformedHistoryException {
         try {
-            return check(HistoryFiles.read(file), arguments);
+            return check(HistoryFiles.read(file, arguments.renames()), arguments);
         } catch (OutOfMemoryError e) {
             History emptyHistory = new HistoryBuilder().build(HistorySource.of(file.toString(), "unknown"));
             return new Report(

@@ -1,6 +1,7 @@
 package dev.binnacle.checker.cycles;
 
 import dev.binnacle.checker.model.MicroOperation;
+import dev.binnacle.history.Shape;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +25,7 @@ final class AtomicVisibility {
         Anomaly anomaly() {
             String description = (isSeenFirst ? "a fractured read, in which " : "")
                     + "the second transaction sees a write of the first, but " + (isSeenFirst ? "afterwards " : "")
-                    + "misses its write of key " + versions.key;
+                    + "misses its write of key " + Shape.text(versions.key);
             return Anomaly.of(isSeenFirst ? VANISHED : FRACTURED_READ, description, seen, reader);
         }
     }

@@ -25,8 +25,8 @@ public enum ConsistencyModel {
     SERIALIZABLE(List.of(REPEATABLE_READ, SNAPSHOT_ISOLATION)),
     STRONG_SESSION_READ_COMMITTED(List.of(READ_COMMITTED), "G0-process", "G1c-process"),
     STRONG_READ_COMMITTED(List.of(STRONG_SESSION_READ_COMMITTED), "G0-realtime", "G1c-realtime"),
-    STRONG_SESSION_SNAPSHOT_ISOLATION(
-            List.of(SNAPSHOT_ISOLATION, STRONG_SESSION_READ_COMMITTED), "G-single-process", "G-nonadjacent-process"),
+    CAUSAL(List.of(READ_ATOMIC, STRONG_SESSION_READ_COMMITTED), CausalVisibility.VIOLATION),
+    STRONG_SESSION_SNAPSHOT_ISOLATION(List.of(SNAPSHOT_ISOLATION, CAUSAL), "G-single-process", "G-nonadjacent-process"),
     STRONG_SNAPSHOT_ISOLATION(
             List.of(STRONG_SESSION_SNAPSHOT_ISOLATION, STRONG_READ_COMMITTED),
             "G-single-realtime",
@@ -52,6 +52,9 @@ public enum ConsistencyModel {
         switch (plain) {
             case "", "strong-serializable", "linearizable", "pl-ss" -> {
                 return STRICT_SERIALIZABLE;
+            }
+            case "causal-consistency", "tcc" -> {
+                return CAUSAL;
             }
             case "pl-1" -> {
                 return READ_UNCOMMITTED;

@@ -2,6 +2,7 @@ package dev.binnacle.checker.cycles;
 
 import dev.binnacle.checker.model.MicroOperation;
 import dev.binnacle.history.Nil;
+import dev.binnacle.history.Shape;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -159,7 +160,7 @@ final class Dependencies {
             for (MicroOperation second : transactions.get(target).steps()) {
                 String values = first.key().equals(second.key()) ? values(first, second, reason) : "";
                 if (!values.isEmpty()) {
-                    return DependencyGraph.name(reason) + " " + first.key() + " " + values;
+                    return DependencyGraph.name(reason) + " " + Shape.text(first.key()) + " " + values;
                 }
             }
         }
@@ -172,7 +173,7 @@ final class Dependencies {
             boolean isSeen = !first.isRead()
                     && second.isRead()
                     && observations.valuesShown(second).contains(first.value());
-            return isSeen ? first.value().toString() : "";
+            return isSeen ? observations.text(first.value()) : "";
         }
         if (second.isRead() || first.isRead() != (reason == DependencyGraph.RW)) {
             return "";
@@ -180,6 +181,7 @@ final class Dependencies {
         List<?> shown = first.isRead() ? observations.valuesShown(first) : List.of(first.value());
         return shown.contains(second.value())
                 ? ""
-                : (shown.isEmpty() ? Nil.NIL : shown.get(shown.size() - 1)) + ", then " + second.value();
+                : observations.text(shown.isEmpty() ? Nil.NIL : shown.get(shown.size() - 1)) + ", then "
+                        + observations.text(second.value());
     }
 }

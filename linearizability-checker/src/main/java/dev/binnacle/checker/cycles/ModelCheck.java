@@ -3,6 +3,7 @@ package dev.binnacle.checker.cycles;
 import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.model.MicroOperation;
 import dev.binnacle.checker.search.Budget;
+import dev.binnacle.history.Nil;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -26,10 +27,12 @@ final class ModelCheck {
     private static final int WORK_PER_TRANSACTION = 2_000;
 
     private final boolean isList;
+    private final Object initial;
     private final ConsistencyModel required;
     private final Budget budget;
 
-    ModelCheck(boolean isList, ConsistencyModel required, Budget budget) {
+    ModelCheck(boolean isList, Object initial, ConsistencyModel required, Budget budget) {
+        this.initial = initial;
         this.isList = isList;
         this.required = required;
         this.budget = budget;
@@ -79,7 +82,7 @@ final class ModelCheck {
     }
 
     private Findings check(List<RecordedTransaction> transactions) {
-        Observations observations = new Observations(transactions, isList);
+        Observations observations = new Observations(transactions, isList, initial);
         Dependencies dependencies = new Dependencies(observations);
         CycleSearch cycles = new CycleSearch(dependencies.graph);
         List<Anomaly> anomalies = new ArrayList<>(observations.anomalies());
@@ -93,6 +96,15 @@ final class ModelCheck {
                 }
             }
         }
+        List<AtomicVisibility.Requirement> causal =
+                required == ConsistencyModel.CAUSAL && anomalies.stream().noneMatch(each -> each.violates(required))
+                        ? CausalVisibility.requirements(observations, budget)
+                        : List.of();
+        for (AtomicVisibility.Requirement each : causal) {
+            if (each.versions().isKnownToFollow(each.seen(), each.source())) {
+                anomalies.add(CausalVisibility.anomaly(each));
+            }
+        }
         if (required == ConsistencyModel.READ_UNCOMMITTED
                 && isList
                 && anomalies.stream().noneMatch(each -> each.violates(required))) {
@@ -104,7 +116,7 @@ final class ModelCheck {
         if (required == ConsistencyModel.READ_UNCOMMITTED) {
             return Findings.withoutOrder(Verdict.LINEARIZABLE, anomalies, cycles.isComplete());
         }
-        return search(observations, dependencies.graph, anomalies, cycles.isComplete());
+        return search(observations, dependencies.graph, causal, anomalies, cycles.isComplete());
     }
 
     /** Read uncommitted requires only that the appends of the transactions that committed have one order. */
@@ -114,7 +126,7 @@ final class ModelCheck {
                         .map(step -> withCommittedOnly(all, step))
                         .toList()))
                 .toList();
-        Observations observations = new Observations(stripped, true);
+        Observations observations = new Observations(stripped, true, Nil.NIL);
         Dependencies dependencies = new Dependencies(observations);
         List<Anomaly> anomalies = new ArrayList<>();
         for (Anomaly each : observations.anomalies()) {
@@ -142,7 +154,11 @@ final class ModelCheck {
     }
 
     private Findings search(
-            Observations observations, DependencyGraph graph, List<Anomaly> anomalies, boolean isListComplete) {
+            Observations observations,
+            DependencyGraph graph,
+            List<AtomicVisibility.Requirement> causal,
+            List<Anomaly> anomalies,
+            boolean isListComplete) {
         for (ConsistencyModel stronger :
                 Isolation.of(required).needsSearch() ? TRIED_FIRST : List.<ConsistencyModel>of()) {
             boolean isSameSearch = stronger == required && required.implies(ConsistencyModel.STRONG_READ_COMMITTED);
@@ -157,7 +173,9 @@ final class ModelCheck {
                 }
             }
         }
-        OrderSearch search = new OrderSearch(new OrderConstraints(observations, graph, required, false), required);
+        OrderConstraints constraints = new OrderConstraints(observations, graph, required, false);
+        causal.forEach(constraints::require);
+        OrderSearch search = new OrderSearch(constraints, required);
         Verdict verdict = search.search(budget, Long.MAX_VALUE);
         if (verdict == Verdict.VIOLATION) {
             anomalies.add(search.refutation());

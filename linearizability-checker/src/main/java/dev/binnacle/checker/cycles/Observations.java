@@ -2,6 +2,7 @@ package dev.binnacle.checker.cycles;
 
 import dev.binnacle.checker.model.MicroOperation;
 import dev.binnacle.history.Nil;
+import dev.binnacle.history.Shape;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -24,7 +25,10 @@ final class Observations {
     private final Map<Object, Versions> byKey = new LinkedHashMap<>();
     private final List<Anomaly> anomalies = new ArrayList<>();
 
-    Observations(List<RecordedTransaction> transactions, boolean isList) {
+    private final Object initial;
+
+    Observations(List<RecordedTransaction> transactions, boolean isList, Object initial) {
+        this.initial = initial;
         this.transactions = transactions;
         this.isList = isList;
         this.isCommitted = new boolean[transactions.size()];
@@ -95,7 +99,7 @@ final class Observations {
             if (!agrees) {
                 add(
                         "internal",
-                        "a transaction reads " + step.value() + " from key " + step.key()
+                        "a transaction reads " + text(step.value()) + " from key " + Shape.text(step.key())
                                 + ", which contradicts its own earlier reads and writes",
                         index);
             }
@@ -107,7 +111,7 @@ final class Observations {
         int common = Math.min(versions.longest.size(), shown.size());
         boolean isCompatible = !isList || versions.longest.subList(0, common).equals(shown.subList(0, common));
         if (isList && (!isCompatible || shown.size() > common) && new HashSet<>(shown).size() < shown.size()) {
-            add("duplicate-elements", "key " + versions.key + " is read as " + shown, reader);
+            add("duplicate-elements", "key " + Shape.text(versions.key) + " is read as " + text(shown), reader);
             return;
         }
         if (!checkSources(
@@ -121,8 +125,8 @@ final class Observations {
             versions.isIncompatible = true;
             add(
                     "incompatible-order",
-                    "key " + versions.key + " is read as " + versions.longest + " and as " + shown
-                            + "; neither begins with the other",
+                    "key " + Shape.text(versions.key) + " is read as " + text(versions.longest) + " and as "
+                            + text(shown) + "; neither begins with the other",
                     versions.longestReader,
                     reader);
             return;
@@ -180,7 +184,8 @@ final class Observations {
                 versions.isIncompatible = true;
                 add(
                         "incompatible-order",
-                        "key " + versions.key + " is read as " + shown + ", where " + shown.get(position)
+                        "key " + Shape.text(versions.key) + " is read as " + text(shown) + ", where "
+                                + text(shown.get(position))
                                 + " does not follow the value that its transaction appended before",
                         write.transaction(),
                         reader);
@@ -209,8 +214,8 @@ final class Observations {
                 MicroOperation step = transactions.get(read.reader()).steps().get(read.step());
                 add(
                         "lost-update",
-                        "both read key " + versions.key + " as "
-                                + (valuesShown(step).isEmpty() ? Nil.NIL : step.value())
+                        "both read key " + Shape.text(versions.key) + " as "
+                                + text(valuesShown(step).isEmpty() ? Nil.NIL : step.value())
                                 + " and then wrote it, so one update is lost",
                         other,
                         read.reader());
@@ -218,8 +223,13 @@ final class Observations {
         }
     }
 
-    private static String subject(Versions versions, Object value) {
-        return "value " + value + " of key " + versions.key;
+    /** Returns a value as the history has it: here nil stands for the initial value of a register. */
+    String text(Object value) {
+        return Shape.text(value == Nil.NIL ? initial : value);
+    }
+
+    private String subject(Versions versions, Object value) {
+        return "value " + text(value) + " of key " + Shape.text(versions.key);
     }
 
     private void add(String name, String description, Integer... involved) {

@@ -4,6 +4,7 @@ import dev.binnacle.checker.model.MicroOperation;
 import dev.binnacle.checker.search.Budget;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,8 @@ final class OrderConstraints {
     private final Observations observations;
     private final DependencyGraph graph;
     private final Isolation isolation;
+    private final Map<Integer, Integer> readerOfEdge = new HashMap<>(); // for the edges that a read requires
+
     private final int width; // nodes for each transaction
 
     /** @param writersKeepRealTime an additional constraint: transactions that write commit in the order of real time */
@@ -55,10 +58,21 @@ final class OrderConstraints {
         if (isolation == Isolation.ATOMIC || isolation == Isolation.MONOTONIC_VIEW) {
             for (AtomicVisibility.Requirement each : AtomicVisibility.requirements(observations)) {
                 if (each.source() != Versions.INITIAL && (each.isSeenFirst() || isolation == Isolation.ATOMIC)) {
-                    order.link(each.seen(), each.source());
+                    require(each);
                 }
             }
         }
+    }
+
+    /** Adds the edge from the writer that a reader saw to the one whose version it read. */
+    void require(AtomicVisibility.Requirement requirement) {
+        readerOfEdge.put(order.edgeCount(), requirement.reader());
+        order.link(requirement.seen(), requirement.source());
+    }
+
+    /** Returns the transaction whose read requires an edge, or -1. */
+    int readerOf(int edge) {
+        return readerOfEdge.getOrDefault(edge, -1);
     }
 
     private void linkKnownEdges(int reasons, boolean writersKeepRealTime) {

@@ -4,6 +4,7 @@ import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.cycles.OrderConstraints.Clause;
 import dev.binnacle.checker.cycles.OrderConstraints.Edge;
 import dev.binnacle.checker.search.Budget;
+import dev.binnacle.history.Shape;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,12 +64,13 @@ final class OrderSearch {
         List<Integer> cycle = order.sort(constraints.priorities());
         if (!cycle.isEmpty()) {
             List<Integer> members = cycle.stream()
-                    .map(edge -> constraints.transactionOf(order.source(edge)))
+                    .flatMap(edge ->
+                            Stream.of(constraints.transactionOf(order.source(edge)), constraints.readerOf(edge)))
                     .filter(each -> each >= 0)
                     .distinct()
                     .sorted()
                     .toList();
-            refute("the reads require each of these transactions to precede another one of them", members);
+            refute("the reads require a cycle among these transactions", members);
             return Verdict.VIOLATION;
         }
         for (long scanned = 0; ; scanned += knownEdgeCount) {
@@ -100,7 +103,7 @@ final class OrderSearch {
             Integer depth = decision.causes.pollLast();
             if (depth == null) {
                 refute(
-                        "every order of the writes of key " + decision.clause.key()
+                        "every order of the writes of key " + Shape.text(decision.clause.key())
                                 + " leads to a cycle of these transactions",
                         decision.involved.stream().sorted().toList());
                 return false;

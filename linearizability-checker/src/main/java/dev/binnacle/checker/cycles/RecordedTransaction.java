@@ -27,6 +27,7 @@ record RecordedTransaction(
             int event = history.event(position);
             (History.isReturn(event) ? returnAt : callAt)[History.operationOf(event)] = position;
         }
+        boolean hasSessions = history.firstCallOfBusyClient() < 0; // otherwise only real time orders transactions
         List<RecordedTransaction> all = new ArrayList<>(history.size());
         for (int operation = 0; operation < history.size(); operation++) {
             Shape shape = history.shape(operation);
@@ -34,7 +35,7 @@ record RecordedTransaction(
             steps.removeIf(step -> step.isRead() && shape.outcome() != Outcome.OK);
             all.add(new RecordedTransaction(
                     operation,
-                    history.client(operation),
+                    hasSessions ? history.client(operation) : operation,
                     callAt[operation],
                     returnAt[operation],
                     shape.outcome(),

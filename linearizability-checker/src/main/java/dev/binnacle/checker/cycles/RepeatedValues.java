@@ -2,6 +2,7 @@ package dev.binnacle.checker.cycles;
 
 import dev.binnacle.checker.model.MicroOperation;
 import dev.binnacle.history.Nil;
+import dev.binnacle.history.Shape;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,7 +22,7 @@ final class RepeatedValues {
     private record Written(Object value, int transaction, int step) {
         @Override
         public String toString() {
-            return value.toString();
+            return Shape.text(value);
         }
     }
 
@@ -112,10 +113,25 @@ final class RepeatedValues {
                     readsCommitted ? List.of(element, position) : List.of(reader, at, position),
                     chosen);
             if (source != null) {
-                unique.add(source);
+                unique.add(
+                        readsCommitted && source instanceof Written
+                                ? withoutDuplicate(source, element, unique)
+                                : source);
             }
         }
         return unique.size() == elements.size() ? unique : null;
+    }
+
+    /** An element that a list shows again may be the append of a transaction that failed, and not a duplicate. */
+    private Object withoutDuplicate(Object source, KeyValue element, List<Object> earlier) {
+        for (Written write : repeated.getOrDefault(element, List.of())) {
+            if (transactions.get(write.transaction).hasFailed()
+                    && earlier.contains(source)
+                    && !earlier.contains(write)) {
+                return write;
+            }
+        }
+        return source;
     }
 
     private @Nullable Object source(int reader, KeyValue read, List<Object> place, int[] chosen) {

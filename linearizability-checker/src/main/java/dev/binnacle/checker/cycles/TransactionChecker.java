@@ -49,7 +49,7 @@ public final class TransactionChecker {
     }
 
     public Report check(Budget budget) {
-        ModelCheck check = new ModelCheck(isList, required, budget);
+        ModelCheck check = new ModelCheck(isList, initial, required, budget);
         TransactionReport report = new TransactionReport(history, required, ambiguousReadCount() > 0);
         for (int index = 0; index < parts.size(); index++) {
             List<RecordedTransaction> part = parts.get(index);

@@ -9,6 +9,7 @@ import dev.binnacle.checker.etcd.EtcdKeySpace;
 import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.checker.etcd.EtcdResponse;
 import dev.binnacle.checker.etcd.Watch;
+import dev.binnacle.checker.model.CasRegister;
 import dev.binnacle.checker.model.DrainedQueue;
 import dev.binnacle.checker.model.FifoQueue;
 import dev.binnacle.checker.model.ListAppend;
@@ -16,11 +17,16 @@ import dev.binnacle.checker.model.MultiRegister;
 import dev.binnacle.checker.model.Specification;
 import dev.binnacle.checker.model.Specifications;
 import dev.binnacle.checker.model.UnorderedQueue;
+import dev.binnacle.checker.model.Values;
 import dev.binnacle.checker.parallel.ParallelCheck;
 import dev.binnacle.checker.report.Report;
 import dev.binnacle.checker.report.SearchReport;
 import dev.binnacle.checker.revisions.EtcdReport;
 import dev.binnacle.checker.search.Budget;
+import dev.binnacle.checker.sequential.SequentialCheck;
+import dev.binnacle.checker.signature.Misfit;
+import dev.binnacle.checker.signature.Signature;
+import dev.binnacle.checker.signature.Signatures;
 import dev.binnacle.checker.workload.Workload;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
@@ -28,8 +34,9 @@ import dev.binnacle.history.Operation;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Checks a history against a built-in model, by the method that suits both. */
 public final class MethodChoice {
@@ -44,43 +51,143 @@ public final class MethodChoice {
     private final Expectation expected;
 
     public MethodChoice(History recorded, CheckOptions options) {
-        this.recorded = recorded;
+        this.recorded = recorded.withRenamedFunctions(options.expectation().renamedFunctions());
         this.options = options;
         this.expected = options.expectation();
     }
 
+    /** Checks the history against the model that the options name or that it implies. */
     public Report report() {
         if (isEtcd()) {
-            return reportEtcd();
+            return reportEtcd().withNotJudged(NotJudged.of(recorded, 0));
         }
-        String name =
-                expected.model().isEmpty() ? Specifications.infer(recorded.withLowerCaseFunctions()) : expected.model();
-        Object initial = expected.initial() == Nil.NIL ? recorded.source().initial() : expected.initial();
-        if (name.equals("etcd")) {
+        if (expected.model().equals("etcd")
+                || (expected.model().isEmpty() && recorded.source().model().equals("etcd"))) {
             throw new IllegalArgumentException(
                     "the model etcd needs requests with revisions: JSON lines whose header names it,"
                             + " or a directory of etcd's robustness tests");
         }
-        if (Workload.exists(name)) {
+        Object initial = expected.initial() == Nil.NIL ? recorded.source().initial() : expected.initial();
+        if (!recorded.source().hasRealTime()
+                && !Values.canonical(initial).equals(recorded.source().initial())) {
+            throw new IllegalArgumentException("in this format every key starts with 0; leave out the initial value");
+        }
+        History all = recorded.withReadsOfNil().withLowerCaseFunctions();
+        Signature signature = ModelChoice.choose(all, Workload.canonicalName(expected.model()), initial);
+        boolean isCausalRegister = expected.consistency().strip().equalsIgnoreCase("causal")
+                && List.of("register", "cas-register").contains(signature.name());
+        Report report;
+        if (isCausalRegister) {
+            report = reportWorkload(ModelChoice.choose(all, "causal", initial).name(), all, initial);
+        } else if (Workload.exists(signature.name())) {
             if (!expected.consistency().isEmpty()) {
                 throw new IllegalArgumentException("the consistency model " + expected.consistency()
-                        + " cannot apply: the workload " + name + " has its own rule");
+                        + " cannot apply: the workload " + signature.name() + " has its own rule");
             }
-            return Workload.check(name, recorded.withReadsOfNil().withLowerCaseFunctions(), initial);
+            report = reportWorkload(signature.name(), all, initial);
+        } else {
+            report = reportModel(Specifications.named(signature.name(), initial), initial);
         }
-        Specification<?> specification = Specifications.named(name, initial);
-        History selected = OptionRules.operationsFor(recorded, specification, options);
-        History history = selected.withLowerCaseFunctions();
+        if (report.verdict() == Verdict.VIOLATION && !ModelChoice.isNamed(recorded, expected.model())) {
+            requireCertainModel(signature, all, initial);
+        }
+        return report.withNotJudged(signature.describeUnused(all));
+    }
+
+    /** Checks the history against a specification that a program has created. */
+    public <S> Report report(Specification<S> specification) {
+        OptionRules.requireFit(specification, expected);
+        OptionRules.requireRealTime(recorded, "linearizability");
+        History history = OptionRules.operationsFor(recorded, specification, options);
+        List<String> unused = List.of();
+        if (specification.getClass().getPackageName().equals(Specification.class.getPackageName())
+                && Signatures.names().contains(specification.name())) {
+            Object initial = specification instanceof MultiRegister registers
+                    ? registers.initialValue()
+                    : specification instanceof CasRegister register ? register.initial() : Nil.NIL;
+            unused = ModelChoice.choose(history, specification.name(), initial).describeUnused(history);
+        }
+        int readsOfNil = recorded.withReadsOfNil().size() - history.size();
+        Report report;
+        try {
+            report = search(history, specification, options);
+        } catch (IllegalArgumentException e) {
+            requireActions(history, specification);
+            throw e;
+        }
+        if (report.isValid()) {
+            requireObservation(history, specification, readsOfNil);
+        }
+        return report.withNotJudged(NotJudged.of(history, readsOfNil)).withNotJudged(unused);
+    }
+
+    /** Names the line of the first operation that the specification rejects. */
+    private static void requireActions(History history, Specification<?> specification) {
+        for (int operation = 0; operation < history.size(); operation++) {
+            try {
+                specification.action(history.shape(operation));
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException(
+                        new Misfit(operation, false, String.valueOf(e.getMessage())).describe(history), e);
+            }
+        }
+    }
+
+    /** A violation of a model that was only inferred must not blame a history that may mean something else. */
+    private static void requireCertainModel(Signature signature, History history, Object initial) {
+        String remedy = "; to judge the history by that model all the same, name it with --model " + signature.name();
+        Optional<Misfit> doubt = signature.findDoubt(history, initial);
+        if (doubt.isPresent()) {
+            throw new IllegalArgumentException(
+                    doubt.get().describe(history) + ", so " + signature.title() + " may be the wrong one" + remedy);
+        }
+        String eventual = signature.name().equals("set")
+                ? "set-full"
+                : signature.name().equals("counter") ? "eventual-counter" : "";
+        int finalRead = IntStream.range(0, eventual.isEmpty() ? 0 : history.size())
+                .filter(operation ->
+                        history.isFinal(operation) && history.shape(operation).outcome() == Outcome.OK)
+                .findFirst()
+                .orElse(-1);
+        if (finalRead >= 0
+                && Signatures.of(eventual).findMisfit(history, initial).isEmpty()
+                && Workload.check(eventual, history, initial).isValid()) {
+            throw new IllegalArgumentException(new Misfit(
+                            finalRead,
+                            false,
+                            "a read marked as final belongs to a test of"
+                                    + " eventual consistency. The history passes with --model " + eventual
+                                    + ", but not with --model "
+                                    + signature.name() + "; name one of them")
+                    .describe(history));
+        }
+    }
+
+    private static Report reportWorkload(String name, History history, Object initial) {
+        if (name.equals("causal") || name.equals("monotonic")) {
+            OptionRules.requireSessions(history, "the workload " + name);
+        }
+        return Workload.check(name, history, initial).withNotJudged(NotJudged.of(history, 0));
+    }
+
+    private Report reportModel(Specification<?> specification, Object initial) {
+        History history =
+                OptionRules.operationsFor(recorded, specification, options).withLowerCaseFunctions();
+        int readsOfNil = recorded.withReadsOfNil().size() - history.size();
         Report report = report(history, specification, initial);
         if (report.isValid()) {
-            requireObservation(history, specification, selected.withReadsOfNil().size() - selected.size());
+            requireObservation(history, specification, readsOfNil);
         }
-        return report;
+        return report.withNotJudged(NotJudged.of(history, readsOfNil));
     }
 
     private Report report(History history, Specification<?> specification, Object initial) {
         if (specification instanceof ListAppend || specification instanceof MultiRegister) {
             return reportTransactions(history, specification, initial);
+        }
+        if (specification instanceof CasRegister register && OptionRules.isSequential(expected)) {
+            OptionRules.requireSessions(history, "sequential consistency");
+            return SequentialCheck.report(history, register, options);
         }
         OptionRules.requireLinearizability(specification.name(), expected);
         if ((specification instanceof FifoQueue || specification instanceof UnorderedQueue)
@@ -99,12 +206,20 @@ public final class MethodChoice {
 
     /** A linearization satisfies every consistency model, and without one only the strictest is violated. */
     private Report reportTransactions(History history, Specification<?> specification, Object initial) {
-        history.shapes().forEach(specification::action); // rejects other functions
-        ConsistencyModel required = ConsistencyModel.named(expected.consistency());
+        boolean hasRealTime = history.source().hasRealTime();
+        ConsistencyModel required = OptionRules.isSequential(expected)
+                        || (!hasRealTime && expected.consistency().isEmpty())
+                ? ConsistencyModel.STRONG_SESSION_SERIALIZABLE
+                : ConsistencyModel.named(expected.consistency());
+        if (required.implies(ConsistencyModel.STRONG_READ_COMMITTED)) {
+            OptionRules.requireRealTime(history, required.toString());
+        } else if (required.implies(ConsistencyModel.STRONG_SESSION_READ_COMMITTED)) {
+            OptionRules.requireSessions(history, required.toString());
+        }
         boolean isStrict = required == ConsistencyModel.STRICT_SERIALIZABLE;
         TransactionChecker checker =
                 new TransactionChecker(history, specification instanceof ListAppend, initial, required);
-        int ambiguous = checker.ambiguousReadCount();
+        int ambiguous = hasRealTime ? checker.ambiguousReadCount() : 0;
         Budget budget = Budget.of(options.timeLimitNs(), options.frontierBytesMax());
         if (ambiguous > AMBIGUOUS_READS_FEW || (ambiguous > 0 && isStrict && history.size() <= SHORT_HISTORY)) {
             Report searched =
@@ -112,7 +227,7 @@ public final class MethodChoice {
             if (isStrict && searched.verdict() != Verdict.UNDECIDED) {
                 return searched;
             }
-            if (searched.isValid() && !hasOverlappingCallsOfOneClient(history)) {
+            if (searched.isValid() && !history.hasOverlappingCallsOfOneClient()) {
                 Report.ReportHeader header = searched.header();
                 return new Report(
                         new Report.ReportHeader(
@@ -126,27 +241,17 @@ public final class MethodChoice {
                         searched.witness());
             }
         }
-        return checker.check(budget);
-    }
-
-    /** Real time then leaves the order of a session open. */
-    private static boolean hasOverlappingCallsOfOneClient(History history) {
-        Set<Integer> busy = new HashSet<>();
-        for (int position = 0; position < history.eventCount(); position++) {
-            int operation = History.operationOf(history.event(position));
-            if (History.isReturn(history.event(position))) {
-                busy.remove(history.client(operation));
-            } else if (history.returnNs(operation) == Operation.NEVER
-                    ? busy.contains(history.client(operation))
-                    : !busy.add(history.client(operation))) {
-                return true;
-            }
-        }
-        return false;
+        boolean ignoresSessions = !hasRealTime && !required.implies(ConsistencyModel.STRONG_SESSION_READ_COMMITTED);
+        return checker.check(budget)
+                .withNotJudged(
+                        ignoresSessions
+                                ? List.of(
+                                        "the order within each session, which causal and the models that begin with strong-session require")
+                                : List.of());
     }
 
     /** A history in which nothing can be wrong is not evidence, so it must not pass. */
-    public static void requireObservation(History history, Specification<?> specification, int ignoredReads) {
+    private static void requireObservation(History history, Specification<?> specification, int ignoredReads) {
         int returned = 0;
         boolean[] isKnown = new boolean[history.shapes().size()];
         for (int operation = 0; operation < history.size(); operation++) {
@@ -206,13 +311,7 @@ public final class MethodChoice {
 
     private static boolean isEtcdObservation(Shape shape) {
         if (shape.result() instanceof EtcdResponse response) {
-            return Set.of(
-                            "",
-                            EtcdResponse.COMPACTED,
-                            EtcdResponse.FUTURE,
-                            EtcdResponse.LEASE_NOT_FOUND,
-                            EtcdResponse.LEASE_EXISTS)
-                    .contains(response.error());
+            return NotJudged.isJudged(response);
         }
         return shape.argument() instanceof Watch watch && watch.lastRevision() > 0;
     }

@@ -7,9 +7,11 @@ import dev.binnacle.checker.model.CasRegister;
 import dev.binnacle.checker.model.MultiRegister;
 import dev.binnacle.checker.model.Specification;
 import dev.binnacle.checker.model.Values;
+import dev.binnacle.checker.signature.Misfit;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Which options apply to which model. An option that would be ignored is an error. */
 public final class OptionRules {
@@ -37,6 +39,12 @@ public final class OptionRules {
     }
 
     static void requireLinearizability(String model, Expectation expected) {
+        if (isSequential(expected)) {
+            throw new IllegalArgumentException(
+                    "sequential consistency is for the built-in models register, cas-register,"
+                            + " multi-register and list-append, selected by name; the model " + model
+                            + " is checked for linearizability");
+        }
         if (!expected.consistency().isEmpty()
                 && ConsistencyModel.named(expected.consistency()) != ConsistencyModel.STRICT_SERIALIZABLE) {
             throw new IllegalArgumentException("the consistency model " + ConsistencyModel.named(expected.consistency())
@@ -63,6 +71,45 @@ public final class OptionRules {
         boolean counts = options.expectation().countsReadsOfNil()
                 || specification.name().equals("set")
                 || specification.name().equals("counter");
-        return counts ? history.withReadsOfNil() : history;
+        if (counts) {
+            return history.withReadsOfNil();
+        }
+        boolean omitsPairsOfNil = specification.name().equals("versioned-register")
+                && history.source().repeatsArguments();
+        return !omitsPairsOfNil
+                ? history
+                : history.select(IntStream.range(0, history.size())
+                        .filter(operation ->
+                                !(history.shape(operation).function().equalsIgnoreCase("read")
+                                        && history.shape(operation).result().equals(List.of(Nil.NIL, Nil.NIL))))
+                        .toArray());
+    }
+
+    /** Refuses a history that records only the order of each session. */
+    public static void requireRealTime(History history, String guarantee) {
+        if (!history.source().hasRealTime()) {
+            throw new IllegalArgumentException(guarantee + " depends on real time, which the format "
+                    + history.source().format() + " does not record; name a consistency model such as"
+                    + " strong-session-serializable");
+        }
+    }
+
+    static boolean isSequential(Expectation expected) {
+        return expected.consistency().strip().equalsIgnoreCase("sequential");
+    }
+
+    /** Refuses a history in which a client has two calls open, because that client has no order of its own. */
+    static void requireSessions(History history, String guarantee) {
+        int operation = history.firstCallOfBusyClient();
+        if (operation >= 0) {
+            throw new IllegalArgumentException(new Misfit(
+                            operation,
+                            false,
+                            history.clientName(operation)
+                                    + " calls while its last call is open, but " + guarantee
+                                    + " depends on the order of each client;"
+                                    + " give concurrent calls different clients")
+                    .describe(history));
+        }
     }
 }

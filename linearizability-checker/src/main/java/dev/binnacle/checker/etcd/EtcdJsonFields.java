@@ -1,10 +1,12 @@
 package dev.binnacle.checker.etcd;
 
 import dev.binnacle.history.Nil;
+import dev.binnacle.history.Shape;
 import dev.binnacle.history.input.Numbers;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Typed access to the fields of a JSON object. An absent field has the zero value of its type. */
 record EtcdJsonFields(Map<?, ?> map) {
@@ -20,8 +22,11 @@ record EtcdJsonFields(Map<?, ?> map) {
         return value != null && value != Nil.NIL;
     }
 
-    String text(String name) {
+    String text(String name) throws IOException {
         Object value = map.get(name);
+        if (value instanceof Map || value instanceof List) {
+            throw new IOException("\"" + name + "\" must be a string, not " + Shape.text(value));
+        }
         return value == null || value == Nil.NIL ? "" : value.toString();
     }
 
@@ -37,7 +42,11 @@ record EtcdJsonFields(Map<?, ?> map) {
         throw new IOException("\"" + name + "\" must be a whole number, not " + value);
     }
 
-    boolean flag(String name) {
+    boolean flag(String name) throws IOException {
+        if (has(name) && !(map.get(name) instanceof Boolean)) {
+            throw new IOException(
+                    "\"" + name + "\" must be true or false, not " + Shape.text(Objects.requireNonNull(map.get(name))));
+        }
         return Boolean.TRUE.equals(map.get(name));
     }
 

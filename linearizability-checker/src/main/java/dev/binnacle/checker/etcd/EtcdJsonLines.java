@@ -15,6 +15,7 @@ import dev.binnacle.history.MalformedHistoryException;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
+import dev.binnacle.history.SkippedInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -22,18 +23,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Reads JSON lines with the model {@code etcd}: the header, then one request a line with {@code client}, {@code f},
  * {@code call}, {@code return} and {@code outcome} ({@code ok} or {@code info}). {@code f} is one of {@code put} (key,
- * value, lease; {@code prev}), {@code range} (key, end, at, limit, serializable; {@code kvs}, {@code count}), {@code
- * delete} (key, end; {@code deleted}), {@code txn} (compare, success, failure; {@code succeeded}, {@code results}),
- * {@code grant}, {@code revoke} (lease), {@code compact} (at) and {@code watch} (key, end, at, prevKv, responses).
- * Responses have a {@code revision} or an {@code error}.
+ * value, lease; {@code prev}), {@code range} (key, end, at, limit, serializable, keysOnly, countOnly; {@code kvs},
+ * {@code count}), {@code delete} (key, end; {@code deleted}), {@code txn} (compare, success, failure; {@code
+ * succeeded}, {@code results}), {@code grant}, {@code revoke} (lease), {@code compact} (at) and {@code watch} (key,
+ * end, at, prevKv, responses). Responses have a {@code revision} or an {@code error}.
  */
 public final class EtcdJsonLines {
     /** The results of most writes; shared, because a long history has a million of them. */
     private static final List<Result> ONLY_EMPTY_RESULT = List.of(Result.NOTHING);
+
+    private static final Set<String> FIELDS =
+            Set.of(("client f call return outcome key end value lease at limit serializable"
+                            + " keysOnly countOnly compare success failure prevKv revision error kvs count deleted prev succeeded"
+                            + " results responses")
+                    .split(" ", -1));
 
     private EtcdJsonLines() {}
 
@@ -53,13 +61,19 @@ public final class EtcdJsonLines {
         long firstLine = HistoryReader.skipTitle(in);
         JsonReader reader = new JsonReader(in);
         HistoryBuilder builder = new HistoryBuilder();
+        SkippedInput skipped = new SkippedInput();
         try {
             reader.enterArray();
             reader.next(); // the header
             for (Optional<Object> next = reader.next(); next.isPresent(); next = reader.next()) {
                 EtcdJsonFields fields = EtcdJsonFields.of(next.get());
                 if (fields.has("f")) {
-                    add(builder, fields, firstLine + reader.line() - 1);
+                    skipped.addUnknownFields(fields.map(), FIELDS);
+                    if (keyword(fields, "outcome").equals("fail")) {
+                        skipped.addFailed();
+                    } else {
+                        add(builder, fields, firstLine + reader.line() - 1);
+                    }
                 } else if (fields.has("client") && fields.has("call")) {
                     throw new IOException("the request has no \"f\"");
                 }
@@ -72,16 +86,15 @@ public final class EtcdJsonLines {
         }
         return builder.build(HistorySource.of(file.toString(), "binnacle-jsonl")
                 .withModel("etcd")
-                .withClock(true));
+                .withClock(true)
+                .withOmissions(skipped.describe()));
     }
 
     private static void add(HistoryBuilder builder, EtcdJsonFields fields, long line) throws IOException {
         String outcome = keyword(fields, "outcome");
         boolean isUnknown = outcome.equals("info");
         if (!isUnknown && !outcome.equals("ok")) {
-            if (outcome.equals("fail")) {
-                return;
-            }
+
             throw new IOException("unknown outcome \"" + outcome + "\"; there are ok, fail and info");
         }
         long call = fields.number("call", 0);
@@ -115,7 +128,8 @@ public final class EtcdJsonLines {
                         fields.text("end"),
                         fields.number("at", 0),
                         fields.number("limit", 0),
-                        fields.flag("serializable"));
+                        fields.flag("serializable"),
+                        content(fields));
             case "txn" ->
                 new EtcdRequest.Txn(
                         compares(fields.list("compare")), steps(fields.list("success")), steps(fields.list("failure")));
@@ -124,6 +138,13 @@ public final class EtcdJsonLines {
             case "compact" -> new EtcdRequest.Compact(fields.number("at", 0));
             default -> throw new IOException("unknown request \"" + keyword(fields, "f") + "\"");
         };
+    }
+
+    private static EtcdRequest.Content content(EtcdJsonFields fields) throws IOException {
+        if (fields.flag("countOnly")) {
+            return EtcdRequest.Content.COUNT_ONLY;
+        }
+        return fields.flag("keysOnly") ? EtcdRequest.Content.KEYS_ONLY : EtcdRequest.Content.KEYS_AND_VALUES;
     }
 
     private static List<Step> steps(List<?> list) throws IOException {
@@ -138,7 +159,8 @@ public final class EtcdJsonLines {
         return switch (keyword(fields, "f")) {
             case "put" -> new Put(fields.text("key"), fields.text("value"), fields.number("lease", 0));
             case "delete" -> new Delete(fields.text("key"), fields.text("end"));
-            case "range", "get" -> new Get(fields.text("key"), fields.text("end"), fields.number("limit", 0));
+            case "range", "get" ->
+                new Get(fields.text("key"), fields.text("end"), fields.number("limit", 0), content(fields));
             default ->
                 throw new IOException("unknown step \"" + keyword(fields, "f") + "\"; there are put, delete and range");
         };

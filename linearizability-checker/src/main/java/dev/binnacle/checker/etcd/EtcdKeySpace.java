@@ -28,8 +28,7 @@ public record EtcdKeySpace() implements Specification<EtcdState> {
         @Override
         public @Nullable EtcdState apply(EtcdState state) {
             if (request instanceof Range range) {
-                EtcdResponse expected = new EtcdResponse(
-                        state.revision(), true, List.of(state.range(range.key(), range.end(), range.limit())), "");
+                EtcdResponse expected = new EtcdResponse(state.revision(), true, List.of(state.read(range)), "");
                 return observed != null && expected.matchesObserved(observed) ? state : null;
             }
             EtcdState next = new EtcdState(state);

@@ -8,6 +8,18 @@ public sealed interface EtcdRequest {
     /** The {@code end} of a request for a single key. */
     String SINGLE = "";
 
+    /** What a read returns of the keys in its range, besides their number. */
+    enum Content {
+        KEYS_AND_VALUES,
+        /** The keys with their revisions and versions, and with empty values. */
+        KEYS_ONLY,
+        COUNT_ONLY;
+
+        private String suffix() {
+            return this == KEYS_AND_VALUES ? "" : this == KEYS_ONLY ? " keys only" : " count only";
+        }
+    }
+
     /**
      * A read.
      *
@@ -15,12 +27,19 @@ public sealed interface EtcdRequest {
      * @param at the revision to read, 0 for the latest
      * @param isSerializable answered by one member from its own state, which may be old
      */
-    record Range(String key, String end, long at, long limit, boolean isSerializable) implements EtcdRequest {
+    record Range(String key, String end, long at, long limit, boolean isSerializable, Content content)
+            implements EtcdRequest {
+        /** A read of keys and values. */
+        public Range(String key, String end, long at, long limit, boolean isSerializable) {
+            this(key, end, at, limit, isSerializable, Content.KEYS_AND_VALUES);
+        }
+
         @Override
         public String toString() {
             return (isSerializable ? "serializable range " : "range ")
                     + interval(key, end)
-                    + (at > 0 ? " at " + at : "");
+                    + (at > 0 ? " at " + at : "")
+                    + content.suffix();
         }
     }
 
@@ -79,10 +98,15 @@ public sealed interface EtcdRequest {
         }
     }
 
-    record Get(String key, String end, long limit) implements Step {
+    record Get(String key, String end, long limit, Content content) implements Step {
+        /** A read of keys and values. */
+        public Get(String key, String end, long limit) {
+            this(key, end, limit, Content.KEYS_AND_VALUES);
+        }
+
         @Override
         public String toString() {
-            return "get " + interval(key, end);
+            return "get " + interval(key, end) + content.suffix();
         }
     }
 

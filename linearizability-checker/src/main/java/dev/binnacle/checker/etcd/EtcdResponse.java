@@ -67,6 +67,9 @@ public record EtcdResponse(long revision, boolean succeeded, List<Result> result
             if (!keyValues.isEmpty()) {
                 return keyValues + (count == KeyValue.UNSEEN || count == keyValues.size() ? "" : " of " + count);
             }
+            if (count > 0) {
+                return "count " + count;
+            }
             return deleted > 0 ? "deleted " + deleted : previous == null ? "nothing" : "before: " + previous;
         }
     }

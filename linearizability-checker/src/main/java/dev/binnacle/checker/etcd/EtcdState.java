@@ -135,7 +135,7 @@ public final class EtcdState {
             return new Result(List.of(), KeyValue.UNSEEN, deleted.size(), null);
         }
         Get get = (Get) step;
-        return range(get.key(), get.end(), get.limit());
+        return withOnly(get.content(), range(get.key(), get.end(), get.limit()));
     }
 
     /** Returns the key before the put. */
@@ -146,6 +146,27 @@ public final class EtcdState {
         long version = before == null ? 1 : before.version() + 1;
         change(put.key(), new KeyValue(put.key(), put.value(), create, next, version, put.lease()));
         return before;
+    }
+
+    /** Returns the correct result of a read of this state. */
+    public Result read(EtcdRequest.Range range) {
+        return withOnly(range.content(), range(range.key(), range.end(), range.limit()));
+    }
+
+    private static Result withOnly(EtcdRequest.Content content, Result whole) {
+        return switch (content) {
+            case KEYS_AND_VALUES -> whole;
+            case KEYS_ONLY ->
+                new Result(
+                        whole.keyValues().stream()
+                                .map(each -> new KeyValue(
+                                        each.key(), "", each.create(), each.mod(), each.version(), each.lease()))
+                                .toList(),
+                        whole.count(),
+                        0,
+                        null);
+            case COUNT_ONLY -> new Result(List.of(), whole.count(), 0, null);
+        };
     }
 
     public Result range(String key, String end, long limit) {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 
 /** Reads a history from any file or directory that the checker knows, those of etcd included. */
@@ -22,10 +23,17 @@ public final class HistoryFiles {
      * @throws MalformedHistoryException if it has no history; the message says what it has instead
      */
     public static History read(Path file) throws IOException, MalformedHistoryException {
-        if (Files.isDirectory(file)) {
-            return readDirectory(file);
-        }
-        return read(file, InputFiles.openRaw(file));
+        return read(file, Map.of());
+    }
+
+    /**
+     * Like {@link #read(Path)}, as if the file had other names for some functions.
+     *
+     * @param newNames by the name in the file
+     * @throws IllegalArgumentException if the file has no function with one of these names
+     */
+    public static History read(Path file, Map<String, String> newNames) throws IOException, MalformedHistoryException {
+        return Files.isDirectory(file) ? readDirectory(file, newNames) : read(file, InputFiles.openRaw(file), newNames);
     }
 
     /**
@@ -34,20 +42,26 @@ public final class HistoryFiles {
      * @param file the name for messages and reports
      */
     public static History read(Path file, InputStream content) throws IOException, MalformedHistoryException {
+        return read(file, content, Map.of());
+    }
+
+    private static History read(Path file, InputStream content, Map<String, String> newNames)
+            throws IOException, MalformedHistoryException {
         try (InputStream in = HistoryReader.open(file, content)) {
             String head = HistoryReader.head(in);
             if (EtcdJsonLines.fits(head)) {
-                return EtcdJsonLines.read(file, in);
+                return EtcdJsonLines.read(file, in).withRenamedFunctions(newNames);
             }
             return RobustnessDirectory.fits(head)
-                    ? RobustnessDirectory.readFile(file, in)
-                    : HistoryReader.read(file, in);
+                    ? RobustnessDirectory.readFile(file, in).withRenamedFunctions(newNames)
+                    : HistoryReader.read(file, in, newNames);
         }
     }
 
-    private static History readDirectory(Path directory) throws IOException, MalformedHistoryException {
+    private static History readDirectory(Path directory, Map<String, String> newNames)
+            throws IOException, MalformedHistoryException {
         if (RobustnessDirectory.isOne(directory)) {
-            return RobustnessDirectory.read(directory);
+            return RobustnessDirectory.read(directory).withRenamedFunctions(newNames);
         }
         Optional<Path> history = JepsenStore.findHistory(directory);
         if (history.isEmpty()) {
@@ -57,6 +71,6 @@ public final class HistoryFiles {
                     "no history in this directory: neither history.edn of a Jepsen run nor operations.json of etcd's"
                             + " robustness tests");
         }
-        return read(history.get());
+        return read(history.get(), newNames);
     }
 }

@@ -17,6 +17,7 @@ import dev.binnacle.history.Nil;
 import dev.binnacle.history.Operation;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
+import dev.binnacle.history.SkippedInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -37,6 +38,7 @@ public final class RobustnessDirectory {
 
     private final HistoryBuilder builder = new HistoryBuilder();
     private int watchers;
+    private int defragmentations;
 
     private RobustnessDirectory() {}
 
@@ -76,7 +78,11 @@ public final class RobustnessDirectory {
         }
         return builder.build(HistorySource.of(path.toString(), "etcd-robustness")
                 .withModel("etcd")
-                .withClock(true));
+                .withClock(true)
+                .withOmissions(
+                        defragmentations == 0
+                                ? List.of()
+                                : List.of(SkippedInput.count(defragmentations, "defragmentation"))));
     }
 
     private static List<Path> files(Path directory) throws IOException {
@@ -116,12 +122,16 @@ public final class RobustnessDirectory {
         EtcdJsonFields output = fields.object("Output");
         EtcdRequest request = request(fields.object("Input"));
         if (request == null) {
+            defragmentations++;
             return;
         }
         boolean isUnknown =
                 !output.text("Error").isEmpty() || fields.number("Return", Long.MAX_VALUE) == Long.MAX_VALUE;
         long call = fields.number("Call", 0);
         long returned = isUnknown ? Operation.NEVER : fields.number("Return", 0);
+        if (returned < call) {
+            throw new IOException("the request returns at " + returned + ", before its call at " + call);
+        }
         Object response = isUnknown ? Nil.NIL : response(request, output);
         Outcome outcome = isUnknown ? Outcome.UNKNOWN : Outcome.OK;
         int client = (int) fields.number("ClientId", 0);

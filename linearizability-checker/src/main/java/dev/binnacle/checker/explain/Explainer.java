@@ -2,9 +2,14 @@ package dev.binnacle.checker.explain;
 
 import dev.binnacle.checker.CheckResult;
 import dev.binnacle.checker.Judgement;
+import dev.binnacle.checker.model.FencedLock;
+import dev.binnacle.checker.model.UnorderedQueue;
 import dev.binnacle.checker.search.PartVerdict;
 import dev.binnacle.history.History;
+import dev.binnacle.history.Nil;
 import dev.binnacle.history.Operation;
+import dev.binnacle.history.Outcome;
+import dev.binnacle.history.Shape;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,6 +29,8 @@ public final class Explainer<S> {
     private final History history;
     private final PartHistory<S> part;
     private final WindowFinder<S> windows;
+    private final boolean isDividedBelowKey; // as an unordered queue is, by its elements
+    private final String scope;
     private final int reported; // rank among the returns
 
     private Explainer(CheckResult<S> checkResult, PartVerdict.Violation violation) {
@@ -32,6 +39,11 @@ public final class Explainer<S> {
                 history, checkResult.specification(), checkResult.split().operations(violation.part()));
         this.windows = new WindowFinder<>(part);
         this.reported = part.rankOfReturn(violation.failingOperation());
+        Shape shape = history.shape(violation.failingOperation());
+        Object partName = part.specification().tailoredTo(history).part(shape);
+        this.isDividedBelowKey = !partName.equals(part.specification().part(shape));
+        this.scope =
+                isDividedBelowKey ? " with the same element" : partName == Nil.NIL ? "" : " on " + Shape.text(partName);
     }
 
     /** Explains a violation of the result. */
@@ -58,9 +70,9 @@ public final class Explainer<S> {
                         history.operation(part.id(failing)),
                         withRealInstants(core.operations()),
                         core.describeStarts(),
-                        new ViolationText<>(part, failing, core, blame)
+                        new ViolationText<>(part, failing, core, blame, scope)
                                 .sentences(window != null, possibleStates(failing)),
-                        window == null ? List.of() : core.attempts(ATTEMPTS_MAX),
+                        window == null ? List.of() : core.attempts(ATTEMPTS_MAX, history),
                         core.isRefutedExhaustively())
                 .withBlamed(blame.operation());
     }
@@ -83,9 +95,16 @@ public final class Explainer<S> {
 
     /** Returns empty if there are too many operations or states. */
     private Set<S> possibleStates(int failing) {
-        return part.size() <= EXACT_OPERATIONS_MAX
-                ? PossibleStates.duringFailure(windows.prefix(part.returnAt(failing)))
-                : Set.of();
+        if (part.size() > EXACT_OPERATIONS_MAX || isDividedBelowKey) {
+            return Set.of();
+        }
+        Window<S> prefix = windows.prefix(part.returnAt(failing));
+        // These models try only one of the effects that an operation without a result may have had.
+        boolean omitsStates =
+                (part.specification() instanceof FencedLock || part.specification() instanceof UnorderedQueue)
+                        && (prefix.operations().stream().anyMatch(operation -> operation.returnNs() == Operation.NEVER)
+                                || history.shapes().stream().anyMatch(shape -> shape.outcome() == Outcome.UNKNOWN));
+        return omitsStates ? Set.of() : PossibleStates.whileOpen(prefix, part.id(failing));
     }
 
     private List<Operation> withRealInstants(List<Operation> operations) {

@@ -2,6 +2,7 @@ package dev.binnacle.checker.explain;
 
 import dev.binnacle.checker.model.Action;
 import dev.binnacle.checker.model.Specification;
+import dev.binnacle.history.History;
 import dev.binnacle.history.Operation;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,6 +16,7 @@ final class LongestOrders<S> {
     private static final int VISITS_MAX = 1 << 14;
     private static final int KEPT_MAX = 3;
 
+    private final History history;
     private final List<Operation> core;
     private final Specification<S> specification;
     private final List<@Nullable Action<S>> actions = new ArrayList<>();
@@ -23,7 +25,8 @@ final class LongestOrders<S> {
     private final List<Attempt> longest = new ArrayList<>();
     private int longestLength = -1;
 
-    private LongestOrders(List<Operation> core, Specification<S> specification) {
+    private LongestOrders(List<Operation> core, Specification<S> specification, History history) {
+        this.history = history;
         this.core = core;
         this.specification = specification;
         for (Operation operation : core) {
@@ -31,11 +34,11 @@ final class LongestOrders<S> {
         }
     }
 
-    static <S> List<Attempt> of(List<Operation> core, Specification<S> specification) {
+    static <S> List<Attempt> of(List<Operation> core, Specification<S> specification, History history) {
         if (core.size() > OPERATIONS_MAX) {
             return List.of();
         }
-        LongestOrders<S> search = new LongestOrders<>(core, specification);
+        LongestOrders<S> search = new LongestOrders<>(core, specification, history);
         search.explore(0, specification.initial());
         return List.copyOf(search.longest);
     }
@@ -59,10 +62,10 @@ final class LongestOrders<S> {
                 @Nullable S next = action.apply(state);
                 if (next == null) {
                     blocked.add(
-                            operation.describe() + " is not possible: the state is " + specification.describe(state));
+                            describe(operation) + " is not possible: the state is " + specification.describe(state));
                 } else {
                     isStuck = false;
-                    path.add(operation.describe() + "; the state is " + specification.describe(next));
+                    path.add(describe(operation) + "; the state is " + specification.describe(next));
                     explore(applied | (1L << index), next);
                     path.remove(path.size() - 1);
                 }
@@ -81,5 +84,10 @@ final class LongestOrders<S> {
         if (path.size() == longestLength && longest.size() < KEPT_MAX) {
             longest.add(new Attempt(path, blocked));
         }
+    }
+
+    private String describe(Operation operation) {
+        return history.clientName(operation.id()) + ": "
+                + history.shape(operation.id()).describe();
     }
 }

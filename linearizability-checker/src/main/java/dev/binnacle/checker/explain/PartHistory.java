@@ -81,6 +81,10 @@ final class PartHistory<S> {
         return returnAt[index];
     }
 
+    int returnAtOf(int id) {
+        return returnAt[Arrays.binarySearch(ids, id)];
+    }
+
     /** The number of operations that returned. */
     int returnCount() {
         return byReturn.length;

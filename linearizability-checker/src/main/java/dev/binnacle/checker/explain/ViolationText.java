@@ -1,15 +1,14 @@
 package dev.binnacle.checker.explain;
 
 import dev.binnacle.checker.Verdict;
+import dev.binnacle.checker.model.Action;
 import dev.binnacle.checker.model.CasRegister;
 import dev.binnacle.checker.model.Guarded;
 import dev.binnacle.checker.model.KeyValueModel;
 import dev.binnacle.checker.model.Specification;
 import dev.binnacle.checker.parallel.ParallelCheck;
 import dev.binnacle.history.History;
-import dev.binnacle.history.Nil;
 import dev.binnacle.history.Operation;
-import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * the write that the operation missed, and the operation to blame.
  */
 final class ViolationText<S> {
-    private static final int STATES_MAX = 6;
+
     private static final int LISTED_MAX = 12;
     private static final int VALUE_LENGTH_MAX = 200;
     private static final long STEPS_MIN = 200_000;
@@ -37,7 +36,11 @@ final class ViolationText<S> {
     private final Window<S> core;
     private final Blame blame;
 
-    ViolationText(PartHistory<S> part, int failing, Window<S> core, Blame blame) {
+    private final String scope;
+
+    /** @param scope names the part if there may be others, such as {@code " on x"} */
+    ViolationText(PartHistory<S> part, int failing, Window<S> core, Blame blame, String scope) {
+        this.scope = scope;
         this.part = part;
         this.history = part.history();
         this.specification = part.specification();
@@ -57,12 +60,18 @@ final class ViolationText<S> {
         List<String> sentences = new ArrayList<>();
         Shape shape = operation.shape();
         sentences.add(capitalized(history.clientName(operation.id())) + " called '" + shorten(shape.call()) + "' "
-                + EventPlace.of(history, operation.id(), false) + " and received '" + shorten(result(shape)) + "' "
+                + EventPlace.of(history, operation.id(), false) + outcome(shape) + " "
                 + EventPlace.of(history, operation.id(), true)
                 + "; no order of the operations up to then allows this.");
-        if (!states.isEmpty() && states.size() <= STATES_MAX) {
-            String on = shape.key() == Nil.NIL ? "" : " on " + shape.key();
-            sentences.add("While it was open, the state" + on + " could only be " + join(states) + ".");
+        if (!states.isEmpty()) {
+            sentences.add("While it was open, the state" + scope + " could only be " + join(states) + ".");
+            Set<S> fitting = new LinkedHashSet<>(states);
+            Action<S> action = part.action(failing);
+            fitting.removeIf(state -> action == null || action.apply(state) == null);
+            if (!fitting.isEmpty()) {
+                sentences.add("It is possible in the state " + join(fitting)
+                        + ", but its effect then contradicts other operations.");
+            }
         }
         String missed = missedWrite();
         if (!missed.isEmpty()) {
@@ -82,12 +91,13 @@ final class ViolationText<S> {
         String blamed = "'" + shorten(history.shape(blame.operation()).call()) + "' by "
                 + history.clientName(blame.operation()) + " " + EventPlace.of(history, blame.operation(), false);
         if (blame.isCondition()) {
-            return "All operations have an order if " + (isFailing ? "this one" : blamed)
+            return "All operations" + scope + " have an order if " + (isFailing ? "this one" : blamed)
                     + " took effect although its condition did not hold.";
         }
         return isFailing
-                ? "Without this operation all others have an order."
-                : "Without " + blamed + " all others have an order, so that operation may be the wrong one.";
+                ? "Without this operation all others" + scope + " have an order."
+                : "Without " + blamed + " all others" + scope
+                        + " have an order, so that operation may be the wrong one.";
     }
 
     private void addCore(List<String> sentences) {
@@ -97,9 +107,10 @@ final class ViolationText<S> {
                         : "These " + size + " operations alone fit no order")
                 + describeStarts() + ":");
         for (Operation each : core.operations().subList(0, Math.min(LISTED_MAX, size))) {
-            sentences.add("  " + history.clientName(each.id()) + ": "
-                    + shorten(each.shape().describe()) + " ("
-                    + EventPlace.interval(history, each.id(), each.returnNs() == Operation.NEVER) + ")");
+            boolean isOpen = each.returnNs() == Operation.NEVER && part.returnAtOf(each.id()) > part.returnAt(failing);
+            Shape shown = isOpen ? each.shape() : history.shape(each.id());
+            sentences.add("  " + history.clientName(each.id()) + ": " + shorten(shown.describe()) + " ("
+                    + EventPlace.interval(history, each.id(), isOpen) + ")");
         }
         if (size > LISTED_MAX) {
             sentences.add("  and " + (size - LISTED_MAX) + " others");
@@ -143,18 +154,20 @@ final class ViolationText<S> {
     }
 
     private String join(Set<S> states) {
-        List<String> descriptions = new ArrayList<>();
+        Set<String> descriptions = new LinkedHashSet<>();
         for (S state : states) {
             descriptions.add(shorten(specification.describe(state)));
         }
         return String.join(" or ", descriptions);
     }
 
-    private static String result(Shape shape) {
-        if (shape.outcome() == Outcome.REFUSED) {
-            return "refused";
-        }
-        return Shape.text(shape.result());
+    private static String outcome(Shape shape) {
+        String outcome = shape.describeOutcome();
+        return switch (outcome) {
+            case "ok" -> ", and it succeeded";
+            case "refused" -> ", and it was refused";
+            default -> " and received '" + shorten(outcome) + "'";
+        };
     }
 
     /**

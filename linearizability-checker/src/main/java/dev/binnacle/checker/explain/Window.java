@@ -5,6 +5,7 @@ import dev.binnacle.checker.WitnessVerifier;
 import dev.binnacle.checker.model.Guarded;
 import dev.binnacle.checker.model.Specification;
 import dev.binnacle.checker.parallel.ParallelCheck;
+import dev.binnacle.history.History;
 import dev.binnacle.history.HistoryBuilder;
 import dev.binnacle.history.HistorySource;
 import dev.binnacle.history.Operation;
@@ -98,10 +99,10 @@ record Window<S>(Specification<S> specification, List<Operation> operations, Lis
     }
 
     /** Returns the longest legal orders, from each state. */
-    List<Attempt> attempts(int max) {
+    List<Attempt> attempts(int max, History history) {
         List<Attempt> attempts = new ArrayList<>();
         for (S start : starts) {
-            for (Attempt attempt : LongestOrders.of(operations, from(start))) {
+            for (Attempt attempt : LongestOrders.of(operations, from(start), history)) {
                 if (attempts.size() < max) {
                     attempts.add(attempt);
                 }

@@ -57,4 +57,9 @@ public record CasRegister(String name, Object initial) implements Specification<
     public static CasRegister absent() {
         return new CasRegister(Nil.NIL);
     }
+
+    @Override
+    public String describe(Object state) {
+        return Shape.text(state);
+    }
 }

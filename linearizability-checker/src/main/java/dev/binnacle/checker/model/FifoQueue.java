@@ -76,4 +76,9 @@ public record FifoQueue() implements Specification<List<Object>> {
                 ? Guarded.observe(List.of())
                 : new Dequeue(Values.canonical(shape.result()));
     }
+
+    @Override
+    public String describe(List<Object> state) {
+        return Shape.text(state);
+    }
 }

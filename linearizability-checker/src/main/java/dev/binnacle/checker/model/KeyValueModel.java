@@ -61,7 +61,7 @@ public record KeyValueModel(String initial) implements Specification<String> {
 
     @Override
     public String describe(String state) {
-        return state.isEmpty() ? "\"\"" : state;
+        return Shape.text(state);
     }
 
     static String text(Object value) {

@@ -69,4 +69,9 @@ public record ListAppend() implements Specification<Map<Object, List<Object>>> {
         return shape.outcome() == Outcome.OK
                 && MicroOperation.of(shape, true).stream().anyMatch(MicroOperation::isRead);
     }
+
+    @Override
+    public String describe(Map<Object, List<Object>> state) {
+        return Shape.text(state);
+    }
 }

@@ -28,7 +28,7 @@ public record MicroOperation(boolean isRead, Object key, Object value) {
             return List.of();
         }
         if (!(value instanceof List<?> items)) {
-            throw new IllegalArgumentException("a transaction is a list of micro-operations, not " + value);
+            throw new IllegalArgumentException("a transaction is a list of micro-operations, not " + Shape.text(value));
         }
         List<MicroOperation> steps = new ArrayList<>(items.size());
         for (Object item : items) {
@@ -40,7 +40,8 @@ public record MicroOperation(boolean isRead, Object key, Object value) {
     private static MicroOperation of(Object item, boolean isList) {
         String write = isList ? "append" : "w";
         if (!(item instanceof List<?> parts) || parts.size() != 3) {
-            throw new IllegalArgumentException("a micro-operation is [r|" + write + " key value], not " + item);
+            throw new IllegalArgumentException(
+                    "a micro-operation is [r|" + write + " key value], not " + Shape.text(item));
         }
         String function = parts.get(0).toString().toLowerCase(Locale.ROOT);
         boolean isRead = function.equals("r") || function.equals("read");
@@ -51,7 +52,7 @@ public record MicroOperation(boolean isRead, Object key, Object value) {
         Object value = Values.canonical(parts.get(2));
         if (isRead && isList && !(value instanceof List)) {
             if (value != Nil.NIL) {
-                throw new IllegalArgumentException("the read of a list returns a list, not " + value);
+                throw new IllegalArgumentException("the read of a list returns a list, not " + Shape.text(value));
             }
             value = List.of();
         }

@@ -73,4 +73,9 @@ public record MultiRegister(Object initialValue) implements Specification<Map<Ob
         return shape.outcome() == Outcome.OK
                 && MicroOperation.of(shape, false).stream().anyMatch(MicroOperation::isRead);
     }
+
+    @Override
+    public String describe(Map<Object, Object> state) {
+        return Shape.text(state);
+    }
 }

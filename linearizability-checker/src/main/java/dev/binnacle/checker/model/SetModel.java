@@ -5,6 +5,7 @@ import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,19 @@ public record SetModel() implements Specification<Set<Object>> {
         }
     }
 
+    /** No set has an element twice. */
+    private record ReadOfDuplicates() implements Action<Set<Object>> {
+        @Override
+        public @Nullable Set<Object> apply(Set<Object> state) {
+            return null;
+        }
+
+        @Override
+        public Effect effect() {
+            return Effect.OBSERVES;
+        }
+    }
+
     @Override
     public String name() {
         return "set";
@@ -71,10 +85,17 @@ public record SetModel() implements Specification<Set<Object>> {
                 isOk
                         ? Optional.of(new ContainsElement(Values.canonical(shape.argument()), Values.truth(shape)))
                         : Optional.empty();
-            case "read" -> isOk ? Optional.of(Guarded.observe(elements(shape.result()))) : Optional.empty();
+            case "read" -> isOk ? Optional.of(read(shape.result())) : Optional.empty();
             default -> throw unknownFunction(shape);
         };
         return shape.outcome() == Outcome.REFUSED ? Optional.empty() : action;
+    }
+
+    private static Action<Set<Object>> read(Object result) {
+        Set<Object> elements = elements(result);
+        return result instanceof List<?> list && list.size() > elements.size()
+                ? new ReadOfDuplicates()
+                : Guarded.observe(elements);
     }
 
     private static Set<Object> elements(Object value) {
@@ -85,5 +106,10 @@ public record SetModel() implements Specification<Set<Object>> {
             return new HashSet<>((Collection<?>) Values.canonical(collection));
         }
         throw new IllegalArgumentException("a read of a set returns a collection, not " + value);
+    }
+
+    @Override
+    public String describe(Set<Object> state) {
+        return Shape.text(state);
     }
 }

@@ -16,6 +16,7 @@ public final class Specifications {
         return List.of(
                 new CasRegister("register", initial),
                 new CasRegister(initial),
+                new VersionedRegister(),
                 new KeyValueModel(initial == Nil.NIL ? "" : initial.toString()),
                 new MultiRegister(initial),
                 new ListAppend(),
@@ -96,6 +97,7 @@ public final class Specifications {
             new Hint("lease", "grant", Set.of("grant", "revoke", "expire", "keepalive", "alive")),
             new Hint("counter", "", Set.of("increment", "decrement", "inc", "dec", "read")),
             new Hint("set", "contains", Set.of("add", "remove", "contains", "read")),
+            new Hint("set-full", "broadcast", Set.of("broadcast", "read")),
             new Hint("bank", "transfer", Set.of("read", "transfer")),
             new Hint("causal", "read-init", Set.of("read-init", "read", "write")));
 

@@ -101,4 +101,9 @@ public record UnorderedQueue(boolean observesEmpty) implements Specification<Map
     public Specification<Map<Object, Integer>> tailoredTo(History history) {
         return new UnorderedQueue(history.shapes().stream().anyMatch(UnorderedQueue::isEmpty));
     }
+
+    @Override
+    public String describe(Map<Object, Integer> state) {
+        return Shape.text(state);
+    }
 }

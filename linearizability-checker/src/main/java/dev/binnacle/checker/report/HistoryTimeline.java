@@ -18,7 +18,7 @@ public record HistoryTimeline(History history) implements Timeline {
     }
 
     private static Label label(Shape shape) {
-        String key = shape.key() == Nil.NIL ? "" : shape.key().toString();
+        String key = shape.key() == Nil.NIL ? "" : Shape.text(shape.key());
         return new Label(shape.describe(), key, kind(shape.outcome()));
     }
 

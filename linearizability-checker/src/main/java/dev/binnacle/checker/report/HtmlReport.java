@@ -62,17 +62,22 @@ public final class HtmlReport {
         Timeline timeline = report.timeline();
         Report.ReportHeader header = report.header();
         Report.Core core = report.core();
+        PageAxis axis = new PageAxis(timeline);
         out.write(
                 "{\"verdict\":" + JsonStrings.quote(header.word()) + ",\"title\":" + JsonStrings.quote(header.title()));
         out.write(",\"model\":" + JsonStrings.quote(header.model()) + ",\"checked\":"
                 + JsonStrings.quote(DurationFormat.format(header.checkNs())));
-        out.write(",\"operations\":" + timeline.size() + ",\"clock\":" + timeline.hasClock());
+        out.write(",\"operations\":" + timeline.size() + ",\"unit\":" + JsonStrings.quote(axis.unitName()));
         // As text, because the nanoseconds since 1970 exceed the exact integers of JavaScript.
-        out.write(",\"start\":\"" + (timeline.size() == 0 ? 0 : timeline.callNs(0)) + "\"");
+        out.write(",\"start\":\"" + (timeline.size() == 0 ? 0 : axis.position(0, false)) + "\"");
         out.write(",\"lanes\":" + JsonStrings.quoteAll(lanes.names()) + ",\"sentences\":"
                 + JsonStrings.quoteAll(report.sentences()));
         out.write(",\"core\":" + core.operations() + ",\"failing\":" + core.failing() + ",\"blamed\":" + core.blamed()
                 + ",\"base\":" + JsonStrings.quote(core.base()));
+        out.write(",\"coreClients\":"
+                + JsonStrings.quoteAll(core.operations().stream()
+                        .map(operation -> LaneAssignment.clientName(timeline, operation))
+                        .toList()));
         out.write(",\"attempts\":[");
         String comma = "";
         for (Attempt attempt : core.attempts()) {
@@ -101,16 +106,17 @@ public final class HtmlReport {
             throws IOException {
         VarintWriter bytes = new VarintWriter();
         Base64.Encoder encoder = Base64.getEncoder();
-        long previousCallNs = timeline.size() == 0 ? 0 : timeline.callNs(0);
+        PageAxis axis = new PageAxis(timeline);
+        long previousCall = timeline.size() == 0 ? 0 : axis.position(0, false);
         for (int operation = 0; operation < timeline.size(); operation++) {
-            long call = timeline.callNs(operation);
-            long returned = timeline.returnNs(operation);
-            bytes.write(call - previousCallNs);
-            bytes.write(returned == Long.MAX_VALUE ? 0 : returned - call + 1);
+            long call = Math.max(previousCall, axis.position(operation, false));
+            boolean hasReturned = timeline.returnNs(operation) != Long.MAX_VALUE;
+            bytes.write(call - previousCall);
+            bytes.write(hasReturned ? Math.max(0, axis.position(operation, true) - call) + 1 : 0);
             bytes.write(lanes.lane(operation));
             bytes.write(timeline.label(operation));
             bytes.write(positions.length == 0 ? 0 : positions[operation] + 1L);
-            previousCallNs = call;
+            previousCall = call;
             if (bytes.size() > 1 << 16) {
                 out.write(encoder.encodeToString(bytes.takeTriples()));
             }

@@ -45,6 +45,10 @@ public final class JUnitReport {
                 cases.append("    <" + element + " message=\"" + header.verdict() + "\">")
                         .append(escape(text))
                         .append("</" + element + ">\n");
+            } else if (!report.notJudged().isEmpty()) {
+                cases.append("    <system-out>")
+                        .append(escape(String.join("\n", report.notJudgedSentences())))
+                        .append("</system-out>\n");
             }
             cases.append("  </testcase>\n");
         }

@@ -43,6 +43,8 @@ public final class JsonReport {
                     .append(report.core().operations())
                     .append(",\"sentences\":")
                     .append(JsonStrings.quoteAll(report.sentences()))
+                    .append(",\"notJudged\":")
+                    .append(JsonStrings.quoteAll(report.notJudged()))
                     .append('}');
             comma = ",";
         }

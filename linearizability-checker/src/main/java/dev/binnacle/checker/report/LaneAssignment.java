@@ -39,12 +39,21 @@ final class LaneAssignment {
         List<String> names = new ArrayList<>();
         for (int client : clients) {
             laneOfClient.put(client, names.size());
-            names.add("client " + client);
+            names.add("");
         }
         for (int operation = 0; operation < lanes.length; operation++) {
             lanes[operation] = laneOfClient.getOrDefault(timeline.client(operation), 0);
+            if (names.get(lanes[operation]).isEmpty()) {
+                names.set(lanes[operation], clientName(timeline, operation));
+            }
         }
         return new LaneAssignment(lanes, List.copyOf(names));
+    }
+
+    static String clientName(Timeline timeline, int operation) {
+        return timeline instanceof HistoryTimeline recorded
+                ? recorded.history().clientName(operation)
+                : "client " + timeline.client(operation);
     }
 
     private record BusyLane(long untilNs, int lane) {}

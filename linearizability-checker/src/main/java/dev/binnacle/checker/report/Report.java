@@ -4,6 +4,7 @@ import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.explain.Attempt;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Supplier;
@@ -13,8 +14,30 @@ import java.util.function.Supplier;
  *
  * @param findings the explanation; computed on demand, as it may take longer than the check
  * @param witness the order that explains the history; computed on demand, as only the page shows it
+ * @param notJudged what the verdict does not cover, each as a phrase such as {@code 2 failed operations}
  */
-public record Report(ReportHeader header, Timeline timeline, Supplier<Findings> findings, Supplier<Witness> witness) {
+public record Report(
+        ReportHeader header,
+        Timeline timeline,
+        Supplier<Findings> findings,
+        Supplier<Witness> witness,
+        List<String> notJudged) {
+    public Report {
+        notJudged = List.copyOf(notJudged);
+    }
+
+    /** A report whose verdict covers the whole history. */
+    public Report(ReportHeader header, Timeline timeline, Supplier<Findings> findings, Supplier<Witness> witness) {
+        this(header, timeline, findings, witness, List.of());
+    }
+
+    /** Returns the report with more that its verdict does not cover. */
+    public Report withNotJudged(List<String> phrases) {
+        List<String> all = new ArrayList<>(notJudged);
+        all.addAll(phrases);
+        return new Report(header, timeline, findings, witness, all);
+    }
+
     /**
      * The explanation of a verdict.
      *
@@ -33,8 +56,19 @@ public record Report(ReportHeader header, Timeline timeline, Supplier<Findings> 
         return () -> findings;
     }
 
+    /** The explanation, and then a sentence for each part of the history that was not judged. */
     public List<String> sentences() {
-        return findings.get().sentences;
+        List<String> sentences = new ArrayList<>(findings.get().sentences);
+        sentences.addAll(notJudgedSentences());
+        return sentences;
+    }
+
+    List<String> notJudgedSentences() {
+        List<String> sentences = new ArrayList<>();
+        for (String phrase : notJudged) {
+            sentences.add("Not judged: " + phrase + ".");
+        }
+        return sentences;
     }
 
     public Core core() {
@@ -88,10 +122,10 @@ public record Report(ReportHeader header, Timeline timeline, Supplier<Findings> 
     /** The verdict and its explanation as text, as the command prints it. */
     public String text() {
         StringBuilder text = new StringBuilder(headline());
-        if (verdict() != Verdict.LINEARIZABLE || !header.guarantee().isEmpty()) {
-            for (String sentence : sentences()) {
-                text.append("\n    ").append(sentence);
-            }
+        boolean isExplained =
+                verdict() != Verdict.LINEARIZABLE || !header.guarantee().isEmpty();
+        for (String sentence : isExplained ? sentences() : notJudgedSentences()) {
+            text.append("\n    ").append(sentence);
         }
         return text.toString();
     }

@@ -2,6 +2,7 @@ package dev.binnacle.checker.report;
 
 import dev.binnacle.checker.CheckResult;
 import dev.binnacle.checker.Verdict;
+import dev.binnacle.checker.explain.EventPlace;
 import dev.binnacle.checker.explain.Explainer;
 import dev.binnacle.checker.explain.Explanation;
 import dev.binnacle.checker.model.Specification;
@@ -81,8 +82,8 @@ public final class SearchReport {
         if (reached >= 0) {
             History history = result.history();
             sentences.add("The search reached the return of '"
-                    + history.operation(reached).describe() + "', operation " + reached + " of " + history.size()
-                    + ".");
+                    + history.shape(reached).describe() + "' by " + history.clientName(reached) + " ("
+                    + EventPlace.interval(history, reached, false) + ").");
         }
         sentences.add("More time (--time-limit) or memory (--memory-limit) may decide it; fewer operations without a"
                 + " response make it easier.");

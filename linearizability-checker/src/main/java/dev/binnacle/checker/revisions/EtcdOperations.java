@@ -11,9 +11,11 @@ import dev.binnacle.checker.etcd.Watch;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -235,7 +237,7 @@ final class EtcdOperations {
     }
 
     String describe(int operation) {
-        return "client " + history.client(operation) + "'s '" + request(operation) + "'";
+        return history.clientName(operation) + "'s '" + request(operation) + "'";
     }
 
     /** Whether the response shows that the request created a revision. */
@@ -270,5 +272,24 @@ final class EtcdOperations {
     String error(int operation) {
         EtcdResponse response = responses[operation];
         return response == null ? "" : response.error();
+    }
+
+    /** Returns the results of a response without those of reads that return only keys or only a count. */
+    List<EtcdResponse.Result> resultsWithValues(int operation) {
+        List<EtcdResponse.Result> results =
+                Objects.requireNonNull(responses[operation]).results();
+        if (requests[operation] instanceof Range range) {
+            return range.content() == EtcdRequest.Content.KEYS_AND_VALUES ? results : List.of();
+        }
+        List<Step> steps = stepsTaken(operation);
+        List<EtcdResponse.Result> kept = new ArrayList<>(results.size());
+        for (int index = 0; index < results.size(); index++) {
+            if (index >= steps.size()
+                    || !(steps.get(index) instanceof EtcdRequest.Get get)
+                    || get.content() == EtcdRequest.Content.KEYS_AND_VALUES) {
+                kept.add(results.get(index));
+            }
+        }
+        return kept;
     }
 }

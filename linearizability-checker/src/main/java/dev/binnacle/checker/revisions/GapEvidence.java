@@ -75,7 +75,7 @@ final class GapEvidence {
         int before = (int) operations.stateRevision(operation) - (isWrite ? 1 : 0);
         boolean isSingle =
                 request instanceof EtcdRequest.Range range && range.end().equals(EtcdRequest.SINGLE);
-        for (EtcdResponse.Result result : response.results()) {
+        for (EtcdResponse.Result result : operations.resultsWithValues(operation)) {
             if (isSingle && result.keyValues().isEmpty() && request instanceof EtcdRequest.Range range) {
                 absences.add(range.key(), before);
             }

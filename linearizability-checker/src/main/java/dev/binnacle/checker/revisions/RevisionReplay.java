@@ -353,7 +353,9 @@ final class RevisionReplay {
 
     /** Most reads are of one key and correct; they are checked without creating the expected response. */
     private boolean isCorrectSingleKeyRead(Range range, EtcdResponse observed) {
-        if (!range.end().equals(EtcdRequest.SINGLE) || observed.results().size() != 1) {
+        if (!range.end().equals(EtcdRequest.SINGLE)
+                || range.content() != EtcdRequest.Content.KEYS_AND_VALUES
+                || observed.results().size() != 1) {
             return false;
         }
         EtcdResponse.Result result = observed.results().get(0);
@@ -369,8 +371,7 @@ final class RevisionReplay {
 
     private EtcdResponse expected(int operation, EtcdResponse observed) {
         if (operations.request(operation) instanceof Range range) {
-            return new EtcdResponse(
-                    observed.revision(), true, List.of(state.range(range.key(), range.end(), range.limit())), "");
+            return new EtcdResponse(observed.revision(), true, List.of(state.read(range)), "");
         }
         Txn txn = (Txn) Objects.requireNonNull(operations.request(operation));
         EtcdResponse expected = state.transact(txn);
@@ -382,22 +383,30 @@ final class RevisionReplay {
         String name = operations.request(operation) instanceof Range ? "WRONG_READ" : "WRONG_ANSWER";
         String sentence = operations.describe(operation) + " returned '" + observed + "'; at revision "
                 + state.revision() + " the correct response is '" + expected + "'.";
-        int source = lastWriter(expected);
+        int source = missedWriter(operation, expected, observed);
         return source < 0
                 ? EtcdFinding.violation(name, sentence, operation)
                 : EtcdFinding.violation(
                         name, sentence + " It missed " + operations.describe(source) + ".", source, operation);
     }
 
-    /** Returns the latest write that the correct response shows. */
-    private int lastWriter(EtcdResponse expected) {
+    /** Returns the latest write that the correct response shows, if the recorded one has no version as new as it. */
+    private int missedWriter(int operation, EtcdResponse expected, EtcdResponse observed) {
+        List<KeyValue> shown = observed.results().stream()
+                .flatMap(result -> result.keyValues().stream())
+                .toList();
         long mod = 0;
         for (EtcdResponse.Result result : expected.results()) {
             for (KeyValue each : result.keyValues()) {
-                mod = Math.max(mod, each.mod());
+                boolean isShown = shown.stream()
+                        .anyMatch(other -> other.key().equals(each.key())
+                                && (other.mod() == KeyValue.UNSEEN
+                                        ? other.value().equals(each.value())
+                                        : other.mod() >= each.mod()));
+                mod = isShown ? mod : Math.max(mod, each.mod());
             }
         }
         int writer = mod >= 2 && mod <= claims.last() ? claims.writer((int) mod) : RevisionClaims.NONE;
-        return writer >= 0 && !(operations.request(writer) instanceof Revoke) ? writer : -1;
+        return writer >= 0 && writer != operation && !(operations.request(writer) instanceof Revoke) ? writer : -1;
     }
 }

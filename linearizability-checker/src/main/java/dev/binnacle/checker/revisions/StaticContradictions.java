@@ -7,7 +7,6 @@ import dev.binnacle.checker.etcd.EtcdResponse;
 import dev.binnacle.checker.etcd.KeyValue;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -59,9 +58,9 @@ final class StaticContradictions {
     private Optional<EtcdFinding> search() {
         for (int operation = 0; operation < operations.size(); operation++) {
             if (operations.isRead(operation)) {
-                EtcdResponse response = Objects.requireNonNull(operations.response(operation));
+
                 long revision = operations.stateRevision(operation);
-                for (EtcdResponse.Result result : response.results()) {
+                for (EtcdResponse.Result result : operations.resultsWithValues(operation)) {
                     for (KeyValue observed : result.keyValues()) {
                         Optional<EtcdFinding> finding = check(operation, revision, observed);
                         finding = finding.isPresent() ? finding : checkLease(operation, revision, observed);

@@ -6,17 +6,21 @@ import dev.binnacle.history.Nil;
 import dev.binnacle.history.Shape;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Transfers between accounts must never change their total, which every {@code read} shows, and no balance may become
  * negative. Without a given total, reads can only be compared with each other.
  */
 final class BankCheck {
-    static final List<String> FUNCTIONS = List.of("read", "transfer");
 
     private static final int SHOWN_MAX = 3;
 
@@ -50,13 +54,52 @@ final class BankCheck {
                 .map(Map.Entry::getKey)
                 .toList();
         if (different.isEmpty()) {
-            return Optional.of(
-                    WorkloadResult.valid("All " + totals.size() + " reads show a total of " + expected + "."));
+            return findStrayAccount(history, operations, totals.keySet())
+                    .or(() -> Optional.of(
+                            WorkloadResult.valid("All " + totals.size() + " reads show a total of " + expected + ".")));
         }
         return Optional.of(
                 total == Nil.NIL
                         ? disagreement(history, totals, different)
                         : wrongReads(history, totals, different, expected));
+    }
+
+    /** Only a transfer can open or close an account, so every read must show the same other accounts. */
+    private static Optional<WorkloadResult> findStrayAccount(History history, int[] operations, Set<Integer> reads) {
+        Set<String> named = new HashSet<>();
+        for (int operation : operations) {
+            Shape shape = history.shape(operation);
+            if (shape.function().equals("transfer")) {
+                if (!(shape.argument() instanceof Map<?, ?> transfer)
+                        || !transfer.containsKey("from")
+                        || !transfer.containsKey("to")
+                        || transfer.containsValue(Nil.NIL)) {
+                    return Optional.empty(); // it may have opened any account
+                }
+                named.addAll(List.of(String.valueOf(transfer.get("from")), String.valueOf(transfer.get("to"))));
+            }
+        }
+        int first = reads.iterator().next();
+        Set<String> expected = otherAccounts(history.shape(first), named);
+        return reads.stream()
+                .filter(read -> !otherAccounts(history.shape(read), named).equals(expected))
+                .findFirst()
+                .map(read -> WorkloadResult.violation(
+                        List.of(
+                                "Two reads differ in accounts that no transfer names:",
+                                "  " + shows(history, first, "these accounts"),
+                                "  " + shows(history, read, "these accounts")),
+                        List.of(first, read)));
+    }
+
+    /** Accounts are compared as text, because the keys of JSON are text. Those of a list are its positions. */
+    private static Set<String> otherAccounts(Shape read, Set<String> named) {
+        Stream<?> accounts = read.result() instanceof Map<?, ?> map
+                ? map.keySet().stream()
+                : IntStream.range(0, balances(read).size()).boxed();
+        return accounts.map(String::valueOf)
+                .filter(account -> !named.contains(account))
+                .collect(Collectors.toSet());
     }
 
     private static Collection<?> balances(Shape read) {
@@ -95,6 +138,6 @@ final class BankCheck {
 
     private static String shows(History history, int read, String what) {
         return "A read by " + Workload.subject(history, read) + " shows " + what + ": "
-                + history.shape(read).result() + ".";
+                + Shape.text(history.shape(read).result()) + ".";
     }
 }

@@ -19,7 +19,6 @@ import java.util.Optional;
  * it. If a value was written more than once, some choice of the write for each read must pass.
  */
 final class CausalCheck {
-    static final List<String> FUNCTIONS = List.of("read", "read-init", "r", "write", "w");
 
     /** The limit of operations checked, over all choices. */
     private static final long WORK_MAX = 5_000_000;

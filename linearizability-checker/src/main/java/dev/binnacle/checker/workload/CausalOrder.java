@@ -83,7 +83,7 @@ final class CausalOrder {
             if (newer != NONE) {
                 return Optional.of(violation(
                         history,
-                        "returned " + shape.result() + " although it depends on '"
+                        "returned " + Shape.text(shape.result()) + " although it depends on '"
                                 + history.shape(newer).call() + "' by " + Workload.subject(history, newer)
                                 + ", which replaced that value",
                         newer,

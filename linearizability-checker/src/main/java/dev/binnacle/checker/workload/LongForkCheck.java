@@ -18,7 +18,6 @@ import java.util.Set;
  * came first: parallel snapshot isolation allows that, snapshot isolation does not.
  */
 final class LongForkCheck {
-    static final List<String> FUNCTIONS = List.of("txn", "read", "write");
 
     private final History history;
     private final Map<Object, Object> written = new HashMap<>();
@@ -61,7 +60,7 @@ final class LongForkCheck {
             } else if (!written.computeIfAbsent(step.key(), key -> step.value()).equals(step.value())
                     || step.value() == Nil.NIL) {
                 throw new IllegalArgumentException(
-                        "the workload long-fork gives each key one value, but key " + step.key()
+                        "the workload long-fork gives each key one value, but key " + Shape.text(step.key())
                                 + " gets another; check it with --model multi-register --consistency"
                                 + " snapshot-isolation");
             } else {
@@ -77,9 +76,9 @@ final class LongForkCheck {
                     ? null
                     : firstSeen.putIfAbsent(read.getKey(), new Sighting(operation, read.getValue()));
             if (first != null && !first.value.equals(read.getValue())) {
-                String sentence = "Key " + read.getKey() + " has one value, but "
-                        + Workload.subject(history, first.operation) + " saw " + first.value + " and "
-                        + Workload.subject(history, operation) + " saw " + read.getValue() + ".";
+                String sentence = "Key " + Shape.text(read.getKey()) + " has one value, but "
+                        + Workload.subject(history, first.operation) + " saw " + Shape.text(first.value) + " and "
+                        + Workload.subject(history, operation) + " saw " + Shape.text(read.getValue()) + ".";
                 return Optional.of(WorkloadResult.violation(List.of(sentence), List.of(first.operation, operation)));
             }
         }
@@ -97,9 +96,11 @@ final class LongForkCheck {
                 seenWithout.putIfAbsent(pair, operation);
                 Integer opposite = seenWithout.get(List.of(other.getKey(), one.getKey()));
                 if (opposite != null) {
-                    String sentence = "Long fork: " + Workload.subject(history, opposite) + " saw [" + other.getKey()
-                            + "] without [" + one.getKey() + "], " + Workload.subject(history, operation) + " saw ["
-                            + one.getKey() + "] without [" + other.getKey() + "].";
+                    String sentence =
+                            "Long fork: " + Workload.subject(history, opposite) + " saw [" + Shape.text(other.getKey())
+                                    + "] without [" + Shape.text(one.getKey()) + "], "
+                                    + Workload.subject(history, operation) + " saw ["
+                                    + Shape.text(one.getKey()) + "] without [" + Shape.text(other.getKey()) + "].";
                     return Optional.of(WorkloadResult.violation(List.of(sentence), List.of(opposite, operation)));
                 }
             }

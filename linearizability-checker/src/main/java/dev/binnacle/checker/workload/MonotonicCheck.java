@@ -19,10 +19,7 @@ import java.util.stream.Stream;
  * has the reads of each client in their order.
  */
 final class MonotonicCheck {
-    static final List<String> FUNCTIONS =
-            List.of("read", "r", "get", "txn", "inc", "increment", "add", "write", "w", "put");
-
-    private static final List<String> READS = FUNCTIONS.subList(0, 3);
+    private static final List<String> READS = List.of("read", "r", "get");
 
     private MonotonicCheck() {}
 
@@ -78,7 +75,10 @@ final class MonotonicCheck {
                     .filter(MicroOperation::isRead)
                     .toList();
         }
-        return READS.contains(shape.function()) ? List.of(new MicroOperation(true, Nil.NIL, result)) : List.of();
+        boolean showsValue = shape.function().startsWith("inc") && result instanceof Long;
+        return READS.contains(shape.function()) || showsValue
+                ? List.of(new MicroOperation(true, Nil.NIL, result))
+                : List.of();
     }
 
     private static long number(Object value) {

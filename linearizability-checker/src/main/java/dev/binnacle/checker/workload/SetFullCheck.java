@@ -5,6 +5,7 @@ import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
+import dev.binnacle.history.SkippedInput;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,35 +19,52 @@ import java.util.Set;
 /**
  * Elements are added and all are read, again and again. An element is lost if the last read misses it although it was
  * known before: its {@code add} or a read that shows it had returned. A read may be late; the model {@code set} forbids
- * that too.
+ * that too. No read may show an element twice.
  */
 final class SetFullCheck {
-    static final List<String> FUNCTIONS = List.of("add", "read");
 
     private static final int SHOWN_MAX = 10;
 
     private SetFullCheck() {}
 
-    static Optional<WorkloadResult> check(History history, int[] operations) {
+    static Optional<WorkloadResult> check(History history, int[] positions, int[] operations) {
         Map<Object, Integer> adds = new HashMap<>(); // by element: the first that may have happened
-        Map<Object, Long> knownNs = new LinkedHashMap<>(); // since when an element is known
+        Map<Object, Integer> knownAt = new LinkedHashMap<>(); // since when an element is known
         int lastRead = -1;
         for (int operation : operations) {
             Shape shape = history.shape(operation);
-            boolean isAdd = shape.function().equals("add");
+            boolean isAdd = !shape.function().equals("read");
             if (isAdd && shape.outcome() != Outcome.REFUSED) {
                 adds.putIfAbsent(Values.canonical(shape.argument()), operation);
+            }
+            if (!isAdd
+                    && shape.result() instanceof List<?> list
+                    && list.size() > elements(shape).size()) {
+                return Optional.of(duplicates(history, operation, list));
             }
             if (shape.outcome() == Outcome.OK) {
                 lastRead = isAdd ? lastRead : operation;
                 for (Object element : isAdd ? Set.of(Values.canonical(shape.argument())) : elements(shape)) {
-                    knownNs.merge(element, history.returnNs(operation), Math::min);
+                    knownAt.merge(element, positions[History.eventOf(operation, true)], Math::min);
                 }
             }
         }
-        return lastRead < 0 || (adds.isEmpty() && knownNs.isEmpty())
+        return lastRead < 0 || (adds.isEmpty() && knownAt.isEmpty())
                 ? Optional.empty()
-                : Optional.of(judge(history, adds, knownNs, lastRead));
+                : Optional.of(judge(history, positions, adds, knownAt, lastRead));
+    }
+
+    private static WorkloadResult duplicates(History history, int read, List<?> elements) {
+        Set<Object> seen = new HashSet<>();
+        List<Object> repeated = elements.stream()
+                .map(Values::canonical)
+                .filter(each -> !seen.add(each))
+                .distinct()
+                .toList();
+        return WorkloadResult.violation(
+                List.of("A read by " + Workload.subject(history, read) + " shows elements more than once, "
+                        + repeated.size() + " in all: " + some(repeated) + "."),
+                List.of(read));
     }
 
     private static Set<Object> elements(Shape read) {
@@ -57,16 +75,16 @@ final class SetFullCheck {
     }
 
     private static WorkloadResult judge(
-            History history, Map<Object, Integer> adds, Map<Object, Long> knownNs, int lastRead) {
+            History history, int[] positions, Map<Object, Integer> adds, Map<Object, Integer> knownAt, int lastRead) {
         Set<Object> last = elements(history.shape(lastRead));
         List<Object> lost = new ArrayList<>();
         List<Object> unexpected = new ArrayList<>();
         List<Integer> operations = new ArrayList<>();
-        knownNs.forEach((element, known) -> {
+        knownAt.forEach((element, known) -> {
             Integer add = adds.get(element);
-            if (add == null || history.callNs(add) > known) {
+            if (add == null || positions[History.eventOf(add, false)] > known) {
                 unexpected.add(element);
-            } else if (!last.contains(element) && known < history.callNs(lastRead)) {
+            } else if (!last.contains(element) && known < positions[History.eventOf(lastRead, false)]) {
                 lost.add(element);
                 operations.add(add);
             }
@@ -75,7 +93,8 @@ final class SetFullCheck {
             long later = adds.keySet().stream()
                     .filter(element -> !last.contains(element))
                     .count();
-            return WorkloadResult.valid("The last read has all " + last.size() + " elements that were known before"
+            return WorkloadResult.valid("The last read has " + SkippedInput.count(last.size(), "element")
+                    + ", and misses none that was known before"
                     + (later == 0 ? "." : "; " + later + " others were not known by then."));
         }
         List<String> sentences = new ArrayList<>();
@@ -95,7 +114,7 @@ final class SetFullCheck {
 
     private static String some(List<Object> elements) {
         List<String> texts =
-                new ArrayList<>(elements.stream().map(Object::toString).sorted().toList());
+                new ArrayList<>(elements.stream().map(Shape::text).sorted().toList());
         boolean isCut = texts.size() > SHOWN_MAX;
         return String.join(", ", texts.subList(0, Math.min(SHOWN_MAX, texts.size()))) + (isCut ? ", ..." : "");
     }

@@ -9,6 +9,7 @@ import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -16,7 +17,8 @@ import java.util.stream.Stream;
 
 /** The checks of workloads by name. */
 public final class Workload {
-    private static final List<String> NAMES = List.of("bank", "long-fork", "set-full", "monotonic", "causal");
+    private static final List<String> NAMES =
+            List.of("bank", "long-fork", "set-full", "eventual-counter", "monotonic", "causal");
 
     private Workload() {}
 
@@ -24,67 +26,92 @@ public final class Workload {
         return NAMES;
     }
 
+    /** Returns the name of the check for one of Maelstrom's workloads, and any other name as it is. */
+    public static String canonicalName(String name) {
+        return switch (name) {
+            case "broadcast", "g-set" -> "set-full";
+            case "g-counter", "pn-counter" -> "eventual-counter";
+            default -> name;
+        };
+    }
+
     public static boolean exists(String name) {
         return NAMES.contains(name);
     }
 
     /**
-     * Checks a history. Each key is a workload of its own, except for {@code causal}, whose keys are its registers.
+     * Checks a history that fits the workload's signature. Each key is a workload of its own, except for {@code
+     * causal}, whose keys are its registers.
      *
-     * @param initial for a bank its total, for {@code causal} the initial value of the registers
+     * @param initial for a bank its total, otherwise the initial value of the registers or the counter
      * @throws IllegalArgumentException if nothing can be judged, or if the operations or the initial value are not
      *     those of the workload
      */
     public static Report check(String name, History history, Object initial) {
         long startNs = System.nanoTime();
-        if (initial != Nil.NIL && !name.equals("bank") && !name.equals("causal")) {
+        if (initial != Nil.NIL && !name.equals("bank") && !name.equals("causal") && !name.equals("eventual-counter")) {
             throw new IllegalArgumentException("the workload " + name + " has no initial value; leave it out");
         }
+        int[] positions = positions(history);
         WorkloadResult result = switch (name) {
             case "bank" ->
                 eachKey(
-                        known(name, history, BankCheck.FUNCTIONS),
+                        history,
                         operations -> BankCheck.check(history, operations, initial),
                         "two reads of all balances; name the total as initial value to judge one");
             case "long-fork" ->
                 eachKey(
-                        known(name, history, LongForkCheck.FUNCTIONS),
+                        history,
                         operations -> LongForkCheck.check(history, operations),
                         "two transactions that read the same two keys");
             case "set-full" ->
                 eachKey(
-                        known(name, history, SetFullCheck.FUNCTIONS),
-                        operations -> SetFullCheck.check(history, operations),
+                        history,
+                        operations -> SetFullCheck.check(history, positions, operations),
                         "read of a set after an add");
-            case "monotonic" ->
+            case "eventual-counter" ->
                 eachKey(
-                        known(name, history, MonotonicCheck.FUNCTIONS),
-                        operations -> MonotonicCheck.check(history, operations),
-                        "two reads of numbers");
-            case "causal" -> CausalCheck.check(known(name, history, CausalCheck.FUNCTIONS), initial);
+                        history,
+                        operations -> EventualCounterCheck.check(history, positions, operations, initial),
+                        "final read: one marked :final?, or the last operation of a client after all additions");
+            case "monotonic" ->
+                eachKey(history, operations -> MonotonicCheck.check(history, operations), "two reads of numbers");
+            case "causal" -> CausalCheck.check(history, initial);
             default -> throw new IllegalArgumentException("no workload '" + name + "'; there are " + NAMES);
         };
         return new Report(
-                new Report.ReportHeader(
-                        history.source().name(),
-                        name,
-                        result.verdict(),
-                        System.nanoTime() - startNs,
-                        "as its workload requires"),
-                HistoryTimeline.of(history),
-                result.sentences(),
-                Report.Core.of(result.operations()),
-                Report.Witness.none());
+                        new Report.ReportHeader(
+                                history.source().name(),
+                                name,
+                                result.verdict(),
+                                System.nanoTime() - startNs,
+                                "as its workload requires"),
+                        HistoryTimeline.of(history),
+                        result.sentences(),
+                        Report.Core.of(result.operations()),
+                        Report.Witness.none())
+                .withNotJudged(notJudged(name, history));
     }
 
-    private static History known(String name, History history, List<String> functions) {
-        for (Shape shape : history.shapes()) {
-            if (!functions.contains(shape.function())) {
-                throw new IllegalArgumentException("the workload " + name + " has no function '" + shape.function()
-                        + "'; it has " + String.join(", ", functions));
-            }
+    private static List<String> notJudged(String name, History history) {
+        return switch (name) {
+            case "bank" ->
+                List.of("whether each transfer moved its amount; only the totals and the accounts are compared");
+            case "set-full" -> List.of("whether reads before the last one were late, which the model set forbids");
+            case "eventual-counter" -> EventualCounterCheck.notJudged(history);
+            case "monotonic", "long-fork" -> List.of("whether the values that were read are those that were written");
+            default -> List.of();
+        };
+    }
+
+    /** Returns the position of each call and return among the events, by {@link History#eventOf}. */
+    static int[] positions(History history) {
+        int[] positions = new int[2 * history.size()];
+        Arrays.fill(positions, Integer.MAX_VALUE);
+        for (int position = 0; position < history.eventCount(); position++) {
+            positions[history.event(position)] = position;
         }
-        return history;
+        return positions;
     }
 
     /** @param check returns empty if the operations of a key have nothing to judge */
@@ -94,10 +121,11 @@ public final class Workload {
         List<WorkloadResult> judged = new ArrayList<>();
         for (int[] operations : keys) {
             Optional<WorkloadResult> result = check.apply(operations);
-            if (result.isPresent() && result.get().verdict() == Verdict.VIOLATION) {
+            if (result.isPresent() && result.get().verdict() != Verdict.LINEARIZABLE) {
                 Object key = history.shape(operations[0]).key();
-                Stream<String> title = key == Nil.NIL ? Stream.empty() : Stream.of("On key " + key + ":");
-                return WorkloadResult.violation(
+                Stream<String> title = key == Nil.NIL ? Stream.empty() : Stream.of("On key " + Shape.text(key) + ":");
+                return new WorkloadResult(
+                        result.get().verdict(),
                         Stream.concat(title, result.get().sentences().stream()).toList(),
                         result.get().operations());
             }

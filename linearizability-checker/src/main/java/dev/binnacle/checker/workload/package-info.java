@@ -1,6 +1,6 @@
 /**
  * Checks of Jepsen's workloads that look for one kind of error instead of searching for an order: bank, long-fork,
- * set-full, monotonic and causal.
+ * set-full, eventual-counter, monotonic and causal.
  *
  * <p>Internal: its types may change in any release.
  */

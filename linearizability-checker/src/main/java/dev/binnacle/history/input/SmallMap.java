@@ -68,6 +68,11 @@ public final class SmallMap<K> extends AbstractMap<K, Object> {
         return -1;
     }
 
+    /** Returns the key of an entry, in the order in which they were added. */
+    public Object keyAt(int index) {
+        return keys[index];
+    }
+
     @Override
     public @Nullable Object get(@Nullable Object key) {
         int index = index(key);

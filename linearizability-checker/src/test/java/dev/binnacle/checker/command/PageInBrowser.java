@@ -30,11 +30,12 @@ class PageInBrowser {
      */
     private static final String MEASURING_SCRIPT = """
             <script>
+            const opened = { lanes: window.page.lanes, key: document.getElementById("keyfilter").value };
             const times = []; for (let k = 0; k < 20; k++) { const start = performance.now(); \
             window.page.view2(window.page.last * k / 40,
               window.page.last * (k + 1) / 25); window.page.paint(); times.push(performance.now() - start); }
             document.getElementById("search").value = "put"; document.getElementById("search").oninput();
-            document.title = JSON.stringify({ count: window.page.count, pinned: window.page.pinned, matches: \
+            document.title = JSON.stringify({ opened, count: window.page.count, pinned: window.page.pinned, matches: \
             window.page.matches,
               worstMs: Math.max(...times), verdict: document.getElementById("verdict").textContent,
               explanation: document.getElementById("explanation").textContent, detail: \
@@ -57,6 +58,15 @@ class PageInBrowser {
                 .contains("\"verdict\":\"VIOLATION\"")
                 .contains("missed 'write 2' by client 2")
                 .contains("\"requests\":0");
+    }
+
+    @Test
+    void a_violation_opens_with_its_key_and_its_clients_and_names_events_by_their_lines() throws Exception {
+        Path page = report(HISTORIES.resolve("violation/independent-key-lost-its-write.edn"));
+
+        assertThat(titleAfterMeasuring(page))
+                .contains("\"key\":\"8\"", "call: line 7, return: line 8")
+                .doesNotContain("client 0\"", " ns");
     }
 
     @Test

@@ -56,6 +56,22 @@ class EtcdProperties {
         }
     }
 
+    @Property(tries = 1)
+    void a_correct_store_passes_if_its_ranges_return_only_keys_or_counts(@ForAll Random random) {
+        Agreement agreement = new Agreement("etcd without values");
+        while (agreement.isOpen()) {
+            RandomEtcdHistory history =
+                    new RandomEtcdHistory(random, 4 + random.nextInt(7), random.nextInt(3) * 0.2, -1);
+            String file = history.jsonLines(random.nextBoolean() ? "keysOnly" : "countOnly");
+            if (history.calls.stream().anyMatch(call -> call.response() != null)) {
+                agreement.expect(
+                        true,
+                        Agreement.check(file.getBytes(StandardCharsets.UTF_8), CheckOptions.defaults()),
+                        () -> file);
+            }
+        }
+    }
+
     private static Report check(RandomEtcdHistory history) {
         return Agreement.check(history.jsonLines().getBytes(StandardCharsets.UTF_8), CheckOptions.defaults());
     }

@@ -46,8 +46,15 @@ enum FileFormat {
     }
 
     byte[] write(List<Call> calls) {
-        List<Map<String, Object>> events =
-                this == INTERVALS ? calls.stream().map(FileFormat::interval).toList() : events(calls);
+        return writeRecords(records(calls));
+    }
+
+    /** Returns the fields of each line. */
+    List<Map<String, Object>> records(List<Call> calls) {
+        return this == INTERVALS ? calls.stream().map(FileFormat::interval).toList() : events(calls);
+    }
+
+    byte[] writeRecords(List<Map<String, Object>> events) {
         if (this == BINARY) {
             return binary(events);
         }

@@ -2,6 +2,7 @@ package dev.binnacle.checker.reference;
 
 import dev.binnacle.checker.CheckOptions;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -10,13 +11,14 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.jspecify.annotations.Nullable;
 
 /** Histories of every object get the verdict of the reference, in every format. */
 class ObjectProperties {
-    private static final Map<String, List<String>> FUNCTIONS = new TreeMap<>(Map.of(
+    static final Map<String, List<String>> FUNCTIONS = new TreeMap<>(Map.of(
             "register", List.of("read", "write"),
             "cas-register", List.of("read", "write", "cas"),
             "key-value", List.of("get", "get", "put", "append"),
@@ -28,9 +30,12 @@ class ObjectProperties {
             "fenced-lock", List.of("acquire", "release", "write"),
             "lease", List.of("grant", "revoke", "keepalive", "alive")));
 
+    private static final String VERSIONED = "versioned-register";
+
     @Property(tries = 1)
     void small_histories_agree_with_the_reference(@ForAll Random random) {
-        for (String model : FUNCTIONS.keySet()) {
+        for (String model :
+                Stream.concat(FUNCTIONS.keySet().stream(), Stream.of(VERSIONED)).toList()) {
             Agreement agreement = new Agreement(model);
             while (agreement.isOpen()) {
                 compare(random, model, agreement);
@@ -43,7 +48,7 @@ class ObjectProperties {
         FileFormat format = FileFormat.random(random);
         CheckOptions options = CheckOptions.defaults().withModel(model);
         Object initial = SequentialObjects.initial(model);
-        if ((model.endsWith("register") || model.equals("counter")) && random.nextInt(4) == 0) {
+        if (List.of("register", "cas-register", "counter").contains(model) && random.nextInt(4) == 0) {
             initial = 1L;
             options = options.withInitial(1L);
         }
@@ -63,6 +68,21 @@ class ObjectProperties {
                 options);
     }
 
+    @Property(tries = 1)
+    void sequential_consistency_of_registers_agrees_with_the_reference(@ForAll Random random) {
+        Agreement agreement = new Agreement("sequential");
+        CheckOptions options = CheckOptions.defaults()
+                .withModel("cas-register")
+                .withConsistency("sequential")
+                .withReadsOfNilCounted();
+        while (agreement.isOpen()) {
+            FileFormat format = FileFormat.random(random);
+            List<Call> calls = generate(random, "cas-register", null, format);
+            agreement.expect(SequentialReference.isSequential(calls), calls, format, options);
+        }
+        agreement.requireBothVerdicts();
+    }
+
     /** A database returns nil for a set or a counter that was never written. */
     private static List<Call> withEmptyAsNil(Random random, List<Call> calls) {
         return calls.stream()
@@ -76,7 +96,7 @@ class ObjectProperties {
     }
 
     /** Runs the object itself, but some operations see an old state, and some lose their effect. */
-    private static List<Call> generate(Random random, String model, @Nullable Object initial, FileFormat format) {
+    static List<Call> generate(Random random, String model, @Nullable Object initial, FileFormat format) {
         Recorder recorder = new Recorder(random);
         Map<String, List<Object>> states = new HashMap<>();
         for (int count = 2 + random.nextInt(7); count > 0; count--) {
@@ -84,9 +104,11 @@ class ObjectProperties {
             List<Object> past =
                     states.computeIfAbsent("" + key, each -> new ArrayList<>(Collections.singleton(initial)));
             Object state = past.get(random.nextInt(4) == 0 ? random.nextInt(past.size()) : past.size() - 1);
-            String f =
-                    recorder.pick(Objects.requireNonNull(FUNCTIONS.get(model)).toArray(String[]::new));
-            Object argument = argument(recorder, model, f);
+            String f = recorder.pick(
+                    Objects.requireNonNull(FUNCTIONS.get(model.equals(VERSIONED) ? "cas-register" : model))
+                            .toArray(String[]::new));
+            Object plain = argument(recorder, model, f);
+            Object argument = model.equals(VERSIONED) && plain != null ? Arrays.asList(null, plain) : plain;
             List<SequentialObjects.Effect> effects = f.equals("drain")
                     ? List.of(new SequentialObjects.Effect(List.of(), state))
                     : SequentialObjects.run(model, state, f, argument);

@@ -147,11 +147,39 @@ final class RandomEtcdHistory {
 
     /** Returns the history as Binnacle's JSON lines. */
     String jsonLines() {
+        return jsonLines("");
+    }
+
+    /** @param content {@code keysOnly} or {@code countOnly} for what the ranges return; empty for keys and values */
+    String jsonLines(String content) {
         List<Object> lines =
                 new ArrayList<>(List.of(Map.of("format", "binnacle-history", "version", 1, "model", "etcd")));
-        calls.forEach(call -> lines.add(json(call, lines.size())));
+        calls.forEach(call -> lines.add(withOnly(content, call, json(call, lines.size()))));
         watches.forEach(watch -> lines.add(json(watch)));
         return lines.stream().map(line -> Notation.json(line) + "\n").collect(Collectors.joining());
+    }
+
+    private static Map<String, Object> withOnly(String content, Call call, Map<String, Object> line) {
+        Response response = call.response();
+        if (!content.isEmpty()
+                && call.request().f().equals("range")
+                && response != null
+                && response.error().isEmpty()) {
+            List<StoredKey> keys = response.results().get(0).keys();
+            line.putAll(Map.of(
+                    content,
+                    true,
+                    "count",
+                    keys.size(),
+                    "kvs",
+                    content.equals("countOnly")
+                            ? List.of()
+                            : keys.stream()
+                                    .map(key -> json(new StoredKey(
+                                            key.key(), "", key.create(), key.mod(), key.version(), key.lease())))
+                                    .toList()));
+        }
+        return line;
     }
 
     private static Map<String, Object> json(Call call, int client) {

@@ -1,7 +1,10 @@
 package dev.binnacle.checker.reference;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -12,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 /** What each object does when operations come one at a time. */
 final class SequentialObjects {
     static final String REFUSED = "refused";
+
+    /** A function of every object that returns its state. */
+    static final String OBSERVE = "observe";
 
     private static final long TOKEN_MAX = 20;
 
@@ -29,12 +35,19 @@ final class SequentialObjects {
             case "mutex" -> false;
             case "fenced-lock" -> List.of(0L, 0L, 0L); // the holder, the greatest token issued, the greatest one seen
             case "lease" -> "new";
+            case "versioned-register" -> Arrays.asList(0L, null);
             default -> null;
         };
     }
 
     @SuppressWarnings("NullAway") // each model has its type of state and argument
     static List<Effect> run(String model, @Nullable Object state, String f, @Nullable Object value) {
+        if (f.equals(OBSERVE)) {
+            return one(state, model.equals("unordered-queue") ? counts((List<?>) state) : state);
+        }
+        if (model.equals("versioned-register")) {
+            return versioned((List<?>) state, f, value == null ? null : ((List<?>) value).get(1));
+        }
         return switch (model.equals("fenced-lock")
                 ? "fenced " + f
                 : model.equals("counter") && f.equals("add") ? "plus" : f) {
@@ -50,9 +63,11 @@ final class SequentialObjects {
             case "remove" ->
                 one(
                         ((Set<?>) state)
-                                .stream().filter(each -> !each.equals(value)).collect(Collectors.toSet()),
+                                .stream()
+                                        .filter(each -> !Objects.equals(each, value))
+                                        .collect(Collectors.toSet()),
                         null);
-            case "contains" -> one(state, ((Set<?>) state).contains(value));
+            case "contains" -> one(state, new HashSet<>((Set<?>) state).contains(value));
             case "plus" -> one((Long) state + (Long) value, null);
             case "increment" -> one((Long) state + 1, null);
             case "decrement" -> one((Long) state - 1, null);
@@ -70,6 +85,21 @@ final class SequentialObjects {
                         f,
                         value == null ? 0 : (Long) value);
         };
+    }
+
+    private static Map<Object, Long> counts(List<?> elements) {
+        return elements.stream().collect(Collectors.groupingBy(each -> each, Collectors.counting()));
+    }
+
+    private static List<Effect> versioned(List<?> state, String f, @Nullable Object value) {
+        long next = (Long) state.get(0) + 1;
+        if (f.equals("read")) {
+            return one(state, next == 1 ? null : state);
+        }
+        Effect plain = run("cas-register", state.get(1), f, value).get(0);
+        return REFUSED.equals(plain.result)
+                ? one(state, REFUSED)
+                : one(Arrays.asList(next, plain.state), Arrays.asList(next, value));
     }
 
     private static List<Effect> dequeue(List<?> elements, boolean isOrdered) {

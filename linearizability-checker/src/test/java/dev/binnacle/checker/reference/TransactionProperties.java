@@ -19,6 +19,24 @@ class TransactionProperties {
         compareAll(random, "multi-register");
     }
 
+    @Property(tries = 1)
+    void small_histories_of_plume_agree_with_the_reference(@ForAll Random random) {
+        Agreement agreement = new Agreement("plume");
+        while (agreement.isOpen()) {
+            List<List<Object>> lines = PlumeText.generate(random);
+            String level = PlumeText.LEVELS.get(random.nextInt(PlumeText.LEVELS.size()));
+            if (lines.stream()
+                    .anyMatch(line -> line.get(0).equals("r") && !line.get(4).equals(-1L))) {
+                agreement.expect(
+                        PlumeText.isValid(level, lines).orElseThrow(),
+                        Agreement.check(
+                                PlumeText.write(lines), CheckOptions.defaults().withConsistency(level)),
+                        () -> level + " " + lines + "\n");
+            }
+        }
+        agreement.requireBothVerdicts();
+    }
+
     private static void compareAll(Random random, String model) {
         boolean isList = model.equals("list-append");
         for (ConsistencyModel level : ConsistencyModel.values()) {

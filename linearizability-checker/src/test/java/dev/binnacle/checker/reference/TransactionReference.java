@@ -41,7 +41,7 @@ final class TransactionReference {
                                     .map(each -> (List<?>) each)
                                     .map(each -> new Step(
                                             each.get(0).equals("r"),
-                                            each.get(1),
+                                            String.valueOf(each.get(1)),
                                             isList && each.get(2) == null ? List.of() : each.get(2)))
                                     .filter(step -> !step.isRead || call.is("ok"))
                                     .toList());
@@ -71,7 +71,7 @@ final class TransactionReference {
     }
 
     private boolean mustPrecede(Call first, Call second) {
-        return level.startsWith("strong-session")
+        return (level.startsWith("strong-session") || level.equals("causal"))
                 ? first.precedesInSession(second)
                 : level.startsWith("str") && first.returnedBefore(second);
     }
@@ -146,7 +146,7 @@ final class TransactionReference {
     }
 
     private boolean isAtomic() {
-        return level.equals("read-atomic") || level.startsWith("parallel");
+        return level.equals("read-atomic") || level.equals("causal") || level.startsWith("parallel");
     }
 
     /** Each model names the writers that a read must not miss. */
@@ -160,10 +160,25 @@ final class TransactionReference {
                                         && (isAtomic() || other.step < read.step)
                                         && (other.source == missed
                                                 || (isList && other.source > missed && writes(missed, other.key))));
+                    case "causal" -> sees(read.reader, missed, all);
                     case "cursor-stability" -> writes(read.reader, read.key);
                     case "consistent-view", "parallel-snapshot-isolation" -> dependsOn(read.reader, missed, all);
                     default -> level.equals("repeatable-read");
                 });
+    }
+
+    /** Whether reads and the order of clients lead from one transaction to the other. A list shows all its writers. */
+    private boolean sees(int later, int earlier, List<Read> all) {
+        return later == earlier
+                || IntStream.range(earlier, later)
+                        .anyMatch(between -> sees(between, earlier, all)
+                                && (order.get(between).precedesInSession(order.get(later))
+                                        || all.stream()
+                                                .anyMatch(read -> read.reader == later
+                                                        && (read.source == between
+                                                                || (isList
+                                                                        && read.source > between
+                                                                        && writes(between, read.key))))));
     }
 
     private boolean dependsOn(int later, int earlier, List<Read> all) {

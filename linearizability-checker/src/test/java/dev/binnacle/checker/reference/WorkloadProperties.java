@@ -47,7 +47,15 @@ class WorkloadProperties {
                     recorder.add(key, "transfer", Map.of("from", "x", "to", "y", "amount", number), null, outcome);
                 case "long-fork" ->
                     recorder.add(key, "write", List.of(List.of("w", recorder.pick("x", "y", "z"), 1L)), null, outcome);
-                default -> recorder.add(key, workload.equals("set-full") ? "add" : "write", number, null, outcome);
+                default ->
+                    recorder.add(
+                            key,
+                            workload.equals("set-full")
+                                    ? recorder.pick("add", "broadcast")
+                                    : workload.equals("eventual-counter") ? "add" : "write",
+                            number,
+                            null,
+                            outcome);
             }
         } else if (workload.equals("long-fork") || (workload.equals("monotonic") && readsSeveral)) {
             List<String> keys =
@@ -65,9 +73,14 @@ class WorkloadProperties {
             Object result = switch (workload) {
                 case "bank" ->
                     recorder.pick(true, true, true, false)
-                            ? Map.of("x", 4L, "y", 6L)
+                            ? recorder.pick(true, true, true, true, false)
+                                    ? Map.of("x", 4L, "y", 6L)
+                                    : Map.of("x", 4L, "y", 6L, "z", 0L)
                             : numberOrNil == null ? null : Map.of("x", number, "y", recorder.pick(10 - number, 9L));
-                case "set-full" -> numberOrNil == null ? null : recorder.pick(Set.of(), Set.of(number), Set.of(1L, 2L));
+                case "set-full" ->
+                    numberOrNil == null
+                            ? null
+                            : recorder.pick(Set.of(), Set.of(number), Set.of(1L, 2L), List.of(2L, number));
                 default -> numberOrNil;
             };
             recorder.add(key, "read", null, result, outcome);

@@ -30,15 +30,47 @@ final class WorkloadReference {
                     .filter(call -> call.is("ok") && call.f().equals("read"))
                     .toList();
             return switch (workload) {
-                case "bank" -> isBank(reads, initial);
+                case "bank" -> isBank(reads, initial) && hasSameAccounts(reads);
                 case "long-fork" ->
                     reads.stream()
                             .allMatch(one ->
                                     reads.stream().noneMatch(other -> isAhead(one, other) && isAhead(other, one)));
+                case "eventual-counter" ->
+                    converges(ofKey.stream().filter(call -> !call.is("fail")).toList());
                 case "set-full" -> isFullSet(ofKey, reads);
                 default -> canGrow(reads);
             };
         });
+    }
+
+    /** Transfers name the accounts x and y, and every read has these. */
+    private static boolean hasSameAccounts(List<Call> reads) {
+        return reads.stream()
+                        .map(read -> ((Map<?, ?>) Objects.requireNonNull(read.result())).keySet())
+                        .distinct()
+                        .count()
+                <= 1;
+    }
+
+    private static boolean converges(List<Call> calls) {
+        List<Call> adds = calls.stream().filter(call -> call.f().equals("add")).toList();
+        return calls.stream()
+                .filter(read -> read.is("ok") && read.f().equals("read"))
+                .filter(read -> calls.stream().noneMatch(read::precedesInSession))
+                .filter(read -> adds.stream()
+                        .allMatch(add -> add.is("info")
+                                ? add.interval().call() < read.interval().call()
+                                : add.returnedBefore(read)))
+                .allMatch(read -> isSum(read.result() instanceof Long value ? value : 0, adds));
+    }
+
+    private static boolean isSum(long value, List<Call> adds) {
+        if (adds.isEmpty()) {
+            return value == 0;
+        }
+        List<Call> rest = adds.subList(1, adds.size());
+        return isSum(value - (Long) Objects.requireNonNull(adds.get(0).argument()), rest)
+                || (adds.get(0).is("info") && isSum(value, rest));
     }
 
     private static boolean isBank(List<Call> reads, @Nullable Object total) {
@@ -83,6 +115,9 @@ final class WorkloadReference {
                 ? reads
                 : calls.stream().filter(call -> call.is("ok")).toList()) {
             Call last = reads.get(reads.size() - 1);
+            if (Set.copyOf(elements(witness)).size() < elements(witness).size()) {
+                return false;
+            }
             for (Object element : elements(witness)) {
                 boolean isAdded = calls.stream()
                         .anyMatch(add ->

@@ -1,0 +1,141 @@
+package dev.binnacle.checker.workload;
+
+import dev.binnacle.checker.Verdict;
+import dev.binnacle.checker.model.Values;
+import dev.binnacle.history.History;
+import dev.binnacle.history.Nil;
+import dev.binnacle.history.Outcome;
+import dev.binnacle.history.Shape;
+import dev.binnacle.history.SkippedInput;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * A counter that converges, as in Maelstrom's g-counter and pn-counter. Each final read must be the sum of the
+ * additions that were acknowledged before it, and of any of the others that were called before it returned.
+ *
+ * <p>If the history marks no read as final, a read is final if it is the last operation of its client and follows all
+ * additions.
+ */
+final class EventualCounterCheck {
+    private static final int SUMS_MAX = 1 << 20;
+
+    private EventualCounterCheck() {}
+
+    static Optional<WorkloadResult> check(History history, int[] positions, int[] operations, Object initial) {
+        if (initial != Nil.NIL && !(Values.canonical(initial) instanceof Long)) {
+            throw new IllegalArgumentException("a counter starts with a whole number, not " + Shape.text(initial));
+        }
+        List<Integer> reads = finalReads(history, positions, operations);
+        for (int read : reads) {
+            long certain = number(initial, 0);
+            List<Long> uncertain = new ArrayList<>();
+            for (int operation : operations) {
+                Shape shape = history.shape(operation);
+                if (isAddition(shape)
+                        && positions[History.eventOf(operation, true)] < positions[History.eventOf(read, false)]) {
+                    certain += amount(shape);
+                } else if (isAddition(shape)
+                        && positions[History.eventOf(operation, false)] < positions[History.eventOf(read, true)]) {
+                    uncertain.add(amount(shape));
+                }
+            }
+            Optional<WorkloadResult> failure = judge(history, read, certain, uncertain);
+            if (failure.isPresent()) {
+                return failure;
+            }
+        }
+        return reads.isEmpty()
+                ? Optional.empty()
+                : Optional.of(WorkloadResult.valid(
+                        "Each final read is a possible sum of the additions, " + reads.size() + " in all."));
+    }
+
+    private static Optional<WorkloadResult> judge(History history, int read, long certain, List<Long> uncertain) {
+        long value = number(history.shape(read).result(), 0);
+        Set<Long> sums = new HashSet<>(Set.of(certain));
+        for (int index = 0; index < uncertain.size() && !sums.contains(value); index++) {
+            if (sums.size() > SUMS_MAX) {
+                return Optional.of(new WorkloadResult(
+                        Verdict.UNDECIDED,
+                        List.of("Undecided: the additions without a response have more than " + SUMS_MAX
+                                + " different sums."),
+                        List.of()));
+            }
+            for (long sum : List.copyOf(sums)) {
+                sums.add(sum + uncertain.get(index));
+            }
+        }
+        String others = uncertain.isEmpty()
+                ? ""
+                : ", and no choice among the " + SkippedInput.count(uncertain.size(), "other addition")
+                        + " makes up the difference";
+        return sums.contains(value)
+                ? Optional.empty()
+                : Optional.of(WorkloadResult.violation(
+                        List.of("The final read by " + Workload.subject(history, read) + " returned " + value
+                                + ", but the additions acknowledged before it lead to " + certain + others + "."),
+                        List.of(read)));
+    }
+
+    private static List<Integer> finalReads(History history, int[] positions, int[] operations) {
+        int lastAddition = -1; // the position of its return, or of its call if it has none
+        Map<Integer, Integer> lastOfClient = new HashMap<>();
+        for (int operation : operations) {
+            Shape shape = history.shape(operation);
+            lastOfClient.put(history.client(operation), operation);
+            if (isAddition(shape)) {
+                lastAddition =
+                        Math.max(lastAddition, positions[History.eventOf(operation, shape.outcome() == Outcome.OK)]);
+            }
+        }
+        boolean hasMarks = Arrays.stream(operations).anyMatch(history::isFinal);
+        List<Integer> reads = new ArrayList<>();
+        for (int operation : operations) {
+            boolean isLast = Objects.equals(lastOfClient.get(history.client(operation)), operation)
+                    && positions[History.eventOf(operation, false)] > lastAddition;
+            if (Workload.isOk(history, operation, "read") && (hasMarks ? history.isFinal(operation) : isLast)) {
+                reads.add(operation);
+            }
+        }
+        return reads;
+    }
+
+    static List<String> notJudged(History history) {
+        int[] positions = Workload.positions(history);
+        long others = IntStream.range(0, history.size())
+                        .filter(operation -> Workload.isOk(history, operation, "read"))
+                        .count()
+                - history.operationsByKey().stream()
+                        .mapToLong(operations ->
+                                finalReads(history, positions, operations).size())
+                        .sum();
+        boolean hasMarks = IntStream.range(0, history.size()).anyMatch(history::isFinal);
+        return others == 0
+                ? List.of()
+                : List.of(SkippedInput.count(others, "read")
+                        + (hasMarks
+                                ? " not marked as final"
+                                : " other than the last one of a client after all additions"));
+    }
+
+    private static boolean isAddition(Shape shape) {
+        return !shape.function().equals("read") && shape.outcome() != Outcome.REFUSED;
+    }
+
+    private static long amount(Shape shape) {
+        return (shape.function().startsWith("dec") ? -1 : 1) * number(shape.argument(), 1);
+    }
+
+    private static long number(Object value, long ifNil) {
+        return Values.canonical(value) instanceof Long number ? number : ifNil;
+    }
+}

@@ -1,0 +1,235 @@
+package dev.binnacle.checker.reference;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.checker.CheckOptions;
+import dev.binnacle.checker.Checker;
+import dev.binnacle.checker.Verdict;
+import dev.binnacle.checker.etcd.HistoryFiles;
+import dev.binnacle.checker.report.Report;
+import dev.binnacle.history.MalformedHistoryException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import org.jspecify.annotations.Nullable;
+
+/** A valid history with one field changed gets the verdict of the reference or is refused, in every format. */
+class ChangedFieldProperties {
+    private static final List<String> MODELS =
+            List.of("cas-register", "key-value", "set", "counter", "queue", "mutex", "multi-register", "list-append");
+    private static final List<@Nullable Object> VALUES = Arrays.asList(1L, 2L, 13L, "A", "q", null, List.of(1L, 2L));
+
+    private final Map<String, Integer> outcomes = new TreeMap<>();
+
+    @Property(tries = 1)
+    void in_the_formats_of_operations_and_events(@ForAll Random random) {
+        for (FileFormat format : FileFormat.values()) {
+            outcomes.clear();
+            for (int count = 0; count < Agreement.HISTORIES; count++) {
+                changeOneField(random, format, pick(random, MODELS));
+            }
+            assertThat(outcomes).as("%s", format).containsKeys("refused", "LINEARIZABLE", "VIOLATION");
+        }
+    }
+
+    private void changeOneField(Random random, FileFormat format, String model) {
+        List<Call> calls;
+        do {
+            calls = hasTransactions(model)
+                    ? RandomTransactions.generate(random, model.equals("list-append"), null)
+                    : ObjectProperties.generate(random, model, SequentialObjects.initial(model), format);
+        } while (calls.stream().anyMatch(call -> call.f().equals("drain"))
+                || calls.stream().noneMatch(call -> call.is("ok"))
+                || !isValid(model, calls));
+        boolean hasKeys = calls.get(0).key() != null;
+        List<Map<String, Object>> records = new ArrayList<>(format.records(calls));
+        int first = hasKeys && !format.hasRefusal("") ? 2 : 0; // after the read that shows that there are keys
+        int line = first + random.nextInt(records.size() - first);
+        Map<String, Object> changed = new LinkedHashMap<>(records.get(line));
+        String field = random.nextBoolean()
+                ? (changed.containsKey("result") ? "result" : "value")
+                : pick(random, List.copyOf(changed.keySet()));
+        changed.compute(field, (name, value) -> switch (name) {
+            case "f" ->
+                pick(
+                        random,
+                        Arrays.asList(
+                                pick(random, ObjectProperties.FUNCTIONS.getOrDefault(model, List.of("txn"))),
+                                "other",
+                                null));
+            case "type", "outcome" -> pick(random, Arrays.asList("ok", "fail", "info", "invoke", "other", null));
+            case "time", "call", "return" ->
+                pick(random, Arrays.<@Nullable Object>asList(10_000L + random.nextInt(4_000), "A", null));
+            default -> change(random, value);
+        });
+        records.set(line, changed);
+        Optional<Boolean> expected;
+        try {
+            expected = Optional.of(isValid(model, RecordsReference.read(format, hasKeys, records)));
+        } catch (RuntimeException e) {
+            expected = Optional.empty(); // the records are no history of this model
+        }
+        expect(
+                expected,
+                format.writeRecords(records),
+                CheckOptions.defaults().withModel(model).withReadsOfNilCounted(),
+                format + ", " + model + ", " + field + " in record " + line + " of " + records);
+    }
+
+    /** Replaces the value, or replaces or removes one of its parts. */
+    private static @Nullable Object change(Random random, @Nullable Object value) {
+        if (!(value instanceof Collection<?> items) || items.isEmpty() || random.nextInt(8) == 0) {
+            return pick(random, VALUES);
+        }
+        List<@Nullable Object> changed = new ArrayList<>(items);
+        int index = random.nextBoolean() ? changed.size() - 1 : random.nextInt(changed.size());
+        if (changed.get(index) instanceof List && changed.get(0) instanceof List && random.nextInt(4) == 0) {
+            changed.remove(index);
+        } else {
+            changed.set(index, change(random, changed.get(index)));
+        }
+        return changed;
+    }
+
+    private static boolean hasTransactions(String model) {
+        return !ObjectProperties.FUNCTIONS.containsKey(model);
+    }
+
+    private static boolean isValid(String model, List<Call> calls) {
+        List<String> functions = ObjectProperties.FUNCTIONS.getOrDefault(model, List.of("txn"));
+        List<Call> happened = calls.stream()
+                .filter(call ->
+                        !call.is("fail") && !(call.is("refused") && !call.f().equals("cas")))
+                .map(call -> asTheModelReadsIt(model, call))
+                .toList();
+        if (!happened.stream().allMatch(call -> functions.contains(call.f()))) {
+            throw new IllegalArgumentException("an unknown function");
+        }
+        return hasTransactions(model)
+                ? TransactionReference.isValid("strict-serializable", model.equals("list-append"), null, happened)
+                : LinearizabilityReference.isLinearizable(model, SequentialObjects.initial(model), happened);
+    }
+
+    private static Call asTheModelReadsIt(String model, Call call) {
+        Object argument = call.argument();
+        Object result = call.result();
+        String f = call.f();
+        if (model.equals("key-value")) {
+            argument = Objects.toString(argument, "");
+            result = f.equals("get") ? Objects.toString(result, "") : null;
+        } else if (f.equals("read") && result == null) {
+            result = SequentialObjects.initial(model);
+        } else if (model.equals("set") && result instanceof List<?> list && new HashSet<>(list).size() == list.size()) {
+            result = new HashSet<>(list);
+        } else if (f.endsWith("crement") && argument instanceof Long amount) {
+            argument = f.equals("increment") ? amount : -amount;
+            f = "add";
+        }
+        return new Call(call.interval(), call.key(), f, argument, result, call.outcome());
+    }
+
+    @Property(tries = 1)
+    void in_the_format_of_plume(@ForAll Random random) {
+        for (int count = 0; count < Agreement.HISTORIES; count++) {
+            List<List<Object>> lines = PlumeText.generate(random);
+            String level = pick(random, PlumeText.LEVELS);
+            if (PlumeText.isValid(level, lines).orElseThrow()) {
+                List<Object> line = pick(random, lines);
+                int field = random.nextInt(line.size());
+                line.set(
+                        field,
+                        field == 0
+                                ? pick(random, List.of("r", "w", "x"))
+                                : pick(random, List.<Object>of(0L, 1L, 2L, 3L, "A")));
+                expect(
+                        PlumeText.isValid(level, lines),
+                        PlumeText.write(lines),
+                        CheckOptions.defaults().withConsistency(level),
+                        level + " " + lines);
+            }
+        }
+        assertThat(outcomes).containsKeys("refused", "LINEARIZABLE", "VIOLATION");
+    }
+
+    @Property(tries = 1)
+    void in_the_formats_of_etcd(@ForAll Random random) {
+        for (int count = 0; count < Agreement.HISTORIES; count++) {
+            RandomEtcdHistory history =
+                    new RandomEtcdHistory(random, 2 + random.nextInt(7), random.nextInt(2) * 0.2, -1);
+            int index = random.nextInt(history.calls.size());
+            history.calls.set(index, change(random, history.calls.get(index)));
+            expect(
+                    Optional.of(EtcdReference.isLinearizable(history.calls, history.watches, UnaryOperator.identity())),
+                    history.jsonLines().getBytes(StandardCharsets.UTF_8),
+                    CheckOptions.defaults(),
+                    history.jsonLines());
+            if (history.calls.stream().allMatch(RobustnessFormat::canExpress)) {
+                String file = RobustnessFormat.write(history.calls);
+                expect(
+                        Optional.of(
+                                EtcdReference.isLinearizable(history.calls, List.of(), RobustnessFormat::recordedPart)),
+                        file.getBytes(StandardCharsets.UTF_8),
+                        CheckOptions.defaults(),
+                        file);
+            }
+        }
+        assertThat(outcomes).containsKeys("LINEARIZABLE", "VIOLATION");
+    }
+
+    private static EtcdReference.Call change(Random random, EtcdReference.Call call) {
+        EtcdStore.Request request = call.request();
+        EtcdStore.Response response = call.response();
+        int field = random.nextInt(4);
+        if (field == 0 && response != null && response.error().isEmpty()) {
+            response = new EtcdStore.Response(1L + random.nextInt(4), "", response.succeeded(), response.results());
+        } else if (field == 1 && !request.f().equals("txn")) {
+            request = new EtcdStore.Request(
+                    request.f(), 1L + random.nextInt(3), request.compares(), request.success(), request.failure());
+        } else if (field == 2 && !request.success().isEmpty()) {
+            List<EtcdStore.Step> steps = new ArrayList<>(request.success());
+            EtcdStore.Step step = steps.get(0);
+            steps.set(
+                    0,
+                    new EtcdStore.Step(
+                            step.f(), step.key().equals("a") ? "b" : "a", step.end(), step.value(), step.lease()));
+            request =
+                    new EtcdStore.Request(request.f(), request.number(), request.compares(), steps, request.failure());
+        }
+        return new EtcdReference.Call(
+                field == 3 ? call.end() : call.call(), call.end(), request, call.isSerializable(), response);
+    }
+
+    /** @param expected whether the history is valid; empty if it must be refused */
+    private void expect(Optional<Boolean> expected, byte[] file, CheckOptions options, String description) {
+        Report report;
+        try {
+            report = Checker.report(HistoryFiles.read(Path.of("changed"), new ByteArrayInputStream(file)), options);
+        } catch (IOException | MalformedHistoryException | IllegalArgumentException e) {
+            outcomes.merge("refused", 1, Integer::sum);
+            return;
+        }
+        outcomes.merge(report.verdict().name(), 1, Integer::sum);
+        assertThat(Optional.of(report.verdict()))
+                .as("%s%n%s", description, report.text())
+                .isEqualTo(expected.map(isValid -> isValid ? Verdict.LINEARIZABLE : Verdict.VIOLATION));
+    }
+
+    private static <T extends @Nullable Object> T pick(Random random, List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}

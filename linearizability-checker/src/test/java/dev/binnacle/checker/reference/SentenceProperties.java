@@ -1,0 +1,169 @@
+package dev.binnacle.checker.reference;
+
+import dev.binnacle.checker.CheckOptions;
+import dev.binnacle.checker.cycles.ConsistencyModel;
+import dev.binnacle.checker.report.Report;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+
+/** What an explanation says about a history is true by brute force. */
+class SentenceProperties {
+    private static final Pattern ANOMALY = Pattern.compile("([A-Za-z0-9-]+): .*");
+    private static final Pattern DEPENDENCY = Pattern.compile("--(ww|wr|rw) (\\w+) (\\w+)(?:, then (\\w+))?-->");
+
+    @Property(tries = 1)
+    void about_a_violation_of_linearizability(@ForAll Random random) {
+        for (String model : ObjectProperties.FUNCTIONS.keySet()) {
+            for (int found = 0; found < Agreement.HISTORIES / 5; ) {
+                Object initial = SequentialObjects.initial(model);
+                List<Call> calls = ObjectProperties.generate(random, model, initial, FileFormat.INTERVALS);
+                if (calls.stream().noneMatch(call -> call.f().equals("drain"))
+                        && !LinearizabilityReference.isLinearizable(model, initial, calls)) {
+                    found++;
+                    Report report = check(calls, CheckOptions.defaults().withModel(model));
+                    List<String> sentences = report.findings().get().sentences();
+                    ObjectSentences reference = new ObjectSentences(model, calls, sentences);
+                    sentences.forEach(
+                            sentence -> require(reference.isTrue(sentence, sentences), sentence, calls, report));
+                    requireCounts(calls, report);
+                }
+            }
+        }
+    }
+
+    private static void requireCounts(List<Call> calls, Report report) {
+        Map.of("info", "operations? without a response.*", "fail", "failed operations?,.*")
+                .forEach((outcome, phrase) -> {
+                    long count = calls.stream().filter(call -> call.is(outcome)).count();
+                    require(
+                            (count > 0)
+                                    == report.notJudged().stream().anyMatch(each -> each.matches(count + " " + phrase)),
+                            phrase,
+                            calls,
+                            report);
+                });
+    }
+
+    @Property(tries = 1)
+    void about_a_violation_of_sequential_consistency(@ForAll Random random) {
+        for (int found = 0; found < Agreement.HISTORIES / 5; ) {
+            List<Call> calls = ObjectProperties.generate(random, "cas-register", null, FileFormat.INTERVALS);
+            if (!SequentialReference.isSequential(calls)) {
+                found++;
+                Report report = check(
+                        calls, CheckOptions.defaults().withModel("cas-register").withConsistency("sequential"));
+                List<Call> listed = report.sentences().stream()
+                        .filter(each -> each.startsWith("  "))
+                        .map(each -> named(calls, each))
+                        .toList();
+                List<Call> claimed = calls.stream()
+                        .filter(call -> listed.contains(call) || !(call.f().equals("read") || call.is("refused")))
+                        .toList();
+                require(
+                        !SequentialReference.isSequential(claimed),
+                        report.sentences().get(0),
+                        calls,
+                        report);
+            }
+        }
+    }
+
+    @Property(tries = 1)
+    void about_transactions(@ForAll Random random) {
+        for (int count = 0; count < Agreement.HISTORIES; count++) {
+            boolean isList = random.nextBoolean();
+            Object initial = isList || random.nextBoolean() ? null : (Object) 0L;
+            List<Call> calls = RandomTransactions.generate(random, isList, initial);
+            ConsistencyModel level = ConsistencyModel.values()[random.nextInt(ConsistencyModel.values().length - 1)];
+            if (TransactionReference.isValid(level.toString(), isList, initial, calls)) {
+                continue;
+            }
+            CheckOptions options = CheckOptions.defaults()
+                    .withModel(isList ? "list-append" : "multi-register")
+                    .withConsistency(level.toString());
+            Report report = check(calls, initial == null ? options : options.withInitial(initial));
+            List<String> sentences = report.findings().get().sentences();
+            for (int index = 0; index < sentences.size(); index++) {
+                String sentence = sentences.get(index);
+                require(
+                        ruledOutBy(sentence)
+                                .noneMatch(model ->
+                                        TransactionReference.isValid(model.toString(), isList, initial, calls)),
+                        sentence,
+                        calls,
+                        report);
+                require(!sentence.endsWith("-->") || hasDependency(calls, sentences, index), sentence, calls, report);
+            }
+        }
+    }
+
+    /** Returns the models that a history cannot satisfy if the sentence is true. */
+    private static Stream<ConsistencyModel> ruledOutBy(String sentence) {
+        if (sentence.startsWith("Ruled out: ")) {
+            return Stream.of(sentence.substring("Ruled out: ".length(), sentence.indexOf(", and all"))
+                            .split(", ", -1))
+                    .map(ConsistencyModel::named);
+        }
+        Matcher anomaly = ANOMALY.matcher(sentence);
+        return anomaly.matches()
+                ? ConsistencyModel.weakestViolated(List.of(anomaly.group(1))).stream()
+                : Stream.empty();
+    }
+
+    /** Whether a transaction of a cycle and the next one have the steps, or the order, that the arrow names. */
+    private static boolean hasDependency(List<Call> calls, List<String> sentences, int index) {
+        int next = index + 1;
+        if (!sentences.get(next).endsWith("-->")) {
+            do {
+                next--;
+            } while (sentences.get(next - 1).endsWith("-->"));
+        }
+        Call from = named(calls, sentences.get(index));
+        Call target = named(calls, sentences.get(next));
+        Matcher arrow = DEPENDENCY.matcher(sentences.get(index));
+        if (!arrow.find()) {
+            return sentences.get(index).endsWith("--process-->")
+                    ? from.precedesInSession(target)
+                    : !sentences.get(index).endsWith("time-->") || from.returnedBefore(target);
+        }
+        boolean isWr = arrow.group(1).equals("wr");
+        return hasStep(from, arrow.group(1).equals("rw"), arrow.group(2), arrow.group(3))
+                && hasStep(target, isWr, arrow.group(2), arrow.group(isWr ? 3 : 4));
+    }
+
+    private static boolean hasStep(Call call, boolean isRead, String key, String value) {
+        return ((List<?>) Objects.requireNonNull(call.is("ok") ? call.result() : call.argument()))
+                .stream()
+                        .map(step -> (List<?>) step)
+                        .filter(step ->
+                                step.get(0).equals("r") == isRead && step.get(1).equals(key))
+                        .flatMap(step -> step.get(2) instanceof List<?> list && !list.isEmpty()
+                                ? list.stream()
+                                : Stream.of(step.get(2)))
+                        .anyMatch(
+                                each -> Notation.edn(each).replace("[]", "nil").equals(value));
+    }
+
+    private static Call named(List<Call> calls, String sentence) {
+        return calls.get(Integer.parseInt(sentence.replaceAll(".*\\(line (\\d+).*", "$1")) - 2);
+    }
+
+    private static Report check(List<Call> calls, CheckOptions options) {
+        return Agreement.check(FileFormat.INTERVALS.write(calls), options);
+    }
+
+    private static void require(boolean isTrue, String sentence, List<Call> calls, Report report) {
+        if (!isTrue) {
+            throw new AssertionError("not true: " + sentence + "\n"
+                    + new String(FileFormat.INTERVALS.write(calls), StandardCharsets.UTF_8) + report.text());
+        }
+    }
+}
