@@ -41,7 +41,8 @@ public final class EtcdHistory {
     /**
      * Checks that the clients saw what a single up-to-date copy of the data would have shown them: reads, writes and
      * transactions are linearizable, no serializable read missed a completed write, watches got all their events in
-     * order, leases ended with their keys, and no lock or election had two holders.
+     * order, leases ended with their keys, and no lock or election had two holders. Responses that cannot be judged
+     * are named on the standard error.
      *
      * @throws AssertionError with the checker's explanation and the address of a page with the timeline; also if the
      *     history cannot be checked, or has nothing to check
@@ -50,6 +51,8 @@ public final class EtcdHistory {
         String build =
                 Files.isDirectory(Path.of("build")) && !Files.isDirectory(Path.of("target")) ? "build" : "target";
         Path pages = Path.of(System.getProperty("binnacle.testing.pages", build + "/etcd-histories"));
-        cluster.control().verify(allowsStaleReads, pages);
+        for (String phrase : cluster.control().verify(allowsStaleReads, pages)) {
+            System.err.println("EtcdHistory.verify() passed. Not judged: " + phrase + ".");
+        }
     }
 }

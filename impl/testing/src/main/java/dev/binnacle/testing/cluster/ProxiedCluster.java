@@ -336,14 +336,13 @@ public final class ProxiedCluster implements ClusterControl {
     }
 
     @Override
-    public void verify(boolean allowsStaleReads, Path pageDirectory) {
-
+    public List<String> verify(boolean allowsStaleReads, Path pageDirectory) {
         majority().forEach(this::observe);
         LongSupplier latestRevision =
                 () -> Poll.await("a read", () -> root(leader()).getPrefix("\0"))
                         .getHeader()
                         .getRevision();
-        HistoryVerifier.verify(recorder.calls(), changes, latestRevision, allowsStaleReads, pageDirectory, seed);
+        return HistoryVerifier.verify(recorder.calls(), changes, latestRevision, allowsStaleReads, pageDirectory, seed);
     }
 
     @Override

@@ -39,8 +39,11 @@ public final class HistoryVerifier {
             new TreeMap<>(); // when a response first had this revision or a later one
     private final NavigableMap<Long, List<EtcdRequest.Step>> changes;
 
+    private final Map<String, Integer> unjudged = new TreeMap<>(); // the number of answered calls, by method
+
     private HistoryVerifier(List<RecordedCall> calls, ChangeLog log) {
         for (RecordedCall call : calls) {
+            int exchangesBefore = exchanges.size();
             ModelMapper.exchange(call)
                     .filter(each ->
                             !(each.request() instanceof EtcdRequest.Range range && isInSnapshot(range.at(), log)))
@@ -51,7 +54,9 @@ public final class HistoryVerifier {
                 call.responses(LeaderResponse.parser())
                         .forEach(leader -> seenNs.merge(LockRules.revisionOf(leader), call.returnNs(), Math::min));
             }
+            int watchesLeftOut = WatchMapper.createdCount(call);
             for (Watch watch : WatchMapper.watches(call)) {
+                watchesLeftOut -= isInSnapshot(watch.start(), log) ? 0 : 1;
                 if (!watch.responses().isEmpty() && !isInSnapshot(watch.start(), log)) {
                     history.addDistinct(
                             call.connection,
@@ -60,6 +65,12 @@ public final class HistoryVerifier {
                             new Shape("watch", Nil.NIL, watch, Nil.NIL, Outcome.OK));
                     seenNs.merge(watch.lastRevision(), call.returnNs(), Math::min);
                 }
+            }
+            boolean isJudged = exchanges.size() > exchangesBefore
+                    || call.method.equals("Election/Observe")
+                    || (call.method.equals("Watch/Watch") && watchesLeftOut == 0);
+            if (!isJudged && call.revision().isPresent()) {
+                unjudged.merge(call.method, 1, Integer::sum);
             }
         }
         exchanges.forEach(each -> seenNs.merge(each.response().revision(), each.returnNs(), Math::min));
@@ -82,9 +93,10 @@ public final class HistoryVerifier {
 
     /**
      * @param latestRevision asks the cluster for its revision
+     * @return a phrase for each kind of response that was not judged
      * @throws AssertionError unless the history is linearizable, and locks and elections exclude each other
      */
-    public static void verify(
+    public static List<String> verify(
             List<RecordedCall> calls,
             ChangeLog log,
             LongSupplier latestRevision,
@@ -110,8 +122,17 @@ public final class HistoryVerifier {
                     ? "\nA serializable read returned outdated data. Make the read linearizable, or use"
                             + " allowingStaleReads()."
                     : "";
-            throw new AssertionError(report.text() + remedy + "\nTimeline: " + writePage(report, pageDirectory));
+            throw new AssertionError(report.withNotJudged(verifier.notJudged()).text() + remedy + "\nTimeline: "
+                    + writePage(report, pageDirectory));
         }
+        return verifier.notJudged();
+    }
+
+    private List<String> notJudged() {
+        return unjudged.entrySet().stream()
+                .map(each -> "the responses to " + each.getValue() + (each.getValue() == 1 ? " call of " : " calls of ")
+                        + each.getKey())
+                .toList();
     }
 
     private static Report violation(Report passed, String sentence) {
@@ -143,7 +164,7 @@ public final class HistoryVerifier {
         for (Exchange each : exchanges) {
             EtcdRequest request = each.request();
             if (!allowsStaleReads && request instanceof EtcdRequest.Range range && isStale(range, each)) {
-                request = new EtcdRequest.Range(range.key(), range.end(), 0, range.limit(), false);
+                request = new EtcdRequest.Range(range.key(), range.end(), 0, range.limit(), false, range.content());
                 hasStaleRead = true;
             }
             add(each.client(), each.callNs(), each.returnNs(), request, each.response());

@@ -89,7 +89,7 @@ final class ModelMapper {
                         | range.getMinCreateRevision()
                         | range.getMaxCreateRevision())
                 != 0;
-        if (!isByKey || isFiltered || range.getKeysOnly() || range.getCountOnly()) {
+        if ((!isByKey && !range.getCountOnly()) || isFiltered) {
             return Optional.empty();
         }
         return Optional.of(new EtcdRequest.Range(
@@ -97,7 +97,15 @@ final class ModelMapper {
                 text(range.getRangeEnd()),
                 Math.max(0, range.getRevision()),
                 range.getLimit(),
-                range.getSerializable()));
+                range.getSerializable(),
+                content(range)));
+    }
+
+    private static EtcdRequest.Content content(RangeRequest range) {
+        if (range.getCountOnly()) {
+            return EtcdRequest.Content.COUNT_ONLY;
+        }
+        return range.getKeysOnly() ? EtcdRequest.Content.KEYS_ONLY : EtcdRequest.Content.KEYS_AND_VALUES;
     }
 
     private static Optional<EtcdRequest.Txn> txn(TxnRequest txn) {
@@ -122,7 +130,7 @@ final class ModelMapper {
             case REQUEST_RANGE ->
                 range(step.getRequestRange())
                         .filter(range -> range.at() == 0)
-                        .map(range -> new EtcdRequest.Get(range.key(), range.end(), range.limit()));
+                        .map(range -> new EtcdRequest.Get(range.key(), range.end(), range.limit(), range.content()));
             case REQUEST_PUT -> step(step.getRequestPut());
             case REQUEST_DELETE_RANGE -> Optional.of(step(step.getRequestDeleteRange()));
             case REQUEST_TXN, REQUEST_NOT_SET -> Optional.empty();

@@ -50,6 +50,15 @@ final class WatchMapper {
                 .toList();
     }
 
+    /** Returns the number of watches that the member has accepted on the stream, whatever their options. */
+    static int createdCount(RecordedCall call) {
+        return !call.method.equals("Watch/Watch")
+                ? 0
+                : (int) call.responses(WatchResponse.parser()).stream()
+                        .filter(response -> response.getCreated() && !response.getCanceled())
+                        .count();
+    }
+
     private static Watch watch(CreatedWatch watch) {
         WatchCreateRequest request = watch.request;
         String key = request.getKey().isEmpty() ? "\0" : ModelMapper.text(request.getKey());

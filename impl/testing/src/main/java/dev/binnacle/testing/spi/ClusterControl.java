@@ -59,7 +59,8 @@ public interface ClusterControl extends AutoCloseable {
 
     List<RequestText> requests();
 
-    void verify(boolean allowsStaleReads, Path pageDirectory);
+    /** Returns a phrase for each kind of response that was not judged. */
+    List<String> verify(boolean allowsStaleReads, Path pageDirectory);
 
     @Override
     void close();

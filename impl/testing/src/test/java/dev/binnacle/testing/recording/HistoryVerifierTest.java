@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.Message;
 import dev.binnacle.etcd.api.Event;
 import dev.binnacle.etcd.api.KeyValue;
+import dev.binnacle.etcd.api.LeaseKeepAliveResponse;
 import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.etcd.api.RangeResponse;
 import dev.binnacle.etcd.api.ResponseHeader;
@@ -38,7 +39,7 @@ class HistoryVerifierTest {
     @TempDir
     Path pages = Path.of("set by JUnit");
 
-    private void verify(String method, Message request, Message... responses) {
+    private List<String> verify(String method, Message request, Message... responses) {
         ChangeLog log = new ChangeLog();
         log.startAt(RangeResponse.newBuilder()
                 .setHeader(ResponseHeader.newBuilder().setRevision(1))
@@ -47,7 +48,9 @@ class HistoryVerifierTest {
         RecordedCall call = new RecordedCall(1, "n0", "/etcdserverpb." + method, 1);
         call.addRequestData(framed(request));
         Stream.of(responses).forEach(response -> call.addResponseData(framed(response), 2));
-        HistoryVerifier.verify(List.of(call), log, () -> 3, false, pages, 0);
+        RecordedCall keepAlive = new RecordedCall(1, "n0", "/etcdserverpb.Lease/LeaseKeepAlive", 1);
+        keepAlive.addResponseData(framed(LeaseKeepAliveResponse.getDefaultInstance()), 2);
+        return HistoryVerifier.verify(List.of(call, keepAlive), log, () -> 3, false, pages, 0);
     }
 
     static byte[] framed(Message message) {
@@ -106,5 +109,43 @@ class HistoryVerifierTest {
 
         assertThatThrownBy(recorder::calls).hasMessageContaining("the history is incomplete");
         assertThatThrownBy(() -> verifyRead(4, SECOND)).hasMessageContaining("the changes of revision 4");
+    }
+
+    private List<String> verifyPartialRead(RangeRequest.Builder request, long count, KeyValue... keys) {
+        return verify(
+                "KV/Range",
+                request.setKey(copyFromUtf8("k")).build(),
+                RangeResponse.newBuilder()
+                        .setHeader(ResponseHeader.newBuilder().setRevision(3))
+                        .addAllKvs(List.of(keys))
+                        .setCount(count)
+                        .build());
+    }
+
+    @Test
+    void a_wrong_count_is_a_violation() {
+        RangeRequest.Builder countOnly = RangeRequest.newBuilder().setCountOnly(true);
+
+        verifyPartialRead(countOnly, 1);
+        assertThatThrownBy(() -> verifyPartialRead(countOnly, 0)).hasMessageContaining("WRONG_READ");
+        assertThatThrownBy(() -> verifyPartialRead(countOnly, 2)).hasMessageContaining("count 2");
+    }
+
+    @Test
+    void a_read_of_keys_must_have_their_latest_versions_and_no_values() {
+        RangeRequest.Builder keysOnly = RangeRequest.newBuilder().setKeysOnly(true);
+
+        verifyPartialRead(keysOnly, 1, SECOND.toBuilder().clearValue().build());
+        assertThatThrownBy(() -> verifyPartialRead(
+                        keysOnly, 1, FIRST.toBuilder().clearValue().build()))
+                .hasMessageContaining("WRONG_READ");
+        assertThatThrownBy(() -> verifyPartialRead(keysOnly, 1, SECOND)).hasMessageContaining("WRONG_READ");
+        assertThatThrownBy(() -> verifyPartialRead(keysOnly, 0)).hasMessageContaining("WRONG_READ");
+    }
+
+    @Test
+    void a_pass_names_the_responses_that_were_not_judged() {
+        assertThat(verifyPartialRead(RangeRequest.newBuilder(), 1, SECOND))
+                .containsExactly("the responses to 1 call of Lease/LeaseKeepAlive");
     }
 }
