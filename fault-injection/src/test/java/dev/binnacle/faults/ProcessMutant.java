@@ -313,7 +313,10 @@ enum ProcessMutant {
             DetectionScenario.losingTheOnlyCopy("wipe data-dir")),
     MISSING_LOG_IGNORED(
             "a member whose log is gone goes on with a new one",
-            new SourceEdit("datadir/StorageOpener", "            requireNeverStarted(record);\n", ""),
+            new SourceEdit(
+                    "datadir/Findings",
+                    "case LABELLING, COMPLETE -> RecordState.IN_USE;",
+                    "case LABELLING, COMPLETE -> RecordState.NEW;"),
             DetectionScenario.losingTheOnlyCopy("wipe log")),
     CUT_OFF_LOG_TAKEN_FOR_TORN_TAIL(
             "a log that was cut off is taken for one whose last write was interrupted",
@@ -326,8 +329,8 @@ enum ProcessMutant {
             "damage to the log or to its identity ends the member",
             new SourceEdit(
                     "datadir/DataLostException",
-                    "return Optional.of(new DataLostException(damaged.finding()));",
-                    "return Optional.empty();"),
+                    "failure instanceof LogDamagedException damaged",
+                    "failure instanceof LogDamagedException damaged && failure.getMessage() == null"),
             new DetectionScenario(
                     3,
                     "run 8s",
@@ -349,9 +352,7 @@ enum ProcessMutant {
     MISSING_DATABASE_NOT_HEALED(
             "a member whose database is gone does not get a new one",
             new SourceEdit(
-                    "datadir/StorageOpener",
-                    "if (backend.appliedIndex() < recovered.snapshot().index()) {",
-                    "if (backend.appliedIndex() < 0) {"),
+                    "datadir/StorageOpener", "if (appliedIndex < log.snapshot().index()) {", "if (appliedIndex < 0) {"),
             // A member that has healed has a log that begins after a snapshot; a whole log would fill a new database.
             new DetectionScenario(
                             3,

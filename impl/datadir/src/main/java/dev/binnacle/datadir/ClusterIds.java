@@ -40,9 +40,12 @@ public final class ClusterIds {
     }
 
     private static long hash(byte[] bytes) {
+        return ByteBuffer.wrap(newDigest().digest(bytes)).getLong();
+    }
+
+    static MessageDigest newDigest() {
         try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-1").digest(bytes))
-                    .getLong();
+            return MessageDigest.getInstance("SHA-1");
         } catch (NoSuchAlgorithmException e) {
             throw new AssertionError("every Java runtime has SHA-1", e);
         }

@@ -1,16 +1,20 @@
 package dev.binnacle.datadir;
 
+import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.config.MemberConfig;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /**
- * The places of a member's files. This record only names them.
+ * The places of a member's files.
  *
  * <pre>
  * ROOT/member/kv                  the database
  * ROOT/member/wal                 the log, unless --wal-dir names another place
  * ROOT/member/snap                a file where etcd needs a directory, so that etcd refuses to start here
  * ROOT/member/data-dir            the id of this data dir, and those of the other members
+ * .../data-dir-id                 in kv and beside the log: the id of the data dir to which they belong
  * ROOT/member/set-aside           after a loss of data: the former database; its log is in set-aside of the log
  * ROOT/member/many-keys           tells the launcher to choose the G1 collector
  * ROOT/fixtures                   certificates of --auto-tls
@@ -26,6 +30,12 @@ import java.nio.file.Path;
  */
 public record DataDir(Path root, Path wal) {
     private static final String MEMBER = "member";
+    private static final String LOCK_OR_LABEL = "LOCK|data-dir-id(\\.unfinished)?";
+    private static final Pattern LOG_FILE = Pattern.compile(LOCK_OR_LABEL
+            + "|identity(\\.new)?|confirmed(-[0-9]+){3}|metadata\\.cq4t|[0-9]{10}\\.wal"
+            + "|[0-9]{8}-[0-9]{6}W(\\.(cq4|precreated|sealed|discard))+");
+    private static final Pattern DATABASE_FILE =
+            Pattern.compile(LOCK_OR_LABEL + "|unfinished|lock\\.mdb|data\\.mdb-lock");
 
     public static DataDir of(MemberConfig config) {
         return new DataDir(config.directories().dataDir(), config.directories().walDir());
@@ -70,6 +80,32 @@ public record DataDir(Path root, Path wal) {
 
     public Path migrationRecord() {
         return member().resolve("migrated-from-etcd");
+    }
+
+    /** The file that says to which data dir the log or the database in {@code directory} belongs. */
+    public static Path label(Path directory) {
+        return directory.resolve("data-dir-id");
+    }
+
+    /** The directory that has the member's log. */
+    public Path log() throws IOException {
+        return DurableFiles.exists(walAfterMove()) ? walAfterMove() : wal;
+    }
+
+    /** Whether a member has created this entry of the directory of its log. The operator may keep other files there. */
+    public static boolean isOfLog(Path entry) {
+        return LOG_FILE.matcher(String.valueOf(entry.getFileName())).matches();
+    }
+
+    /** Whether a member has created this entry of the directory of its database. */
+    public static boolean isOfDatabase(Path entry) {
+        return hasRecords(entry)
+                || DATABASE_FILE.matcher(String.valueOf(entry.getFileName())).matches();
+    }
+
+    /** Whether this entry of the directory of the database shows that a database was completely created. */
+    public static boolean hasRecords(Path entry) {
+        return String.valueOf(entry.getFileName()).matches("db-[0-9]{1,18}|data\\.mdb");
     }
 
     /** Which data dir this is, and with which data dirs the other members are known. */

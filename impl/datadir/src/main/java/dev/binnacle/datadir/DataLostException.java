@@ -11,17 +11,45 @@ import org.jspecify.annotations.Nullable;
 public final class DataLostException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    private final Evidence evidence;
     private final transient List<URI> witnesses;
 
-    /** @param finding what is wrong, without a remedy */
+    /** What shows the loss. */
+    public enum Evidence {
+        /** The files are missing, damaged, or do not belong together. They may come back. */
+        FILES,
+        /** The files are in order, but other members know that they are not the newest ones of this member. */
+        PEERS,
+        /** The files have never been used, and the other members have a restored cluster that this member can join. */
+        UNUSED_FILES
+    }
+
+    private DataLostException(Evidence evidence, String finding, List<URI> witnesses) {
+        super(finding);
+        this.evidence = evidence;
+        this.witnesses = List.copyOf(witnesses);
+    }
+
+    /** A loss that the leader has noticed. The finding has no remedy, here and below. */
     public DataLostException(String finding) {
         this(finding, List.of());
     }
 
-    /** @param witnesses the peer URLs of members that say so, if the files themselves are in order */
+    /** A loss that the members with these peer URLs have noticed. */
     public DataLostException(String finding, List<URI> witnesses) {
-        super(finding);
-        this.witnesses = List.copyOf(witnesses);
+        this(Evidence.PEERS, finding, witnesses);
+    }
+
+    static DataLostException ofFiles(String finding) {
+        return new DataLostException(Evidence.FILES, finding, List.of());
+    }
+
+    public static DataLostException ofUnusedFiles(String finding, List<URI> witnesses) {
+        return new DataLostException(Evidence.UNUSED_FILES, finding, witnesses);
+    }
+
+    public Evidence evidence() {
+        return evidence;
     }
 
     public List<URI> witnesses() {
@@ -33,9 +61,9 @@ public final class DataLostException extends RuntimeException {
         if (failure instanceof DataLostException lost) {
             return Optional.of(lost);
         } else if (failure instanceof LogDamagedException damaged) {
-            return Optional.of(new DataLostException(damaged.finding()));
+            return Optional.of(ofFiles(damaged.finding()));
         } else if (failure instanceof DatabaseDamagedException damaged) {
-            return Optional.of(new DataLostException(damaged.finding()));
+            return Optional.of(ofFiles(damaged.finding()));
         }
         return failure == null ? Optional.empty() : of(failure.getCause());
     }

@@ -24,8 +24,9 @@ import java.util.Set;
  *
  * @param members all members of the cluster, ascending by id
  * @param entries first entries of the log of a new cluster; empty when joining one
+ * @param history of the cluster; see {@link DataDirRecord#history}
  */
-public record InitialState(WalIdentity identity, List<ClusterMember> members, List<Entry> entries) {
+public record InitialState(WalIdentity identity, List<ClusterMember> members, List<Entry> entries, long history) {
     /**
      * The first entries count as committed, because all members start with the same flags and so with the same
      * entries.
@@ -87,7 +88,7 @@ public record InitialState(WalIdentity identity, List<ClusterMember> members, Li
         members.sort(Comparator.comparing(ClusterMember::memberId, Long::compareUnsigned));
         long clusterId = ClusterIds.ofCluster(
                 members.stream().map(ClusterMember::memberId).toList());
-        return new InitialState(new WalIdentity(clusterId, ownId), members, firstEntries(members));
+        return new InitialState(new WalIdentity(clusterId, ownId), members, firstEntries(members), 0);
     }
 
     /**

@@ -9,11 +9,17 @@ import java.util.Optional;
 
 /** The data dir of a member. Log and database throw their own exceptions; see {@link MemberStorage}. */
 public interface MemberFiles {
+    /** The parts that carry a {@link Label}. */
+    enum Part {
+        LOG,
+        DATABASE
+    }
+
     /** Creates the directories, deletes leftovers, and takes over the data if it is still etcd's. Comes first. */
     void prepare() throws IOException, StartException;
 
     /** Whose log this is; empty if there is no log. */
-    Optional<WalIdentity> identityOfLog();
+    Optional<WalIdentity> identityOfLog() throws IOException;
 
     /** Opens the log, or creates it. */
     WriteAheadLog openLog(WalIdentity identity) throws IOException;
@@ -30,13 +36,22 @@ public interface MemberFiles {
     /** Replaces the record atomically and durably. Thread-safe. */
     void writeRecord(byte[] bytes) throws IOException;
 
+    /** The bytes of the {@link Label} of that part; empty if there is none. */
+    Optional<byte[]> readLabel(Part part) throws IOException;
+
+    /** Replaces the label atomically and durably. The part itself need not exist yet. */
+    void writeLabel(Part part, byte[] bytes) throws IOException;
+
+    /** Deletes what an earlier {@link #setAside} has kept of each part that exists again. */
+    void deleteSetAside() throws IOException;
+
     /** Whether there are files of a database, whatever they contain. */
-    boolean hasDatabase();
+    boolean hasDatabase() throws IOException;
 
     /**
-     * Takes log and database out of use, so that new ones can be created. Nothing may be open.
+     * Takes log and database out of use, so that new ones can be created. Nothing may be open. Can be repeated after a failure.
      *
-     * @param keepsFiles whether they are kept in place of those that were set aside before, if the disk has the room
+     * @param keepsFiles whether they are kept, if the disk has the room
      */
     void setAside(boolean keepsFiles) throws IOException;
 }

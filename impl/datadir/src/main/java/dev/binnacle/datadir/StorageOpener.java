@@ -3,6 +3,11 @@ package dev.binnacle.datadir;
 import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.StartException;
+import dev.binnacle.datadir.DataDirRecord.Origin;
+import dev.binnacle.datadir.DataDirRecord.Stage;
+import dev.binnacle.datadir.MemberFiles.Part;
+import dev.binnacle.datadir.StartRules.PartState;
+import dev.binnacle.datadir.StartRules.RecordState;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.wal.format.WalIdentity;
@@ -12,15 +17,17 @@ import dev.binnacle.wal.log.WriteAheadLog;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens or creates the files of a member, and notices when some that it once had are gone. Its methods then throw an
- * exception for which {@link DataLostException#of} has a result.
+ * Opens, creates or replaces the files of a member, as {@link StartRules} decides. If some that the member once had are
+ * gone, its methods throw an exception for which {@link DataLostException#of} has a result. After any other failure, the
+ * same call may be repeated.
  */
 public final class StorageOpener {
     private static final Logger LOG = LoggerFactory.getLogger(StorageOpener.class);
@@ -28,11 +35,30 @@ public final class StorageOpener {
     private final MemberConfig config;
     private final MemberFiles files;
     private final RandomGenerator random;
+    private boolean holdsNoData; // the files are those of a healing that has received nothing yet
 
     public StorageOpener(MemberConfig config, MemberFiles files, RandomGenerator random) {
         this.config = config;
         this.files = files;
         this.random = random;
+    }
+
+    /** Changes no file. */
+    public Findings look() throws StartException {
+        return Findings.of(files, config.directories());
+    }
+
+    /** As {@link #look}, but fails if the files cannot be read. */
+    public Findings read() throws IOException, StartException {
+        Findings found = look();
+        if (found.action(forcesNewCluster()) == StartRules.Action.TRY_AGAIN) {
+            throw new IOException(found.problem());
+        }
+        return found;
+    }
+
+    private boolean forcesNewCluster() {
+        return config.storage().forcesNewCluster();
     }
 
     /**
@@ -41,118 +67,157 @@ public final class StorageOpener {
      */
     public Optional<MemberStorage> open() throws IOException, StartException {
         files.prepare();
-        Optional<DataDirRecord> record = record();
-        if (record.isPresent() && record.get().origin() == DataDirRecord.Origin.REPLACING) {
-            throw new DataLostException("this member was stopped while it set its former files aside");
-        }
-        Optional<WalIdentity> identity = files.identityOfLog();
-        if (identity.isEmpty()) {
-            requireNeverStarted(record);
+        holdsNoData = false;
+        Findings found = requireUsable(read());
+        WalIdentity identity = found.logIdentity();
+        if (identity == null) {
             return Optional.empty();
         }
-        WriteAheadLog wal = files.openLog(identity.get());
+        WriteAheadLog wal = files.openLog(identity);
         if (wal.recovered().lastIndex() > 0) {
-            return Optional.of(withDatabase(wal, wal.recovered(), List.of(), record));
+            return Optional.of(withDatabase(found, wal, wal.recovered(), List.of(), found.record()));
         }
         wal.close();
-        if (record.isPresent() && record.get().generation() > 0) {
-            throw new DataLostException("this member was stopped before it had received its data again");
+        DataDirRecord record = found.record();
+        if (record != null && record.generation() > 0 && record.origin() != Origin.RESTORED) {
+            holdsNoData = true;
+            throw DataLostException.ofFiles("this member was stopped before it had received its data again");
         }
         return Optional.empty();
     }
 
-    /** Without its record the data dir gets a new id, which the other members notice. */
-    public Optional<DataDirRecord> record() throws IOException, StartException {
-        Optional<byte[]> bytes = files.readRecord();
-        return bytes.isEmpty() ? Optional.empty() : DataDirRecord.decode(bytes.get());
-    }
-
-    /** A database without a log is in order only after a restore, which leaves no member published. */
-    private void requireNeverStarted(Optional<DataDirRecord> record) {
-        if (!config.storage().forcesNewCluster()
-                && (record.isPresent() || membersInDatabase().stream().anyMatch(ClusterMember::hasStarted))) {
-            throw new DataLostException("the log of this member is missing from "
-                    + config.directories().walDir());
+    private Findings requireUsable(Findings found) throws StartException {
+        StartRules.Action action = found.action(forcesNewCluster());
+        DataDirRecord record = found.record();
+        if (action == StartRules.Action.REFUSE) {
+            throw new StartException("this data dir was restored, but " + found.problem() + "; no file was changed."
+                    + " Mount the missing volume, or give --wal-dir a directory without a log, or restore again");
+        } else if (action == StartRules.Action.HEAL && record != null && found.recordState() == RecordState.REPLACING) {
+            holdsNoData = record.stage() == Stage.CREATING;
+            // No leader gives out generation 0, so the member was about to join a restored cluster.
+            throw record.generation() == 0
+                    ? DataLostException.ofUnusedFiles(found.problem(), List.of())
+                    : DataLostException.ofFiles(found.problem());
+        } else if (action == StartRules.Action.HEAL) {
+            throw DataLostException.ofFiles(found.problem());
         }
+        return found;
     }
 
-    /** Empty if there is no database. */
-    public List<ClusterMember> membersInDatabase() {
-        if (!files.hasDatabase()) {
-            return List.of();
-        }
-        try (DurableBackend backend = files.openDatabase()) {
-            return KeySpace.membersIn(backend);
-        }
-    }
-
-    /** Whether this member has no files at all, so that only the others can know whether it has run before. */
-    public boolean isEmpty() {
-        return files.identityOfLog().isEmpty() && !files.hasDatabase();
-    }
-
-    /**
-     * Creates the files of a member for which {@link #open} has found none. A restored member already has a database.
-     */
+    /** Creates the files of a member for which {@link #open} has found none. A restored member already has a database. */
     public MemberStorage create(InitialState state) throws IOException, StartException {
-        Optional<DataDirRecord> record = record();
-        WriteAheadLog wal = files.openLog(files.identityOfLog().orElse(state.identity()));
+        Findings found = requireUsable(read());
+        DataDirRecord record = found.record();
+        if (found.log() == PartState.ABSENT) {
+            record = recordForNewLog(found, state);
+            files.writeRecord(record.encode());
+            files.writeLabel(Part.LOG, record.label().encode());
+        }
+        WriteAheadLog wal = files.openLog(Objects.requireNonNullElse(found.logIdentity(), state.identity()));
         RecoveredLog log = wal.recovered();
-        if (!state.entries().isEmpty()) {
-            if (log.hardState().term() > state.hardState().term()) {
-                wal.close();
-                throw new DataLostException("this member has taken part in a cluster, but has no entry of it");
+        try {
+            if (log.lastIndex() > 0) { // an earlier call has come this far, or a volume has been mounted since
+                return withDatabase(found, wal, log, state.members(), record);
             }
-            try {
+            if (found.isEmpty() && record != null && record.history() != state.history()) {
+                record = record.withHistory(state.history());
+                files.writeRecord(record.encode());
+            }
+            if (!state.entries().isEmpty()) {
+                if (log.hardState().term() > state.hardState().term()) {
+                    throw DataLostException.ofFiles("this member has taken part in a cluster, but has no entry of it");
+                }
                 wal.append(state.hardState(), state.entries());
                 wal.force();
-            } catch (RuntimeException e) {
-                wal.close();
-                throw e;
+                log = new RecoveredLog(state.hardState(), log.snapshot(), state.entries(), log.identity());
             }
-            log = new RecoveredLog(state.hardState(), log.snapshot(), state.entries(), log.identity());
+        } catch (IOException | RuntimeException e) {
+            wal.close();
+            throw e;
         }
-        return withDatabase(wal, log, state.members(), record);
+        return withDatabase(found, wal, log, state.members(), record);
+    }
+
+    /** A data dir that has had another log gets a new id first, so that the former log never counts again. */
+    private DataDirRecord recordForNewLog(Findings found, InitialState state) {
+        DataDirRecord record = found.record();
+        if (record != null && found.recordState() != RecordState.IN_USE) {
+            return record;
+        }
+        List<URI> urls =
+                DataDirRecord.urlsOfOthers(state.members(), state.identity().memberId());
+        if (found.database() == PartState.ABSENT) {
+            return DataDirRecord.create(random, 0, Origin.EMPTY, urls).withHistory(state.history());
+        }
+        try (DurableBackend backend = files.openDatabase()) {
+            ClusterMember self = ClusterMember.find(
+                    KeySpace.membersIn(backend), state.identity().memberId());
+            // A database without contents may also be this member's own, from before any member was published.
+            boolean isRestored = forcesNewCluster() || RestoredHistory.hasContents(backend);
+            return DataDirRecord.create(
+                            random,
+                            self == null ? 0 : self.generation(),
+                            isRestored ? Origin.RESTORED : Origin.EARLIER,
+                            urls)
+                    .withStage(Stage.CREATING, found.label().dataDirId());
+        }
     }
 
     /** Sets all files aside, and creates empty ones for the generation that the cluster has given this member. */
     public MemberStorage replace(InitialState state, int generation) throws IOException, StartException {
+        Findings lost = read();
+        DataDirRecord former = lost.record();
+        holdsNoData &= lost.log() != PartState.FOREIGN && lost.database() != PartState.FOREIGN;
+        if (!holdsNoData && (former == null || former.stage() != Stage.REPLACING)) {
+            files.deleteSetAside();
+        }
         List<URI> urls =
                 DataDirRecord.urlsOfOthers(state.members(), state.identity().memberId());
-        boolean hasHadData = record().filter(record -> record.origin() == DataDirRecord.Origin.REPLACING)
-                .isEmpty();
-        files.writeRecord(DataDirRecord.create(random, generation, DataDirRecord.Origin.REPLACING, urls)
-                .encode());
-        files.setAside(hasHadData);
+        DataDirRecord record =
+                DataDirRecord.create(random, generation, Origin.EMPTY, urls).withHistory(state.history());
+        files.writeRecord(record.withStage(Stage.REPLACING, 0).encode());
+        files.setAside(!holdsNoData);
+        holdsNoData = true;
+        files.writeRecord(record.encode());
+        files.writeLabel(Part.LOG, record.label().encode());
+        Findings found = read();
         WriteAheadLog wal = files.openLog(state.identity());
-        return withDatabase(
-                wal,
-                wal.recovered(),
-                state.members(),
-                Optional.of(DataDirRecord.create(random, generation, DataDirRecord.Origin.EMPTY, urls)));
+        return withDatabase(found, wal, wal.recovered(), state.members(), record);
     }
 
     /** Closes {@code wal} if it fails. */
     private MemberStorage withDatabase(
-            WriteAheadLog wal, RecoveredLog log, List<ClusterMember> initialMembers, Optional<DataDirRecord> known)
+            Findings found,
+            WriteAheadLog wal,
+            RecoveredLog log,
+            List<ClusterMember> initialMembers,
+            @Nullable DataDirRecord known)
             throws IOException, StartException {
         DurableBackend backend = null;
         try {
+            if (found.database() == PartState.ABSENT) {
+                requireAllEntries(0, log);
+                Label label = known == null ? found.label() : known.label();
+                files.writeLabel(Part.DATABASE, label.encode());
+            }
             backend = files.openDatabase();
+            requireAllEntries(backend.appliedIndex(), log);
             List<ClusterMember> members = KeySpace.membersIn(backend);
-            DataDirRecord record =
-                    known.isPresent() ? known.get() : newRecord(log, members, initialMembers, hasKeys(backend));
+            DataDirRecord record = known != null ? known : recordForExistingFiles(found, log, backend, initialMembers);
             RecoveredLog reconciled = reconcile(wal, log, backend, members);
-            if (config.storage().forcesNewCluster() && (initialMembers.isEmpty() || !members.isEmpty())) {
-                // Its history may differ from that of the former cluster, so nobody may take it for the same data dir.
-                record = DataDirRecord.create(random, record.generation(), DataDirRecord.Origin.RESTORED, List.of());
+            if (forcesNewCluster() && (initialMembers.isEmpty() || !members.isEmpty())) {
                 ForcedNewCluster.requireMember(reconciled, record.generation(), members);
-                files.writeRecord(record.encode());
+                // Its history may differ from that of the former cluster, so nobody may take it for the same data dir.
+                long formerId = complete(record).id();
+                record = complete(DataDirRecord.create(random, record.generation(), Origin.RESTORED, List.of())
+                        .withHistory(random.nextLong() | 1)
+                        .withStage(Stage.LABELLING, formerId));
                 reconciled = ForcedNewCluster.apply(wal, reconciled, record.generation(), members);
+            } else if (record.origin() == Origin.RESTORED && record.stage() == Stage.CREATING) {
+                record = record.withHistory(RestoredHistory.of(backend));
             }
-            if (!record().equals(Optional.of(record))) {
-                files.writeRecord(record.encode());
-            }
+            record = complete(record);
+            holdsNoData = false;
             return new MemberStorage(log.identity(), record, wal, backend, reconciled, initialMembers);
         } catch (IOException | StartException | RuntimeException e) {
             if (backend != null) {
@@ -163,23 +228,45 @@ public final class StorageOpener {
         }
     }
 
-    private DataDirRecord newRecord(
-            RecoveredLog log, List<ClusterMember> members, List<ClusterMember> initialMembers, boolean hasKeys) {
+    private static void requireAllEntries(long appliedIndex, RecoveredLog log) {
+        if (appliedIndex < log.snapshot().index()) {
+            throw DataLostException.ofFiles("the database is older than the log: it ends at entry " + appliedIndex
+                    + ", and the log begins after entry " + log.snapshot().index());
+        }
+    }
+
+    /** Gives both parts the label of the record. A crash at any point leaves parts that the stored record owns. */
+    private DataDirRecord complete(DataDirRecord record) throws IOException {
+        if (record.stage() == Stage.COMPLETE) {
+            return record;
+        }
+        files.writeRecord(record.encode());
+        files.writeLabel(Part.LOG, record.label().encode());
+        files.writeLabel(Part.DATABASE, record.label().encode());
+        DataDirRecord completed = record.withStage(Stage.COMPLETE, 0);
+        files.writeRecord(completed.encode());
+        return completed;
+    }
+
+    /** Files without a record get a new id. If they have lost their record, the other members notice that. */
+    private DataDirRecord recordForExistingFiles(
+            Findings found, RecoveredLog log, DurableBackend backend, List<ClusterMember> initialMembers) {
+        List<ClusterMember> members = KeySpace.membersIn(backend);
         long memberId = log.identity().memberId();
         ClusterMember self = ClusterMember.find(members, memberId);
-        DataDirRecord.Origin origin;
-        if (members.isEmpty()) {
-            origin = log.hardState().term() <= 1 ? DataDirRecord.Origin.EMPTY : DataDirRecord.Origin.EARLIER;
-        } else {
-            // A database without keys may also be this member's own, from before any member was published.
-            origin =
-                    initialMembers.isEmpty() || !hasKeys ? DataDirRecord.Origin.EARLIER : DataDirRecord.Origin.RESTORED;
-        }
+        // This is what etcdutl leaves: members that have never started, and a state that the log does not produce.
+        boolean isRestored = self != null
+                && members.stream().noneMatch(ClusterMember::hasStarted)
+                && (RestoredHistory.hasContents(backend)
+                        || (found.id() == 0 && log.snapshot().index() > 0));
+        Origin origin = members.isEmpty() && log.hardState().term() <= 1 ? Origin.EMPTY : Origin.EARLIER;
         return DataDirRecord.create(
-                random,
-                self == null ? 0 : self.generation(),
-                origin,
-                DataDirRecord.urlsOfOthers(members.isEmpty() ? initialMembers : members, memberId));
+                        random,
+                        self == null ? 0 : self.generation(),
+                        isRestored ? Origin.RESTORED : origin,
+                        DataDirRecord.urlsOfOthers(members.isEmpty() ? initialMembers : members, memberId))
+                .withHistory(isRestored && found.history() == 0 ? RestoredHistory.of(backend) : found.history())
+                .withStage(Stage.LABELLING, found.id());
     }
 
     /**
@@ -188,10 +275,6 @@ public final class StorageOpener {
      */
     private static RecoveredLog reconcile(
             WriteAheadLog wal, RecoveredLog recovered, DurableBackend backend, List<ClusterMember> members) {
-        if (backend.appliedIndex() < recovered.snapshot().index()) {
-            throw new DataLostException("the database is older than the log: it ends at entry " + backend.appliedIndex()
-                    + ", and the log begins after entry " + recovered.snapshot().index());
-        }
         var state = new LogReconciliation.AppliedState(
                 backend.appliedIndex(), backend.appliedTerm(), () -> MembershipCodec.membershipOf(members));
         RecoveredLog reconciled = LogReconciliation.reconcile(wal, recovered, state);
@@ -206,16 +289,12 @@ public final class StorageOpener {
 
     /** The line that tells the operator what to do about a failure of the file system. */
     public StartException explain(IOException failure) {
+        String kind = failure.getClass() == IOException.class
+                ? ""
+                : failure.getClass().getSimpleName() + ": ";
         return new StartException(
-                "cannot use the data dir " + config.directories().dataDir() + ": "
-                        + failure.getClass().getSimpleName() + ": " + failure.getMessage()
+                "cannot use the data dir " + config.directories().dataDir() + ": " + kind + failure.getMessage()
                         + "; choose another with --data-dir or correct its permissions",
                 failure);
-    }
-
-    private static boolean hasKeys(DurableBackend backend) {
-        AtomicBoolean isFound = new AtomicBoolean();
-        backend.scan(0, Long.MAX_VALUE, (main, sub, record) -> isFound.getAndSet(true));
-        return isFound.get();
     }
 }

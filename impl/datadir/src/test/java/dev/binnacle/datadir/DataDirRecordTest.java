@@ -12,6 +12,18 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class DataDirRecordTest {
+    private static final String VERSION_2 = """
+            binnacle data dir, version 2
+            id f00000000000000d
+            generation 2
+            origin restored
+            history 0
+            stage labelling
+            former-id 0
+            peer 8e9e05c52164694d 1 2b
+            url https://m2:2380
+            crc32c eaf46678
+            """;
     private static final String VERSION_1 = """
             binnacle data dir, version 1
             id f00000000000000d
@@ -23,17 +35,21 @@ class DataDirRecordTest {
             """;
 
     @Test
-    void version_1_is_read_and_written() throws StartException {
+    void version_1_is_read_and_version_2_is_written() throws StartException {
         var record = new DataDirRecord(
                         0xf00000000000000dL,
                         2,
                         DataDirRecord.Origin.RESTORED,
+                        0,
+                        DataDirRecord.Stage.LABELLING,
+                        0,
                         new TreeMap<>(),
                         List.of(URI.create("https://m2:2380")))
                 .withPeer(0x8e9e05c52164694dL, new DataDirRecord.KnownDataDir(1, 0x2b));
 
         assertThat(DataDirRecord.decode(VERSION_1.getBytes(UTF_8))).contains(record);
-        assertThat(record.encode()).asString(UTF_8).isEqualTo(VERSION_1);
+        assertThat(record.encode()).asString(UTF_8).isEqualTo(VERSION_2);
+        assertThat(DataDirRecord.decode(VERSION_2.getBytes(UTF_8))).contains(record);
     }
 
     @Test
@@ -52,7 +68,7 @@ class DataDirRecordTest {
 
     @Test
     void a_later_version_is_refused_and_not_taken_for_damage() {
-        byte[] later = "binnacle data dir, version 2\ncrc32c 18904606\n".getBytes(UTF_8);
+        byte[] later = ChecksummedText.encode("binnacle data dir, version 3\n");
 
         assertThatThrownBy(() -> DataDirRecord.decode(later)).hasMessageContaining("written by a later release");
     }

@@ -1,21 +1,27 @@
 package dev.binnacle.node;
 
+import dev.binnacle.backend.BackendException;
 import dev.binnacle.backend.ReopeningNeededException;
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.StartException;
 import dev.binnacle.datadir.DataDirRecord;
 import dev.binnacle.datadir.DataLostException;
+import dev.binnacle.datadir.Findings;
 import dev.binnacle.datadir.MemberStorage;
+import dev.binnacle.datadir.StartRules;
 import dev.binnacle.datadir.StorageOpener;
 import dev.binnacle.node.healing.ReplacementRequest;
 import dev.binnacle.node.membership.Bootstrap;
 import dev.binnacle.node.peer.PeerClient;
 import dev.binnacle.node.runtime.Worker;
+import dev.binnacle.wal.format.WalException;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,6 +41,15 @@ import org.slf4j.LoggerFactory;
 public final class Member {
     private static final Logger LOG = LoggerFactory.getLogger(Member.class);
     private static final Duration PUBLISH_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration LOOK_INTERVAL = Duration.ofSeconds(1);
+
+    /** An error of the disk that lasts longer ends the process, so that its supervisor shows it. */
+    private static final Duration FAILING_MAX = Duration.ofSeconds(15);
+
+    /** Only opening the files shows whether damage inside them has passed. Each time, the delay doubles. */
+    private static final Duration REOPEN_DELAY_MIN = Duration.ofSeconds(10);
+
+    private static final Duration REOPEN_DELAY_MAX = Duration.ofHours(1);
 
     private final MemberConfig config;
     private final MemberEnvironment environment;
@@ -49,6 +64,9 @@ public final class Member {
     private Supplier<CompletionStage<?>> stopWaiting = () -> CompletableFuture.completedFuture(null);
     private CompletionStage<?> closed = CompletableFuture.completedFuture(null);
     private int attemptCount; // the steps of an earlier attempt to start do not run
+    private long runningId; // of the data dir of the newest node; 0 if none has run
+    private @Nullable Long failingSinceNs; // null unless the newest step has met an error of the disk
+    private Duration reopenDelay = REOPEN_DELAY_MIN;
     private boolean hasStarted;
     private boolean isStopping;
 
@@ -106,13 +124,15 @@ public final class Member {
             then(
                     environment.network().discoverMembers(),
                     found -> then(
-                            Bootstrap.initialState(found, opener.isEmpty(), peerClient),
+                            Bootstrap.initialState(found, opener.read(), peerClient),
                             state -> run(opener.create(state))));
         }
     }
 
     private void run(MemberStorage storage) {
         peerClient.close();
+        failingSinceNs = null;
+        runningId = storage.dataDir().id();
         Node started = Node.assemble(config, environment, storage);
         node = started;
         var unused = started.failure().thenAcceptAsync(reason -> onNodeFailure(started, reason), worker);
@@ -170,15 +190,19 @@ public final class Member {
     }
 
     private void heal(DataLostException loss, int exitCode) throws IOException, StartException {
-        Set<URI> urls = peerUrls(loss);
+        Findings files = opener.read();
+        Set<URI> urls = peerUrls(loss, files.record());
         if (urls.isEmpty() || config.storage().forcesNewCluster()) {
             String remedy =
-                    "; no other member can send the data again: restore a backup (binnacle restore), or, if only the log is"
-                            + " lost, delete what is left of it and go on with the older state of the database (--force-new-cluster)";
+                    "; no other member can send the data again, and no file was changed. Check that all volumes are"
+                            + " mounted. Otherwise restore a backup (binnacle restore), or, if only the log is lost, move what is left of"
+                            + " it away and go on without its writes (--force-new-cluster)";
             end(new Termination(exitCode, loss.getMessage() + remedy, loss), false);
             return;
         }
-        ReplacementRequest request = new ReplacementRequest(config, loss, peerClient, worker, environment.clock());
+        failingSinceNs = null;
+        ReplacementRequest request =
+                new ReplacementRequest(config, loss, files, peerClient, worker, environment.clock());
         PrometheusRegistry registry = new PrometheusRegistry();
         new NodeMetrics(registry).registerCondition(() -> true, () -> false);
         Network.ClientPort port = environment.network().openWaitingPort(request::status, registry);
@@ -186,22 +210,62 @@ public final class Member {
             request.cancel();
             return port.stop(Duration.ZERO);
         };
-        then(
-                request.run(urls),
-                granted -> then(close(false), done -> {
-                    if (granted.isPresent()) {
-                        run(opener.replace(granted.get().state(), granted.get().generation()));
-                    } else {
-                        open();
-                    }
-                }));
+        long reopenNs = environment.clock().nowNs() + reopenDelay.toNanos();
+        // The other members object to the data dir of the last node, or to an empty one.
+        long lostId = loss.evidence() == DataLostException.Evidence.FILES || runningId == 0 ? files.id() : runningId;
+        keepLooking(loss, lostId, files, reopenNs);
+        then(request.run(urls), granted -> {
+            attemptCount++;
+            then(close(false), done -> replaceOrOpen(granted, files));
+        });
     }
 
-    /** The flags may name members that were removed long ago, so they count only if the data dir knows nothing. */
-    private Set<URI> peerUrls(DataLostException loss) throws IOException, StartException {
+    private void replaceOrOpen(Optional<ReplacementRequest.Granted> granted, Findings lost)
+            throws IOException, StartException {
+        Findings now = opener.read();
+        // An operator may have restored the data dir, or mounted another one, since the last look.
+        if (granted.isEmpty() || (now.id() != lost.id() && canStartWith(now))) {
+            open();
+        } else {
+            reopenDelay = REOPEN_DELAY_MIN;
+            attempt(() ->
+                    run(opener.replace(granted.get().state(), granted.get().generation())));
+        }
+    }
+
+    /** Starts again as soon as the member has other files, or its own ones are back. */
+    private void keepLooking(DataLostException loss, long lostId, Findings before, long reopenNs) {
+        then(worker.sleep(LOOK_INTERVAL), slept -> {
+            Findings now = opener.look();
+            boolean isDue = environment.clock().nowNs() - reopenNs >= 0;
+            boolean mayBeBack = loss.evidence() == DataLostException.Evidence.FILES && (isDue || !now.equals(before));
+            if (canStartWith(now) && (now.id() != lostId || mayBeBack)) {
+                LOG.info("the files of this member may be usable again; opening them");
+                reopenDelay = Collections.min(List.of(reopenDelay.multipliedBy(isDue ? 2 : 1), REOPEN_DELAY_MAX));
+                attemptCount++;
+                then(close(false), done -> open());
+            } else {
+                keepLooking(loss, lostId, now, reopenNs);
+            }
+        });
+    }
+
+    private static boolean canStartWith(Findings files) {
+        return files.action(false) == StartRules.Action.OPEN || files.recordState() == StartRules.RecordState.RESTORED;
+    }
+
+    /**
+     * The flags may name members that were removed long ago, so they count only if the data dir knows nothing. A
+     * restored member that has met no other member cannot tell which of them has the restored data.
+     */
+    private Set<URI> peerUrls(DataLostException loss, @Nullable DataDirRecord record) {
+        if (record != null
+                && record.origin() == DataDirRecord.Origin.RESTORED
+                && record.peers().isEmpty()) {
+            return Set.of();
+        }
         Set<URI> urls = new TreeSet<>(loss.witnesses());
-        Optional<DataDirRecord> record = opener.record();
-        urls.addAll(record.isPresent() ? record.get().peerUrls() : Bootstrap.otherUrls(config));
+        urls.addAll(record != null ? record.peerUrls() : Bootstrap.otherUrls(config));
         return urls;
     }
 
@@ -238,9 +302,34 @@ public final class Member {
                 step.run();
             }
         } catch (IOException e) {
-            onStartFailure(opener.explain(e));
+            tryAgain(step, opener.explain(e));
         } catch (StartException | RuntimeException e) {
-            onStartFailure(e);
+            if (mayPass(e)) {
+                tryAgain(step, e);
+            } else {
+                onStartFailure(e);
+            }
+        }
+    }
+
+    private boolean mayPass(Exception failure) {
+        boolean isOfDisk = failure instanceof WalException log
+                ? log.reason() == WalException.Reason.DISK_FAILED || log.reason() == WalException.Reason.DISK_FULL
+                : failure instanceof BackendException;
+        return isOfDisk && node == null && DataLostException.of(failure).isEmpty();
+    }
+
+    /** An error that proves no damage changes no file. The step is repeated until the error has passed. */
+    private void tryAgain(FirstStep step, Exception failure) {
+        long nowNs = environment.clock().nowNs();
+        if (failingSinceNs == null) {
+            failingSinceNs = nowNs;
+            LOG.error("{}; trying again for {} s", failure.getMessage(), FAILING_MAX.toSeconds());
+        }
+        if (nowNs - failingSinceNs >= FAILING_MAX.toNanos()) {
+            onStartFailure(failure);
+        } else {
+            then(worker.sleep(LOOK_INTERVAL), slept -> attempt(step));
         }
     }
 

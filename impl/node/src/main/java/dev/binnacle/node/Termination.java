@@ -30,6 +30,10 @@ public record Termination(
         return new Termination(EXIT_FAILED, messageOf(failure), failure);
     }
 
+    public boolean isRemoval() {
+        return equals(REMOVED);
+    }
+
     /** Whether the cause is a mistake in the program. Only that needs a stack trace. */
     public boolean isBug() {
         return cause != null

@@ -11,6 +11,7 @@ import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.StartException;
 import dev.binnacle.config.log.LogSetup;
 import dev.binnacle.datadir.DataDir;
+import dev.binnacle.datadir.DataDirRecord;
 import dev.binnacle.datadir.InitialState;
 import dev.binnacle.datadir.disk.DiskFiles;
 import dev.binnacle.datadir.migration.DirectoryTree;
@@ -18,10 +19,13 @@ import dev.binnacle.datadir.migration.EtcdGuard;
 import dev.binnacle.recovery.SnapshotRestore.Copied;
 import dev.binnacle.recovery.SnapshotRestore.RevisionBump;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.SecureRandom;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -183,6 +187,10 @@ public final class RestoreCommand extends DataDirCommand {
             Copied restored = SnapshotRestore.toDatabase(
                     contents, unfinished.database(), DiskFiles.backendConfig(config), initialState.members(), bump);
             EtcdGuard.install(unfinished);
+            List<URI> peerUrls = DataDirRecord.urlsOfOthers(
+                    initialState.members(), initialState.identity().memberId());
+            DiskFiles.markRestored(
+                    unfinished, DataDirRecord.create(new SecureRandom(), 0, DataDirRecord.Origin.RESTORED, peerUrls));
             Files.move(unfinished.member(), dataDir.member(), StandardCopyOption.ATOMIC_MOVE);
             DurableFiles.DISK.forceDirectory(dataDir.root());
             return restored;

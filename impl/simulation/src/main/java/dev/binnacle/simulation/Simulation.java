@@ -9,6 +9,7 @@ import dev.binnacle.simulation.machine.EventQueue;
 import dev.binnacle.simulation.machine.LostCluster;
 import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.machine.ReplicatedState;
+import dev.binnacle.simulation.machine.RestoredCluster;
 import dev.binnacle.simulation.machine.SimulatedBackup;
 import dev.binnacle.simulation.machine.SimulatedNetwork;
 import dev.binnacle.simulation.machine.SimulationContext;
@@ -19,6 +20,7 @@ import dev.binnacle.simulation.scenario.SimulationScenario;
 import dev.binnacle.store.ClusterMember;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -141,6 +143,8 @@ public final class Simulation {
             }
             if (scenario.seed() % SEEDS_PER_RECOVERY == 1 && !isTraced) {
                 recoverFromOneMember();
+            } else if (scenario.seed() % SEEDS_PER_RECOVERY == 3 && !isTraced && !backup.isUsed()) {
+                restoreInAnyOrder();
             }
         } catch (RuntimeException | AssertionError e) {
             violation = e; // a violation, a failed invariant of the core, or a bug that would stop a member
@@ -198,6 +202,27 @@ public final class Simulation {
             lost.begin(cluster.machines(), random.nextBoolean(0.5));
             await("the last member does not serve alone", lost::isRecovered);
             lost.check();
+        }
+    }
+
+    private void restoreInAnyOrder() {
+        List<Machine> machines = cluster.machines();
+        Collection<ClusterMember> members = cluster.members().values();
+        boolean areFounders =
+                machines.size() == scenario.config().members().voterCount() && members.size() == machines.size();
+        if (areFounders
+                && members.stream()
+                        .allMatch(member -> !member.isLearner()
+                                && machines.stream()
+                                                .filter(machine -> machine.hasMet(member.memberId()))
+                                                .count()
+                                        == machines.size() - 1)) {
+            cluster.clients().onDisturbance();
+            RestoredCluster restored = new RestoredCluster(machines, new SimulationRandom(scenario.seed()));
+            restored.begin();
+            runUntil(events.nowMs() + RestoredCluster.DURATION_MS);
+            restored.finish();
+            await("not every member serves the restored data", restored::isRestored);
         }
     }
 

@@ -8,8 +8,10 @@ import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.MemoryLimits;
 import dev.binnacle.config.StartException;
 import dev.binnacle.datadir.DataDir;
+import dev.binnacle.datadir.DataDirRecord;
 import dev.binnacle.datadir.DiskSpace;
 import dev.binnacle.datadir.MemberFiles;
+import dev.binnacle.datadir.migration.DirectoryTree;
 import dev.binnacle.datadir.migration.EtcdGuard;
 import dev.binnacle.datadir.migration.EtcdMigration;
 import dev.binnacle.wal.chronicle.ChronicleLog;
@@ -32,12 +34,10 @@ public final class DiskFiles implements MemberFiles {
 
     private final MemberConfig config;
     private final DataDir dataDir;
-    private Path logDirectory;
 
     public DiskFiles(MemberConfig config) {
         this.config = config;
         this.dataDir = DataDir.of(config);
-        this.logDirectory = dataDir.wal();
     }
 
     @Override
@@ -45,12 +45,12 @@ public final class DiskFiles implements MemberFiles {
         createPrivateDirectory(dataDir.root());
         createPrivateDirectory(dataDir.member());
         deleteLeftovers(dataDir);
-        logDirectory = takeOverDataOfEtcd(config);
+        takeOverDataOfEtcd(config);
     }
 
-    /** Copies etcd's database and log if the data dir is still etcd's. Returns the directory of this member's log. */
-    private static Path takeOverDataOfEtcd(MemberConfig config) throws StartException {
-        return EtcdMigration.prepare(
+    /** Copies etcd's database and log if the data dir is still etcd's. */
+    private static void takeOverDataOfEtcd(MemberConfig config) throws IOException, StartException {
+        EtcdMigration.prepare(
                 DataDir.of(config),
                 new EtcdMigration.Settings(
                         backendConfig(config),
@@ -74,12 +74,13 @@ public final class DiskFiles implements MemberFiles {
     }
 
     @Override
-    public Optional<WalIdentity> identityOfLog() {
-        return ChronicleLog.identityOf(logDirectory);
+    public Optional<WalIdentity> identityOfLog() throws IOException {
+        return ChronicleLog.identityOf(dataDir.log());
     }
 
     @Override
     public WriteAheadLog openLog(WalIdentity identity) throws IOException {
+        Path logDirectory = dataDir.log();
         createPrivateDirectory(logDirectory);
         WriteAheadLog log = ChronicleLog.open(WalConfig.of(logDirectory, identity));
         try {
@@ -103,32 +104,66 @@ public final class DiskFiles implements MemberFiles {
 
     @Override
     public Optional<byte[]> readRecord() throws IOException {
-        if (!Files.exists(dataDir.record())) {
-            return Optional.empty();
-        }
-        try (InputStream in = Files.newInputStream(dataDir.record())) {
-            return Optional.of(in.readNBytes(RECORD_BYTES_MAX));
-        }
+        return read(dataDir.record());
     }
 
     @Override
     public synchronized void writeRecord(byte[] bytes) throws IOException {
-        Path unfinished = dataDir.record().resolveSibling(dataDir.record().getFileName() + ".unfinished");
-        Files.write(unfinished, bytes);
-        DurableFiles.DISK.force(unfinished);
-        DurableFiles.DISK.rename(unfinished, dataDir.record());
-        DurableFiles.DISK.forceDirectory(dataDir.member());
+        write(dataDir.record(), bytes);
     }
 
     @Override
-    public boolean hasDatabase() {
-        return Files.exists(dataDir.database());
+    public Optional<byte[]> readLabel(Part part) throws IOException {
+        return read(DataDir.label(directoryOf(part)));
+    }
+
+    @Override
+    public void writeLabel(Part part, byte[] bytes) throws IOException {
+        createPrivateDirectory(directoryOf(part));
+        write(DataDir.label(directoryOf(part)), bytes);
+    }
+
+    private Path directoryOf(Part part) throws IOException {
+        return part == Part.LOG ? dataDir.log() : dataDir.database();
+    }
+
+    private static Optional<byte[]> read(Path file) throws IOException {
+        if (!DurableFiles.exists(file)) {
+            return Optional.empty();
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return Optional.of(in.readNBytes(RECORD_BYTES_MAX));
+        }
+    }
+
+    private static void write(Path file, byte[] bytes) throws IOException {
+        Path unfinished = file.resolveSibling(file.getFileName() + ".unfinished");
+        Files.deleteIfExists(unfinished);
+        Files.write(Files.createFile(unfinished, DurableFiles.OWNER_ONLY_FILE), bytes);
+        DurableFiles.DISK.force(unfinished);
+        DurableFiles.DISK.rename(unfinished, file);
+        DurableFiles.DISK.forceDirectory(file.toAbsolutePath().resolveSibling(""));
+    }
+
+    /** Says that the database in {@code dataDir} was restored, so that no other log or cluster is taken for its own. */
+    public static void markRestored(DataDir dataDir, DataDirRecord record) throws IOException {
+        write(DataDir.label(dataDir.database()), record.label().encode());
+        write(dataDir.record(), record.encode());
+    }
+
+    @Override
+    public boolean hasDatabase() throws IOException {
+        return !DirectoryTree.list(dataDir.database(), DataDir::hasRecords).isEmpty();
+    }
+
+    @Override
+    public void deleteSetAside() throws IOException {
+        new SetAsideFiles(dataDir).deleteOlder();
     }
 
     @Override
     public void setAside(boolean keepsFiles) throws IOException {
         new SetAsideFiles(dataDir).add(keepsFiles);
-        logDirectory = dataDir.wal();
     }
 
     public static BackendConfig backendConfig(MemberConfig config) {

@@ -4,84 +4,109 @@ import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.migration.DirectoryTree;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The log and the database that a member had before it lost data. Only the newest such pair is kept. */
+/**
+ * The log and the database that a member had before it lost data. Only the newest of each is kept. Files are chosen by
+ * their names, so those of an operator stay where they are, and so do the directories, which may be mount points.
+ */
 final class SetAsideFiles {
     private static final Logger LOG = LoggerFactory.getLogger(SetAsideFiles.class);
 
     /** The new data takes about as much as the old, and needs as much again to compact its files. */
     private static final int FREE_SPACE_FACTOR = 2;
 
-    private final DataDir dataDir;
+    private final Part log;
+    private final Part database;
 
-    SetAsideFiles(DataDir dataDir) {
-        this.dataDir = dataDir;
+    private record Part(Path directory, Path aside, Predicate<Path> isOwn) {
+        List<Path> files() throws IOException {
+            return DirectoryTree.list(directory, isOwn);
+        }
     }
 
-    /** Can be repeated after a crash. The cluster has the data, so files are deleted rather than fill the disk. */
-    void add(boolean keepsFiles) throws IOException {
-        List<Path> database = Stream.of(dataDir.database(), dataDir.etcdSnapBeforeMove(), dataDir.migrationRecord())
-                .filter(Files::exists)
-                .toList();
-        List<Path> log = logFiles();
-        boolean hasRoom = dataDir.member().toFile().getUsableSpace() >= FREE_SPACE_FACTOR * sizeOf(dataDir.database());
-        if (keepsFiles && !(database.isEmpty() && log.isEmpty())) {
-            DirectoryTree.delete(DataDir.setAsideByHealing(dataDir.member()));
-            DirectoryTree.delete(DataDir.setAsideByHealing(dataDir.wal()));
-            if (hasRoom) {
-                LOG.warn(
-                        "the former files of this member are kept in {} and {}; delete them when you no longer need them",
-                        DataDir.setAsideByHealing(dataDir.member()),
-                        DataDir.setAsideByHealing(dataDir.wal()));
-            } else {
-                LOG.warn(
-                        "deleting the former files of this member, because the disk has no room for them beside the new ones");
+    SetAsideFiles(DataDir dataDir) throws IOException {
+        this.log = new Part(dataDir.log(), DataDir.setAsideByHealing(dataDir.wal()), DataDir::isOfLog);
+        Path kv = dataDir.database();
+        boolean isOnOtherDisk = DurableFiles.exists(kv)
+                && !Files.getAttribute(kv, "unix:dev").equals(Files.getAttribute(dataDir.member(), "unix:dev"));
+        Path aside = isOnOtherDisk
+                ? DataDir.setAsideByHealing(kv)
+                : DataDir.setAsideByHealing(dataDir.member()).resolve(kv.getFileName());
+        this.database = new Part(kv, aside, DataDir::isOfDatabase);
+    }
+
+    void deleteOlder() throws IOException {
+        for (Part part : List.of(log, database)) {
+            if (part.files().stream().anyMatch(file -> !file.equals(DataDir.label(part.directory)))) {
+                for (Path older : DirectoryTree.list(part.aside, part.isOwn)) {
+                    DirectoryTree.delete(older);
+                }
             }
         }
-        remove(log, dataDir.wal(), keepsFiles && hasRoom);
-        remove(database, dataDir.member(), keepsFiles && hasRoom);
     }
 
-    /** The directory itself stays: it may be a file system of its own. */
-    private List<Path> logFiles() throws IOException {
-        if (!Files.isDirectory(dataDir.wal())) {
-            return List.of();
+    /** Can be repeated after a crash. A majority has the data, so files are deleted rather than fill the disk. */
+    void add(boolean keepsFiles) throws IOException {
+        boolean hasFiles =
+                keepsFiles && !(log.files().isEmpty() && database.files().isEmpty());
+        boolean isKept = hasFiles && hasRoom();
+        if (isKept) {
+            LOG.warn(
+                    "the former files of this member are kept in {} and {}; delete them when you no longer need them",
+                    database.aside,
+                    log.aside);
+        } else if (hasFiles) {
+            LOG.warn(
+                    "deleting the former files of this member, because the disk has no room for them beside the new ones");
         }
-        try (Stream<Path> entries = Files.list(dataDir.wal())) {
-            return entries.filter(entry -> !entry.equals(DataDir.setAsideByHealing(dataDir.wal()))
-                            && !entry.endsWith("lost+found")
-                            && !entry.equals(dataDir.member()))
-                    .toList();
-        }
+        remove(log, isKept);
+        remove(database, isKept);
     }
 
-    private static void remove(List<Path> entries, Path directory, boolean keepsFiles) throws IOException {
-        Path aside = DataDir.setAsideByHealing(directory);
+    /** Fails if the disk does not tell its free space: that is no reason to delete. */
+    private boolean hasRoom() throws IOException {
+        long neededBytes = 0;
+        for (Path entry : database.files()) {
+            neededBytes += FREE_SPACE_FACTOR * sizeOf(entry);
+        }
+        return !DurableFiles.exists(database.directory)
+                || Files.getFileStore(database.directory).getUsableSpace() >= neededBytes;
+    }
+
+    private static void remove(Part part, boolean isKept) throws IOException {
+        List<Path> entries = part.files();
+        if (entries.isEmpty()) {
+            return;
+        }
+        if (isKept) {
+            DiskFiles.createPrivateDirectory(part.aside);
+        }
         for (Path entry : entries) {
-            if (keepsFiles) {
-                DurableFiles.DISK.createDirectories(aside);
-                DurableFiles.DISK.rename(entry, aside.resolve(entry.getFileName()));
+            if (isKept) {
+                DurableFiles.DISK.rename(entry, DirectoryTree.unusedName(part.aside.resolve(entry.getFileName())));
             } else {
                 DirectoryTree.delete(entry);
             }
         }
-        if (!entries.isEmpty()) {
-            DurableFiles.DISK.forceDirectory(directory);
+        if (isKept) {
+            DurableFiles.DISK.forceDirectory(part.aside);
         }
+        DurableFiles.DISK.forceDirectory(part.directory);
     }
 
-    private static long sizeOf(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return 0;
-        }
-        try (Stream<Path> files = Files.walk(directory)) {
+    private static long sizeOf(Path entry) throws IOException {
+        try (Stream<Path> files = Files.walk(entry)) {
             return files.mapToLong(file -> file.toFile().length()).sum();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.binnacle.datadir.DataDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 
 /**
  * Keeps etcd from starting on a data dir of Binnacle, where it would serve an old or an empty store and delete the log.
@@ -24,8 +25,10 @@ public final class EtcdGuard {
 
     private EtcdGuard() {}
 
-    public static boolean isInstalled(DataDir dataDir) {
-        return Files.isRegularFile(dataDir.etcdSnap());
+    public static boolean isInstalled(DataDir dataDir) throws IOException {
+        return DurableFiles.attributesOf(dataDir.etcdSnap())
+                .filter(BasicFileAttributes::isRegularFile)
+                .isPresent();
     }
 
     /** Moves etcd's directory aside, if there is one, and writes the guard durably. The member must hold its locks. */
@@ -36,7 +39,7 @@ public final class EtcdGuard {
         Path unfinished = dataDir.member().resolve("snap.unfinished");
         Files.writeString(unfinished, TEXT);
         DurableFiles.DISK.force(unfinished);
-        if (Files.exists(dataDir.etcdSnap())) {
+        if (DurableFiles.exists(dataDir.etcdSnap())) {
             DurableFiles.DISK.rename(dataDir.etcdSnap(), DirectoryTree.unusedName(dataDir.etcdSnapBeforeMove()));
         }
         DurableFiles.DISK.rename(unfinished, dataDir.etcdSnap());

@@ -61,12 +61,12 @@ public final class EtcdMigration {
     /**
      * Takes over the data of etcd if there is any and the member has none of its own.
      *
-     * @return the directory of the member's log
      * @throws StartException if the data cannot be taken over, or if etcd has changed it since; nothing is written then
      */
-    public static Path prepare(DataDir dataDir, Settings settings) throws StartException {
+    public static void prepare(DataDir dataDir, Settings settings) throws IOException, StartException {
+        boolean isGuarded = EtcdGuard.isInstalled(dataDir);
         try {
-            return new EtcdMigration(dataDir, settings).prepare();
+            new EtcdMigration(dataDir, settings).prepare(isGuarded);
         } catch (IOException | RuntimeException e) { // the latter if damaged data is not what a reader expects
             throw StartException.of(
                     "cannot take over the data of etcd in " + dataDir.root().toAbsolutePath() + ": ", e);
@@ -75,29 +75,41 @@ public final class EtcdMigration {
 
     /** Whether a member of Binnacle or etcd has written to the data dir. */
     public static boolean hasStarted(DataDir dataDir) throws IOException {
-        return Files.exists(dataDir.walAfterMove())
+        return DurableFiles.exists(dataDir.walAfterMove())
                 || ChronicleLog.identityOf(dataDir.wal()).isPresent()
                 || !EtcdWalFiles.list(dataDir.wal()).isEmpty()
                 || Files.isDirectory(dataDir.etcdSnap());
     }
 
-    private Path prepare() throws IOException, StartException {
+    private void prepare(boolean isGuarded) throws IOException, StartException {
         Path log = dataDir.walAfterMove();
         Path etcdDatabase = etcdDatabase();
         if (new EtcdReturn(dataDir).isUnfinished()) {
             throw new StartException("the return of " + dataDir.root() + " to etcd was interrupted; finish it with"
                     + " 'binnacle export --to-etcd', after which etcd or Binnacle can start on it");
         }
-        if (!Files.exists(dataDir.database())) {
-            // With the guard, etcd's log is outdated, also if the member has lost its own database.
-            List<Path> walFiles = EtcdGuard.isInstalled(dataDir) ? List.of() : EtcdWalFiles.list(dataDir.wal());
-            if (!walFiles.isEmpty() || Files.exists(etcdDatabase)) {
-                migrate(walFiles, log);
-            }
-        } else if (Files.exists(etcdDatabase)) {
-            checkUnchanged(etcdDatabase, log);
+        // With the guard, etcd's log is outdated, also if the member has lost its own database.
+        if (isGuarded) {
+            return;
         }
-        return Files.exists(log) ? log : dataDir.wal();
+        boolean hasEtcdDatabase = DurableFiles.exists(etcdDatabase);
+        if (DurableFiles.exists(dataDir.database())) {
+            if (hasEtcdDatabase) {
+                checkUnchanged(etcdDatabase, log);
+            }
+            return;
+        }
+        List<Path> walFiles = EtcdWalFiles.list(dataDir.wal());
+        // A log on a disk of its own outlives the data dir. Etcd's log beside it is outdated then, too.
+        boolean hasOwnLog = !DirectoryTree.list(dataDir.log(), DataDir::isOfLog).isEmpty();
+        if (hasEtcdDatabase && hasOwnLog && !DurableFiles.exists(dataDir.migrationRecord())) {
+            throw new StartException(
+                    "the log in " + dataDir.log() + " is of a former data dir, and does not belong to " + etcdDatabase
+                            + "; no file was changed. Give --wal-dir the log that was created with that database");
+        }
+        if (hasEtcdDatabase || (!walFiles.isEmpty() && !hasOwnLog)) {
+            migrate(walFiles, log);
+        }
     }
 
     private Path etcdDatabase() {
@@ -105,7 +117,7 @@ public final class EtcdMigration {
     }
 
     private void checkUnchanged(Path etcdDatabase, Path log) throws IOException, StartException {
-        if (!Files.exists(log)) {
+        if (!DurableFiles.exists(log)) {
             LOG.warn(
                     "the data of etcd in {} is not used, because this member already has data of its own in {}",
                     dataDir.etcdSnap(),
@@ -128,7 +140,7 @@ public final class EtcdMigration {
     }
 
     private void migrate(List<Path> walFiles, Path log) throws IOException {
-        if (!Files.exists(etcdDatabase())) {
+        if (!DurableFiles.exists(etcdDatabase())) {
             throw new IOException("there is no " + etcdDatabase()
                     + ": the data is of the v2 API only, which Binnacle does not serve, or incomplete");
         }
@@ -157,6 +169,7 @@ public final class EtcdMigration {
             CopiedRecords copied = writeDatabase(data, newDatabase);
             writeLog(data, newLog);
             MigrationRecord.write(dataDir.migrationRecord(), transactionOfEtcd());
+            Files.deleteIfExists(dataDir.record()); // of the files from an earlier move
             rename(newLog, log, dataDir.wal());
             rename(newDatabase, dataDir.database(), dataDir.member());
             LOG.atInfo()

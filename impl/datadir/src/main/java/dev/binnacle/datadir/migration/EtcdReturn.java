@@ -97,11 +97,12 @@ public final class EtcdReturn {
     public void finish() throws IOException {
         Path wal = dataDir.wal().toAbsolutePath().normalize();
         if (Files.exists(preparedWal())) {
-            setAside(dataDir.wal(), preparedWal()::equals);
+            List<Path> outdated = EtcdWalFiles.list(dataDir.wal());
+            setAside(dataDir.wal(), path -> !isOfLog(path) && !outdated.contains(path));
             DurableFiles.DISK.rename(preparedWal(), dataDir.wal().resolve(FIRST_WAL_FILE));
             DurableFiles.DISK.forceDirectory(dataDir.wal());
         } else {
-            setAside(dataDir.wal(), EtcdWalFiles.list(dataDir.wal())::contains);
+            setAside(dataDir.wal(), path -> !isOfLog(path));
         }
         setAside(
                 dataDir.member(),
@@ -111,6 +112,10 @@ public final class EtcdReturn {
         Files.deleteIfExists(dataDir.etcdSnap());
         DurableFiles.DISK.rename(dataDir.etcdSnapForReturn(), dataDir.etcdSnap());
         DurableFiles.DISK.forceDirectory(dataDir.member());
+    }
+
+    private boolean isOfLog(Path entry) {
+        return DataDir.isOfLog(entry) || entry.equals(dataDir.walAfterMove());
     }
 
     private static void setAside(Path directory, Predicate<Path> stays) throws IOException {

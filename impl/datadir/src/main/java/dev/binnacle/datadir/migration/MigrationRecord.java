@@ -26,7 +26,7 @@ final class MigrationRecord {
 
     /** Whether the database of etcd has the state that was taken over. True if nothing was taken over. */
     static boolean isCurrent(Path file, long transaction) throws IOException {
-        if (!Files.exists(file)) {
+        if (!DurableFiles.exists(file)) {
             return true;
         }
         Matcher number = NUMBER.matcher(Files.readString(file));

@@ -67,6 +67,11 @@ public final class HealingLeader implements DataDirApi, StoreObserver {
     }
 
     @Override
+    public long history() {
+        return admission.record().history();
+    }
+
+    @Override
     public void onMessageFor(long serverId) {
         if (ServerIds.areOfOneMember(serverId, consensus.memberId())) {
             admission.onAddressedAs(ServerIds.generationOf(serverId, consensus.memberId()));

@@ -9,23 +9,29 @@ import java.util.Optional;
  * What a member tells another one in a handshake. Later releases may append fields.
  *
  * @param own the data dir of the sender
- * @param isNew whether the sender began without data and has never had contact with another member
+ * @param isNew whether the sender began without data or was restored, and has never had contact with another member
  * @param expected the data dir with which the sender knows the receiver; its id is 0 if it knows none
  * @param hasReceiverStarted whether the sender's data says that the receiver has run before
  * @param peerUrl of the sender
+ * @param history of the sender's cluster; 0 if its release sends none
  */
 record Introduction(
-        KnownDataDir own, boolean isNew, KnownDataDir expected, boolean hasReceiverStarted, String peerUrl) {
+        KnownDataDir own,
+        boolean isNew,
+        KnownDataDir expected,
+        boolean hasReceiverStarted,
+        String peerUrl,
+        long history) {
     private static final int URL_BYTES_MAX = 400;
     private static final int FIXED_BYTES = 2 * (Integer.BYTES + Long.BYTES + 1) + Short.BYTES;
 
     /** Stands for the empty introduction of a release whose data dirs have no id. */
     private static final Introduction OF_EARLIER_RELEASE =
-            new Introduction(new KnownDataDir(0, 0), false, new KnownDataDir(0, 0), false, "");
+            new Introduction(new KnownDataDir(0, 0), false, new KnownDataDir(0, 0), false, "", 0);
 
     byte[] encode() {
         byte[] url = peerUrl.length() <= URL_BYTES_MAX ? peerUrl.getBytes(StandardCharsets.US_ASCII) : new byte[0];
-        return ByteBuffer.allocate(FIXED_BYTES + url.length)
+        return ByteBuffer.allocate(FIXED_BYTES + url.length + Long.BYTES)
                 .putInt(own.generation())
                 .putLong(own.id())
                 .put((byte) (isNew ? 1 : 0))
@@ -34,6 +40,7 @@ record Introduction(
                 .put((byte) (hasReceiverStarted ? 1 : 0))
                 .putShort((short) url.length)
                 .put(url)
+                .putLong(history)
                 .array();
     }
 
@@ -44,7 +51,8 @@ record Introduction(
         }
         ByteBuffer in = ByteBuffer.wrap(bytes);
         int urlBytes = bytes.length < FIXED_BYTES ? -1 : in.getShort(FIXED_BYTES - Short.BYTES);
-        if (urlBytes < 0 || FIXED_BYTES + urlBytes > bytes.length) {
+        int restBytes = bytes.length - FIXED_BYTES - urlBytes;
+        if (urlBytes < 0 || (restBytes != 0 && restBytes < Long.BYTES)) {
             return Optional.empty();
         }
         return Optional.of(new Introduction(
@@ -52,6 +60,7 @@ record Introduction(
                 in.get() != 0,
                 new KnownDataDir(in.getInt(), in.getLong()),
                 in.get() != 0,
-                new String(bytes, FIXED_BYTES, urlBytes, StandardCharsets.US_ASCII)));
+                new String(bytes, FIXED_BYTES, urlBytes, StandardCharsets.US_ASCII),
+                restBytes == 0 ? 0 : in.getLong(FIXED_BYTES + urlBytes)));
     }
 }

@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Binds each Raft server to one data dir. At their first contact two members store each other's data dir id, before
  * they exchange a message. A member that comes with another data dir, or an older generation, is refused and learns
- * that it
- * has lost its data. spec: LostDisk!Accepts. Thread-safe.
+ * that it has lost its data. Members of different histories refuse each other.
+ * spec: LostDisk!Accepts. Thread-safe.
  */
 public final class PeerAdmission {
     private static final Logger LOG = LoggerFactory.getLogger(PeerAdmission.class);
@@ -31,6 +31,7 @@ public final class PeerAdmission {
     // Written under the lock. Handshakes of known peers only read, so that they never wait for the disk.
     private volatile DataDirRecord record;
     private volatile boolean isLost;
+    private volatile boolean hasReportedOtherHistory;
 
     /** Replaces the record on disk, atomically and durably. */
     public interface RecordWriter {
@@ -56,7 +57,13 @@ public final class PeerAdmission {
     }
 
     byte[] introductionFor(long peerId) {
-        return new Introduction(own(), isNew(), expectedOf(peerId), hasStarted(peerId), ownUrl.toASCIIString())
+        return new Introduction(
+                        own(),
+                        isNew(),
+                        expectedOf(peerId),
+                        hasStarted(peerId),
+                        ownUrl.toASCIIString(),
+                        record.history())
                 .encode();
     }
 
@@ -67,10 +74,19 @@ public final class PeerAdmission {
         }
         boolean knowsDataDirs = peer.own().id() != 0;
         if (knowsDataDirs && hasForgotten(own(), isNew(), peer.expected(), peer.hasReceiverStarted())) {
-            giveUp("member " + Long.toHexString(peerId) + " knows this member with another data dir", urlsOf(peer));
+            // An operator who restores members one after the other does not want the others to bring the old data back.
+            if (record.origin() != DataDirRecord.Origin.RESTORED || hasMet(peerId, peer)) {
+                giveUp(new DataLostException(
+                        "member " + Long.toHexString(peerId) + " knows this member with another data dir",
+                        urlsOf(peer)));
+            }
             return false;
         }
-        return peer.own().equals(record.peers().get(peerId)) || store(known -> known.withPeer(peerId, peer.own()));
+        if (peer.history() != record.history()) {
+            onOtherHistory(peerId, peer);
+            return false;
+        }
+        return hasMet(peerId, peer) || store(known -> known.withPeer(peerId, peer.own()));
     }
 
     /** Whether the member with {@code actual} is not the one that another member knows. */
@@ -90,16 +106,37 @@ public final class PeerAdmission {
      */
     void onAddressedAs(int generation) {
         if (generation > record.generation() && !isLost) {
-            giveUp("the cluster has replaced the data dir of this member", List.of());
+            giveUp(new DataLostException("the cluster has replaced the data dir of this member"));
         }
     }
 
-    /** An operator who restores members one after the other does not want the others to bring the old data back. */
-    private void giveUp(String reason, List<URI> witnesses) {
-        if (record.origin() != DataDirRecord.Origin.RESTORED) {
-            isLost = true;
-            onLoss.accept(new DataLostException(reason, witnesses));
+    private boolean hasMet(long peerId, Introduction peer) {
+        return peer.own().equals(record.peers().get(peerId));
+    }
+
+    /** A member that has only the first entries from its flags loses nothing if it joins the restored members. */
+    private void onOtherHistory(long peerId, Introduction peer) {
+        boolean isUnused = record.origin() == DataDirRecord.Origin.EMPTY
+                && record.generation() == 0
+                && isNew()
+                && members.get().stream().noneMatch(ClusterMember::hasStarted);
+        if (isUnused && peer.history() != 0) {
+            giveUp(DataLostException.ofUnusedFiles(
+                    "member " + Long.toHexString(peerId) + " has restored data, and this member has none",
+                    urlsOf(peer)));
+        } else if (!hasReportedOtherHistory) {
+            hasReportedOtherHistory = true;
+            LOG.error(
+                    "member {} is refused, because its data has another history: only one of the two members was restored,"
+                            + " or they were restored from different backups or with different programs. Both keep their data."
+                            + " Restore the same backup on every member, or start those whose data you no longer want with an empty data dir",
+                    Long.toHexString(peerId));
         }
+    }
+
+    private void giveUp(DataLostException loss) {
+        isLost = true;
+        onLoss.accept(loss);
     }
 
     static List<URI> urlsOf(Introduction peer) {
@@ -117,7 +154,7 @@ public final class PeerAdmission {
     }
 
     private boolean isNew() {
-        return record.origin() == DataDirRecord.Origin.EMPTY && record.peers().isEmpty();
+        return record.origin() != DataDirRecord.Origin.EARLIER && record.peers().isEmpty();
     }
 
     private KnownDataDir expectedOf(long peerId) {

@@ -3,11 +3,11 @@ package dev.binnacle.node.healing;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.datadir.DataDirRecord;
 import dev.binnacle.datadir.DataLostException;
+import dev.binnacle.datadir.Findings;
 import dev.binnacle.datadir.InitialState;
 import dev.binnacle.node.membership.Bootstrap;
 import dev.binnacle.node.peer.PeerClient;
 import dev.binnacle.node.peer.PeerRpcCodec;
-import dev.binnacle.node.peer.PeerRpcCodec.NewGeneration;
 import dev.binnacle.node.runtime.Clock;
 import dev.binnacle.node.runtime.Worker;
 import dev.binnacle.store.ClusterMember;
@@ -42,6 +42,7 @@ public final class ReplacementRequest {
 
     private final MemberConfig config;
     private final DataLostException loss;
+    private final Findings files;
     private final PeerClient client;
     private final Worker worker;
     private final Clock clock;
@@ -56,9 +57,15 @@ public final class ReplacementRequest {
     public record Granted(InitialState state, int generation) {}
 
     public ReplacementRequest(
-            MemberConfig config, DataLostException loss, PeerClient client, Worker worker, Clock clock) {
+            MemberConfig config,
+            DataLostException loss,
+            Findings files,
+            PeerClient client,
+            Worker worker,
+            Clock clock) {
         this.config = config;
         this.loss = loss;
+        this.files = files;
         this.client = client;
         this.worker = worker;
         this.clock = clock;
@@ -94,16 +101,16 @@ public final class ReplacementRequest {
         }
         for (URI url : List.copyOf(urls)) {
             if (asked.add(url)) {
-                var unused = client.askForMembers(List.of(url), TIMEOUT)
+                var unused = client.askForMembers(List.of(url), TIMEOUT, false)
                         .thenAccept(answers -> onMembers(url, answers.clusters().get(url)));
             }
         }
         if (clock.nowNs() - nextReportNs >= 0) {
             nextReportNs = clock.nowNs() + REPORT_INTERVAL_NS;
             LOG.error(
-                    "{}. Start the other members, or bring back the data dir of this one. If a majority has lost its data for good,"
-                            + " start a member that has data with --force-new-cluster, or restore a backup on all members. To begin an empty"
-                            + " cluster, stop all members and delete their data dirs",
+                    "{}. Start the other members, or bring back the files of this one: it looks for them every second. If a majority"
+                            + " has lost its data for good, start a member that has data with --force-new-cluster, which drops the writes that it lacks,"
+                            + " or restore a backup on all members, which drops all later writes. Deleting the data dirs of all members destroys all data",
                     status());
         }
         worker.schedule(RETRY, this::askAll);
@@ -115,29 +122,49 @@ public final class ReplacementRequest {
         if (cluster == null || result.isDone()) {
             asked.remove(url);
         } else if (self.isEmpty()) {
-            onAnswer(url, 0, null, RequestFailure.MEMBER_NOT_FOUND);
+            onRefusal(url, 0, RequestFailure.MEMBER_NOT_FOUND);
+        } else if (loss.evidence() == DataLostException.Evidence.UNUSED_FILES
+                && cluster.history() != 0
+                && self.get().generation() == 0
+                && !self.get().hasStarted()) {
+            grant(self.get().memberId(), cluster, cluster.history(), 0);
+        } else if (!mayReplaceFiles(url, cluster, self.get().memberId())) {
+            asked.remove(url);
         } else {
             long memberId = self.get().memberId();
             urls.addAll(DataDirRecord.urlsOfOthers(cluster.members(), memberId));
-            client.replaceDataDir(
-                    url,
-                    memberId,
-                    isKnownToOther,
-                    TIMEOUT,
-                    (granted, failure) -> onAnswer(url, memberId, granted, failure));
+            client.replaceDataDir(url, memberId, isKnownToOther, TIMEOUT, (granted, failure) -> {
+                if (granted != null) {
+                    grant(memberId, granted.cluster(), cluster.history(), granted.generation());
+                } else {
+                    onRefusal(url, memberId, failure);
+                }
+            });
         }
     }
 
-    private void onAnswer(URI url, long memberId, @Nullable NewGeneration granted, @Nullable RequestFailure failure) {
+    private boolean mayReplaceFiles(URI url, PeerRpcCodec.ClusterMembers cluster, long memberId) {
+        WalIdentity ofLog = files.logIdentity();
+        if (files.history() != 0 && files.history() != cluster.history()) {
+            obstacle = "this member belongs to a restored cluster, and the member at " + url + " has other data";
+            return false;
+        } else if (ofLog != null && !ofLog.equals(new WalIdentity(cluster.clusterId(), memberId))) {
+            obstacle = "the log in " + config.directories().walDir() + " belongs to " + ofLog
+                    + ", so this member leaves it alone; correct the mounts or --wal-dir";
+            return false;
+        }
+        return true;
+    }
+
+    private void grant(long memberId, PeerRpcCodec.ClusterMembers cluster, long history, int generation) {
+        var state =
+                new InitialState(new WalIdentity(cluster.clusterId(), memberId), cluster.members(), List.of(), history);
+        result.complete(Optional.of(new Granted(state, generation)));
+    }
+
+    private void onRefusal(URI url, long memberId, @Nullable RequestFailure failure) {
         asked.remove(url);
-        if (granted != null) {
-            var state = new InitialState(
-                    new WalIdentity(granted.cluster().clusterId(), memberId),
-                    granted.cluster().members(),
-                    List.of());
-            result.complete(Optional.of(new Granted(state, granted.generation())));
-        } else if (failure == RequestFailure.MEMBER_NOT_FOUND
-                && loss.witnesses().contains(url)) {
+        if (failure == RequestFailure.MEMBER_NOT_FOUND && loss.witnesses().contains(url)) {
             result.complete(Optional.empty());
         } else if (failure == RequestFailure.MEMBER_NOT_FOUND && memberId == 0) {
             obstacle = "the member at " + url + " knows no member with the URLs of --initial-advertise-peer-urls";

@@ -4,6 +4,7 @@ import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.PeerAddresses;
 import dev.binnacle.config.StartException;
 import dev.binnacle.datadir.DataLostException;
+import dev.binnacle.datadir.Findings;
 import dev.binnacle.datadir.InitialState;
 import dev.binnacle.node.peer.PeerClient;
 import dev.binnacle.node.peer.PeerRpcCodec.ClusterMembers;
@@ -36,25 +37,37 @@ public final class Bootstrap {
      * Fails with a {@link StartException}, at once or later.
      *
      * @param found with the initial members, also if they were discovered
-     * @param isEmpty whether the member has no files. It then fails with a {@link DataLostException} if another member
-     *     answers and knows that this one has run before
+     * @param files if they are empty, this fails with a {@link DataLostException} if another member answers and knows
+     *     that this one has run before
      */
-    public static CompletableFuture<InitialState> initialState(MemberConfig found, boolean isEmpty, PeerClient client)
+    public static CompletableFuture<InitialState> initialState(MemberConfig found, Findings files, PeerClient client)
             throws StartException {
-        boolean joins = found.cluster().joinsExisting();
+        boolean joins = found.cluster().joinsExisting() || files.hasJoinedRestoredCluster();
         InitialState.checkOwnName(found);
-        List<URI> urls = joins || isEmpty ? otherUrls(found) : List.of();
-        return client.askForMembers(urls, joins ? REQUEST_TIMEOUT : FOUNDING_TIMEOUT)
+        List<URI> urls = joins || files.isEmpty() ? otherUrls(found) : List.of();
+        // A founder waits for all answers, because any of the others may have restored data.
+        return client.askForMembers(urls, joins ? REQUEST_TIMEOUT : FOUNDING_TIMEOUT, !joins)
                 .thenApply(answers -> {
-                    if (isEmpty) {
+                    if (files.isEmpty()) {
                         answers.clusters().forEach((url, cluster) -> requireNotStarted(found, url, cluster));
                     }
                     try {
-                        return joins ? joinCluster(found, answers) : InitialState.ofNewCluster(found);
+                        return joins ? joinCluster(found, answers) : foundCluster(found, answers);
                     } catch (StartException e) {
                         throw new CompletionException(e);
                     }
                 });
+    }
+
+    /** If other members of the same cluster were restored, this one begins with an empty log and receives their data. */
+    private static InitialState foundCluster(MemberConfig config, PeerClient.Answers answers) throws StartException {
+        InitialState state = InitialState.ofNewCluster(config);
+        return answers.clusters().values().stream()
+                .filter(cluster -> cluster.history() != 0
+                        && cluster.clusterId() == state.identity().clusterId())
+                .findFirst()
+                .map(cluster -> new InitialState(state.identity(), cluster.members(), List.of(), cluster.history()))
+                .orElse(state);
     }
 
     private static void requireNotStarted(MemberConfig config, URI witness, ClusterMembers cluster) {
@@ -97,7 +110,10 @@ public final class Bootstrap {
         Optional<ClusterMember> self = findSelf(config, cluster.members());
         if (self.isPresent()) {
             return new InitialState(
-                    new WalIdentity(cluster.clusterId(), self.get().memberId()), cluster.members(), List.of());
+                    new WalIdentity(cluster.clusterId(), self.get().memberId()),
+                    cluster.members(),
+                    List.of(),
+                    cluster.history());
         }
         throw new StartException("no member of the existing cluster has the peer URLs "
                 + join(config.urls().initialAdvertisePeer())

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,12 +33,13 @@ public final class PeerClient implements AutoCloseable {
      */
     public record Answers(SortedMap<URI, ClusterMembers> clusters, List<String> failures) {}
 
-    /** Asks all URLs at once. Completes with the first answer that has members, or when all requests have ended. */
-    public CompletableFuture<Answers> askForMembers(List<URI> urls, Duration timeout) {
+    /** Asks all URLs at once. Completes when all requests have ended, or else with the first answer that has members. */
+    public CompletableFuture<Answers> askForMembers(List<URI> urls, Duration timeout, boolean awaitsAll) {
         Answers answers = new Answers(new TreeMap<>(), new ArrayList<>());
         CompletableFuture<Answers> result = new CompletableFuture<>();
+        AtomicInteger remaining = new AtomicInteger(urls.size());
         for (URI url : urls) {
-            var unused = request(url, PeerRpcCodec.MEMBERS, new byte[0], timeout)
+            var unused = request(url, PeerRpcCodec.MEMBERS, new byte[] {1}, timeout)
                     .thenApply(PeerRpcCodec::decodeClusterMembers)
                     .whenComplete((cluster, failure) -> {
                         if (failure == null && !cluster.members().isEmpty()) {
@@ -46,7 +48,7 @@ public final class PeerClient implements AutoCloseable {
                             answers.failures.add(
                                     url + ": " + (failure == null ? "it has not joined yet" : messageOf(failure)));
                         }
-                        if (!answers.clusters.isEmpty() || answers.failures.size() == urls.size()) {
+                        if (remaining.decrementAndGet() == 0 || (!awaitsAll && !answers.clusters.isEmpty())) {
                             result.complete(answers);
                         }
                     });

@@ -85,8 +85,8 @@ public final class PeerRequestHandler implements PeerHandler {
                                 responder,
                                 members -> PeerRpcCodec.encode(new ClusterMembers(member.clusterId(), members))));
             case PeerRpcCodec.MEMBERS ->
-                responder.succeed(PeerRpcCodec.encode(
-                        new ClusterMembers(member.clusterId(), member.view().members())));
+                responder.succeed(PeerRpcCodec.encode(new ClusterMembers(
+                        member.clusterId(), member.view().members(), body.length == 0 ? 0 : dataDirs.history())));
             case PeerRpcCodec.REPLACE_DATA_DIR -> replaceDataDir(ByteBuffer.wrap(body), responder);
             case PeerRpcCodec.HASH_KV -> hashKv(PeerRpcCodec.decodeLong(body), responder);
             case PeerRpcCodec.HAS_DISK_SPACE ->

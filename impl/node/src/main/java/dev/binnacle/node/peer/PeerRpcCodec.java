@@ -22,7 +22,7 @@ public final class PeerRpcCodec {
 
     /**
      * Nothing → cluster id (8), then each member with its length (4). Needs no member id, so that a new member can send
-     * it.
+     * it. If the request has a body and the cluster was restored, -1 (4) and the history of the cluster (8) follow.
      */
     public static final int MEMBERS = 4;
 
@@ -64,11 +64,15 @@ public final class PeerRpcCodec {
     }
 
     /** The reply to {@link #MEMBERS}. */
-    public record ClusterMembers(long clusterId, List<ClusterMember> members) {}
+    public record ClusterMembers(long clusterId, List<ClusterMember> members, long history) {
+        public ClusterMembers(long clusterId, List<ClusterMember> members) {
+            this(clusterId, members, 0);
+        }
+    }
 
     static byte[] encode(ClusterMembers cluster) {
         List<byte[]> encoded = new ArrayList<>();
-        int size = Long.BYTES;
+        int size = Long.BYTES + (cluster.history == 0 ? 0 : Integer.BYTES + Long.BYTES);
         for (ClusterMember member : cluster.members) {
             byte[] bytes = CommandCodec.encode(new Command.AddMember(member));
             encoded.add(bytes);
@@ -76,6 +80,9 @@ public final class PeerRpcCodec {
         }
         ByteBuffer buffer = ByteBuffer.allocate(size).putLong(cluster.clusterId);
         encoded.forEach(bytes -> buffer.putInt(bytes.length).put(bytes));
+        if (cluster.history != 0) {
+            buffer.putInt(-1).putLong(cluster.history);
+        }
         return buffer.array();
     }
 
@@ -84,6 +91,9 @@ public final class PeerRpcCodec {
         long clusterId = buffer.getLong();
         List<ClusterMember> members = new ArrayList<>();
         while (buffer.hasRemaining()) {
+            if (buffer.getInt(buffer.position()) == -1) {
+                return new ClusterMembers(clusterId, members, buffer.getLong(buffer.position() + Integer.BYTES));
+            }
             Command command = CommandCodec.decode(readBytes(buffer), 0);
             if (!(command instanceof Command.AddMember add)) {
                 throw new IllegalArgumentException("a list of members contains another command");

@@ -30,7 +30,8 @@ class PeerAdmissionTest {
 
         Side(long memberId, long dataDirId, int generation, Origin origin) {
             this.memberId = memberId;
-            var record = new DataDirRecord(dataDirId, generation, origin, new TreeMap<>(), List.of());
+            var record = new DataDirRecord(
+                    dataDirId, generation, origin, 0, DataDirRecord.Stage.COMPLETE, 0, new TreeMap<>(), List.of());
             this.admission = new PeerAdmission(
                     record, this::write, URI.create("http://m" + memberId + ":2380"), () -> members, losses::add);
         }
@@ -128,7 +129,8 @@ class PeerAdmissionTest {
         byte[] whole = former.admission.introductionFor(1);
 
         for (int length = 1; length < whole.length; length++) {
-            assertThat(leader.admission.admits(2, Arrays.copyOf(whole, length))).isFalse();
+            boolean isOfReleaseWithoutHistories = length == whole.length - Long.BYTES;
+            assertThat(leader.admission.admits(2, Arrays.copyOf(whole, length))).isEqualTo(isOfReleaseWithoutHistories);
         }
     }
 }

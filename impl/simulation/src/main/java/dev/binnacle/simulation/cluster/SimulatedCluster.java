@@ -185,8 +185,24 @@ public final class SimulatedCluster implements Majorities {
             case FAIL_FORCE -> machine.failForce(first);
             case FLIP_BIT -> ifTolerable(machine, () -> machine.flipBit(first));
             case DAMAGE_DATABASE -> ifTolerable(machine, machine::damageDatabase);
-            case WIPE -> ifTolerable(machine, () -> machine.wipe(first, action.argument(2)));
+            case WIPE ->
+                ifTolerable(machine, () -> machine.wipe(Machine.Loss.values()[(int) first], action.argument(2)));
+            case UNMOUNT ->
+                ifTolerable(
+                        machine,
+                        () -> unmount(first == 2 ? machines : List.of(machine), first == 0, action.argument(2)));
+            case FAIL_CALLS -> machine.failCalls(first);
             default -> throw new IllegalArgumentException(action.type() + " is not a fault of a machine");
+        }
+    }
+
+    private void unmount(List<Machine> victims, boolean isWhole, long durationMs) {
+        for (Machine victim : victims) {
+            victim.unmount(isWhole);
+            context.events().schedule(durationMs, () -> {
+                clients.onDisturbance();
+                victim.mount(loss -> ifTolerable(victim, loss));
+            });
         }
     }
 

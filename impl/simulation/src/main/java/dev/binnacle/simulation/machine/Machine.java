@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -117,7 +118,7 @@ public final class Machine {
                                     ? cause
                                     : new InvariantViolation("NoNeedlessExit", "m" + number + ": " + reason.reason()));
         }
-        isRetired = reason.reason().contains("was removed");
+        isRetired = reason.isRemoval();
         endProcess(false, cause == null ? downMs : RESTART_MS);
     }
 
@@ -242,23 +243,64 @@ public final class Machine {
         dataDir.damageDatabase();
     }
 
-    /**
-     * The machine crashes and returns without files.
-     *
-     * @param what 0 for all, 1 for the log, 2 for the database, 3 for the record of the data dir; 4 damages that record
-     */
-    public void wipe(long what, long durationMs) {
+    /** What a machine can lose. The ordinal is the argument of the action {@code wipe} in a scenario. */
+    public enum Loss {
+        DATA_DIR,
+        LOG,
+        DATABASE,
+        RECORD,
+        BIT_OF_RECORD
+    }
+
+    /** The machine crashes and returns without some files. */
+    public void wipe(Loss loss, long durationMs) {
         crashFor(durationMs);
         hasEverLostData = true;
-        if (what <= 1) {
+        if (loss == Loss.DATA_DIR || loss == Loss.LOG) {
             dataDir.wipeLog();
         }
-        if (what == 0 || what == 2) {
+        if (loss == Loss.DATA_DIR || loss == Loss.DATABASE) {
             dataDir.wipeDatabase();
         }
-        if (what == 0 || what >= 3) {
-            dataDir.loseRecord(what != 4);
+        if (loss != Loss.LOG && loss != Loss.DATABASE) {
+            dataDir.loseRecord(loss != Loss.BIT_OF_RECORD);
         }
+    }
+
+    /** The machine boots without the volume of its log, or of its whole data dir. */
+    public void unmount(boolean isWhole) {
+        if (!dataDir.isUnmounted()) {
+            crashFor(0);
+            hasEverLostData = true;
+            dataDir.unmount(isWhole);
+        }
+    }
+
+    /**
+     * The volume returns: at the next boot if the member uses the mount point, and otherwise while it waits.
+     *
+     * @param ifTolerable runs a loss of data only if the cluster can bear it
+     */
+    public void mount(Consumer<Runnable> ifTolerable) {
+        Runnable mount = () -> {
+            if (dataDir.usesMountPoint()) {
+                crashFor(0);
+            }
+            dataDir.mount();
+        };
+        if (dataDir.isUnmounted() && dataDir.wasReplacedSinceUnmount()) {
+            ifTolerable.accept(mount);
+        } else if (dataDir.isUnmounted()) {
+            mount.run();
+        }
+        dataDir.forgetVolume();
+    }
+
+    /** The member starts again, and for a while some of its calls to the file system fail. */
+    public void failCalls(long durationMs) {
+        hasDiskFault = true;
+        crashFor(0);
+        dataDir.failCallsUntil(context.events().nowMs() + durationMs);
     }
 
     /** NoFalseAlarm: a member gives up its files only if it has lost data. */
@@ -272,7 +314,19 @@ public final class Machine {
 
     /** NoForgottenServer: a server that may have forgotten exchanges no message with one that has not. */
     void requireNoForgottenServer(Machine receiver, Message message) {
-        if (dataDir.server().isForgetful() && receiver.dataDir.server().isUp() && !receiver.dataDir.hasLostRecord()) {
+        if (dataDir.isRestored()
+                && (receiver.dataDir.hasFirstEntries()
+                        || receiver.dataDir.server().isUp())) {
+            context.events()
+                    .fail(new InvariantViolation(
+                            "OneHistory",
+                            "m" + number + " was restored, and m" + receiver.number
+                                    + " of another history gets its message"));
+        }
+        if (!context.state().hasEnded()
+                && dataDir.server().isForgetful()
+                && receiver.dataDir.server().isUp()
+                && !receiver.dataDir.hasLostRecord()) {
             context.events()
                     .fail(new InvariantViolation(
                             "NoForgottenServer",
@@ -296,6 +350,8 @@ public final class Machine {
     /** Ends all faults. */
     public void heal() {
         diskSettings = SimulationConfig.DiskSettings.HEALTHY;
+        mount(loss -> {});
+        dataDir.failCallsUntil(0);
         dataDir.setFull(false);
         dataDir.logFiles().failForce(0);
         pausedUntilMs = 0;

@@ -55,7 +55,9 @@ final class ObservedServer implements MemberView {
         return new Consensus() {
             @Override
             public void step(Input input, Consumer<? super Output> outputs) {
-                if (core == started) {
+                if (core == started && context.state().hasEnded()) {
+                    started.step(input, outputs);
+                } else if (core == started) {
                     context.events().check(() -> observeStep(process, started, input, outputs));
                 }
             }
@@ -84,7 +86,7 @@ final class ObservedServer implements MemberView {
 
     /** Whether it runs under the id of a server whose data is lost. No other server may hear it. */
     boolean isForgetful() {
-        return isForgetful;
+        return isForgetful || context.state().hasEnded();
     }
 
     boolean isUp() {

@@ -43,6 +43,7 @@ public final class ReplicatedState {
     private LongConsumer leaseListener = lease -> {};
     private Runnable leaderListener = () -> {};
     private List<ClusterMember> members = List.of();
+    private boolean hasEnded;
     private long membersIndex;
     private long promotionIndex;
     private long appliedIndex;
@@ -112,8 +113,20 @@ public final class ReplicatedState {
         leaderListener.run();
     }
 
+    /** From now on there are several histories, and the invariants of one cluster do not apply. */
+    void end() {
+        hasEnded = true;
+    }
+
+    boolean hasEnded() {
+        return hasEnded;
+    }
+
     /** Returns false if the id of the server belongs to another data dir. */
     boolean register(ObservedServer server, int machineNumber, RecoveredLog log) {
+        if (hasEnded) {
+            return false;
+        }
         if (servers.isEmpty()) {
             invariants.onFounded(log.entries());
         }
@@ -165,7 +178,9 @@ public final class ReplicatedState {
                         .context()
                         .backup()
                         .onSnapshot(process.machine().number(), view.appliedIndex());
-                process.events().check(() -> invariants.onRestored(server, stateOf(view)));
+                if (!hasEnded) {
+                    process.events().check(() -> invariants.onRestored(server, stateOf(view)));
+                }
             }
 
             @Override

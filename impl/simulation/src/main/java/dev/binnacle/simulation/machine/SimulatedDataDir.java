@@ -3,23 +3,36 @@ package dev.binnacle.simulation.machine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.binnacle.backend.DurableBackend;
+import dev.binnacle.datadir.DataDirRecord;
 import dev.binnacle.datadir.DiskSpace;
 import dev.binnacle.datadir.MemberFiles;
+import dev.binnacle.simulation.invariant.InvariantViolation;
 import dev.binnacle.simulation.scenario.SimulationRandom;
+import dev.binnacle.store.storage.MemoryBackend;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.WriteAheadLog;
 import java.io.IOException;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The disk of a machine: its log and its database, which outlive the processes. */
 final class SimulatedDataDir {
+    private static final double CALL_FAILURE = 0.1;
+
     private final Machine machine;
     private ModelledLog log = new ModelledLog();
     private SimulatedDatabase database = new SimulatedDatabase();
     private ObservedServer server;
     private byte @Nullable [] record;
+    private final Map<MemberFiles.Part, byte[]> labels = new EnumMap<>(MemberFiles.Part.class);
+    private @Nullable Volume unmounted;
+    private boolean wasReplacedSinceUnmount;
+    private long failingUntilMs;
+    private boolean isRestored;
     private boolean hasLostData;
     private boolean hasLostRecord;
     private boolean isFull;
@@ -60,6 +73,7 @@ final class SimulatedDataDir {
     /** The former server stays known to the invariants, with what it had confirmed. */
     void wipeLog() {
         server.onDown();
+        labels.remove(MemberFiles.Part.LOG);
         log = new ModelledLog();
         log.files().setFull(isFull);
         server = new ObservedServer(machine.context(), log);
@@ -72,6 +86,7 @@ final class SimulatedDataDir {
     }
 
     void wipeDatabase() {
+        labels.remove(MemberFiles.Part.DATABASE);
         database = new SimulatedDatabase();
         hasLostData = true;
     }
@@ -84,6 +99,87 @@ final class SimulatedDataDir {
         record = isDeleted ? null : record;
         hasLostRecord = true;
         hasLostData = true;
+    }
+
+    /** The files on a volume that is not mounted: the log, or the whole data dir. */
+    private record Volume(
+            boolean isWhole,
+            ModelledLog log,
+            ObservedServer server,
+            SimulatedDatabase database,
+            byte @Nullable [] record,
+            Map<MemberFiles.Part, byte[]> labels) {}
+
+    /** Leaves an empty mount point. No process may run. */
+    void unmount(boolean isWhole) {
+        unmounted = new Volume(isWhole, log, server, database, record, new EnumMap<>(labels));
+        wasReplacedSinceUnmount = false;
+        wipeLog();
+        if (isWhole) {
+            wipeDatabase();
+            loseRecord(true);
+        }
+    }
+
+    boolean isUnmounted() {
+        return unmounted != null;
+    }
+
+    /** Whether the member may have files open that the volume would hide. */
+    boolean usesMountPoint() {
+        return unmounted != null && (unmounted.isWhole || wasReplacedSinceUnmount);
+    }
+
+    /** Whether the member has healed into the mount point, so that the return of the volume is another loss. */
+    boolean wasReplacedSinceUnmount() {
+        return wasReplacedSinceUnmount;
+    }
+
+    void forgetVolume() {
+        unmounted = null;
+    }
+
+    /** The volume returns with its old content, and hides what the member has written to the mount point. */
+    void mount() {
+        Volume volume = Objects.requireNonNull(unmounted);
+        unmounted = null;
+        server.onDown();
+        log = volume.log;
+        log.files().setFull(isFull);
+        log.files().failForce(0);
+        server = volume.server;
+        labels.compute(MemberFiles.Part.LOG, (part, hidden) -> volume.labels.get(part));
+        if (volume.isWhole) {
+            database = volume.database;
+            record = volume.record;
+            labels.compute(MemberFiles.Part.DATABASE, (part, hidden) -> volume.labels.get(part));
+        }
+        hasLostData = true; // the cluster may have replaced this data dir
+    }
+
+    /** Until then, some of the calls with which a member looks at its files or creates them fail. */
+    void failCallsUntil(long timeMs) {
+        failingUntilMs = timeMs;
+    }
+
+    /** Writes what {@code binnacle restore} writes. No process may run. */
+    void restore(MemoryBackend contents, DataDirRecord restored) {
+        wipeLog();
+        wipeDatabase();
+        database.open();
+        database.replace(contents);
+        record = restored.encode();
+        labels.put(MemberFiles.Part.DATABASE, restored.label().encode());
+        isRestored = true;
+    }
+
+    boolean isRestored() {
+        return isRestored;
+    }
+
+    /** Whether the log has the entries with which an empty cluster begins. */
+    boolean hasFirstEntries() {
+        return log.confirmed().base().index() == 0 && !log.confirmed().entries().isEmpty();
     }
 
     void damageDatabase() {
@@ -130,12 +226,14 @@ final class SimulatedDataDir {
         public void prepare() {}
 
         @Override
-        public Optional<WalIdentity> identityOfLog() {
+        public Optional<WalIdentity> identityOfLog() throws IOException {
+            maybeFail();
             return log.identity();
         }
 
         @Override
-        public WriteAheadLog openLog(WalIdentity identity) {
+        public WriteAheadLog openLog(WalIdentity identity) throws IOException {
+            maybeFail();
             return log.open(identity, machine::beforeForce, process::isAlive);
         }
 
@@ -176,28 +274,63 @@ final class SimulatedDataDir {
         }
 
         @Override
-        public Optional<byte[]> readRecord() {
+        public Optional<byte[]> readRecord() throws IOException {
+            maybeFail();
             return Optional.ofNullable(record);
         }
 
         @Override
         public void writeRecord(byte[] bytes) throws IOException {
-            machine.beforeForce();
-            if (isFull || !process.isAlive() || machine.isLosingPower()) {
-                throw new IOException("No space left on device");
-            }
+            beforeWrite();
             record = bytes;
         }
 
         @Override
-        public boolean hasDatabase() {
+        public Optional<byte[]> readLabel(Part part) throws IOException {
+            maybeFail();
+            return Optional.ofNullable(labels.get(part));
+        }
+
+        @Override
+        public void writeLabel(Part part, byte[] bytes) throws IOException {
+            beforeWrite();
+            labels.put(part, bytes);
+        }
+
+        @Override
+        public void deleteSetAside() {}
+
+        private void maybeFail() throws IOException {
+            if (process.events().nowMs() < failingUntilMs && process.random().nextBoolean(CALL_FAILURE)) {
+                throw new IOException("Too many open files");
+            }
+        }
+
+        private void beforeWrite() throws IOException {
+            maybeFail();
+            machine.beforeForce();
+            if (isFull || !process.isAlive() || machine.isLosingPower()) {
+                throw new IOException("No space left on device");
+            }
+        }
+
+        @Override
+        public boolean hasDatabase() throws IOException {
+            maybeFail();
             return database.exists();
         }
 
         /** The power may fail between the log and the database. */
         @Override
         public void setAside(boolean keepsFiles) throws IOException {
+            maybeFail();
+            if (isRestored) {
+                process.events()
+                        .fail(new InvariantViolation(
+                                "RestoreKept", "m" + machine.number() + " gives up restored data"));
+            }
             machine.requireLoss();
+            wasReplacedSinceUnmount = true;
             wipeLog();
             machine.beforeForce();
             if (machine.isLosingPower()) {

@@ -40,6 +40,13 @@ public enum ActionType {
     DAMAGE_DATABASE("damage", "member"),
     /** {@code what}: 0 for the data dir, 1 for its log, 2 for its database, 3 for its record; 4 damages the record. */
     WIPE("wipe", "member", "what", "down-ms"),
+    /**
+     * The machine boots without a volume, which returns later with its old content. {@code what}: 0 for the data dir, 1
+     * for its log, 2 for the logs of all machines.
+     */
+    UNMOUNT("unmount", "member", "what", "ms"),
+    /** The member starts again, and for a while some of its calls to the file system fail. */
+    FAIL_CALLS("fail-calls", "member", "ms"),
     /** The member cannot reach the target of the backup for a while; some of its writes arrive all the same. */
     FAIL_BACKUP("fail-backup", "member", "ms"),
 
@@ -97,7 +104,7 @@ public enum ActionType {
     }
 
     public boolean losesData() {
-        return this == FLIP_BIT || this == DAMAGE_DATABASE || this == WIPE;
+        return this == FLIP_BIT || this == DAMAGE_DATABASE || this == WIPE || this == UNMOUNT;
     }
 
     public boolean changesMembers() {

@@ -39,6 +39,7 @@ public final class ScenarioGenerator {
         generator.drawConnectionReports();
         generator.drawFailedForces(intervals.faults());
         generator.drawBackup();
+        generator.drawMishaps(intervals.faults());
         generator.actions.sort(Comparator.comparingLong(ScenarioAction::atMs));
         return List.copyOf(generator.actions);
     }
@@ -102,6 +103,26 @@ public final class ScenarioGenerator {
             }
         }
         every(random.nextBoolean(0.3) ? random.between(100, 1_000) : 0, at -> maybeReportUnreachable(at, anyMember()));
+    }
+
+    /** Volumes come late in some of the runs that lose data. Failing calls hit one machine, or all at once. */
+    private void drawMishaps(SwarmSampler.FaultIntervals intervals) {
+        int lossMs = intervals.disk().dataLossMs();
+        every(
+                lossMs > 0 && random.nextBoolean(0.6) ? lossMs : 0,
+                at -> add(
+                        at,
+                        ActionType.UNMOUNT,
+                        leaderOrAnyMember(),
+                        random.pick(List.of(0, 1, 1, 1, 2)),
+                        random.between(200, 6_000)));
+        every(intervals.crashMs() > 0 && random.nextBoolean(0.2) ? 4_000 : 0, at -> {
+            int durationMs = random.between(200, 3_000);
+            int count = random.nextBoolean(0.5) ? voterCount : 1;
+            for (int member = 1; member <= count; member++) {
+                add(at, ActionType.FAIL_CALLS, count == 1 ? leaderOrAnyMember() : member, durationMs);
+            }
+        });
     }
 
     private void loseData(int atMs) {

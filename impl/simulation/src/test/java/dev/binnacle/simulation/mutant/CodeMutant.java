@@ -207,7 +207,10 @@ enum CodeMutant {
             "node/healing/PeerAdmission",
             "if (actual.generation() != expected.generation()) {",
             "if (actual.generation() == 0) { return false; } else if (actual.generation() != expected.generation()) {"),
-    MISSING_LOG_IGNORED("datadir/StorageOpener", "            requireNeverStarted(record);\n", ""),
+    MISSING_LOG_IGNORED(
+            "datadir/Findings",
+            "case LABELLING, COMPLETE -> RecordState.IN_USE;",
+            "case LABELLING, COMPLETE -> RecordState.NEW;"),
     HEALED_MEMBER_KEEPS_ITS_SERVER_ID(
             "datadir/MemberStorage", "ServerIds.of(identity.memberId(), dataDir.generation())", "identity.memberId()"),
     HEALED_MEMBER_NOT_PROMOTED("node/healing/HealingLeader", "matchIndex >= awaitedIndex &&", "matchIndex < 0 &&"),

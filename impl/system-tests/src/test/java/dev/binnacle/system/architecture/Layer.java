@@ -70,7 +70,8 @@ enum Layer {
                         CHECKER,
                         SPEC);
             case FAULTS -> List.of(CLI, LOCAL, STORE, BACKUP, SIMULATION, HISTORY, CHECKER, REPORTS);
-            case TESTING -> List.of(CLI, HISTORY, CHECKER, TLS, TRANSPORT, ETCD, LOCAL, CONFIG, NODE, SERVER, RECOVERY);
+            case TESTING ->
+                List.of(CLI, HISTORY, CHECKER, TLS, TRANSPORT, ETCD, LOCAL, CONFIG, DATADIR, NODE, SERVER, RECOVERY);
             case CONFIG -> List.of(RAFT, BACKUP, TRANSPORT, ETCD);
             case DATADIR -> List.of(RAFT, STORE, WAL_FORMAT, WAL_LOG, WAL_CHRONICLE, BACKEND, ETCD, CONFIG);
             case NODE ->

@@ -1,0 +1,182 @@
+package dev.binnacle.datadir;
+
+import dev.binnacle.backend.BackendException;
+import dev.binnacle.backend.DatabaseDamagedException;
+import dev.binnacle.backend.DurableBackend;
+import dev.binnacle.config.MemberConfig;
+import dev.binnacle.config.StartException;
+import dev.binnacle.datadir.MemberFiles.Part;
+import dev.binnacle.datadir.StartRules.PartState;
+import dev.binnacle.datadir.StartRules.RecordState;
+import dev.binnacle.store.ClusterMember;
+import dev.binnacle.store.mvcc.KeySpace;
+import dev.binnacle.wal.format.LogDamagedException;
+import dev.binnacle.wal.format.WalException;
+import dev.binnacle.wal.format.WalIdentity;
+import java.io.IOException;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a look at the data dir has found. It changes no file. Damage inside the log or the database is found only when
+ * they are opened.
+ *
+ * @param record null unless it is intact
+ * @param logIdentity null unless there is a log whose identity is intact
+ * @param label of the database, or of the log if there is no database
+ * @param problem why the member cannot run with these files, without a remedy; empty if it can
+ */
+public record Findings(
+        RecordState recordState,
+        PartState log,
+        PartState database,
+        @Nullable DataDirRecord record,
+        @Nullable WalIdentity logIdentity,
+        Label label,
+        String problem) {
+
+    /** One part before it is compared with the others. */
+    private record Found(PartState state, Label label, String problem) {
+        static final Found ABSENT = new Found(PartState.ABSENT, Label.NONE, "");
+    }
+
+    /** Only what is seen twice counts, so that no single failed call or wrong read decides anything. */
+    static Findings of(MemberFiles files, MemberConfig.Directories places) throws StartException {
+        Findings first = lookOnce(files, places);
+        return first.isUnreadable() || first.equals(lookOnce(files, places))
+                ? first
+                : unreadable("its files have changed between two reads");
+    }
+
+    private static Findings unreadable(String problem) {
+        return new Findings(
+                RecordState.UNREADABLE, PartState.UNREADABLE, PartState.UNREADABLE, null, null, Label.NONE, problem);
+    }
+
+    private boolean isUnreadable() {
+        return recordState == RecordState.UNREADABLE;
+    }
+
+    private static Findings lookOnce(MemberFiles files, MemberConfig.Directories places) throws StartException {
+        try {
+            WalIdentity identity = null;
+            Found log;
+            try {
+                identity = files.identityOfLog().orElse(null);
+                log = identity == null ? Found.ABSENT : labelled(files, Part.LOG);
+            } catch (LogDamagedException e) {
+                log = new Found(PartState.DAMAGED, Label.NONE, e.finding());
+            }
+            Found database = files.hasDatabase() ? labelled(files, Part.DATABASE) : Found.ABSENT;
+            return compare(files, places, identity, log, database);
+        } catch (IOException e) {
+            return unreadable(e.getClass().getSimpleName() + ": " + e.getMessage());
+        } catch (WalException e) {
+            if (e.reason() == WalException.Reason.NEWER_FORMAT) {
+                throw e;
+            }
+            return unreadable(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static Found labelled(MemberFiles files, Part part) throws IOException {
+        Optional<byte[]> bytes = files.readLabel(part);
+        return (bytes.isEmpty() ? Optional.of(Label.NONE) : Label.decode(bytes.get()))
+                .map(label -> new Found(PartState.INTACT, label, ""))
+                .orElseGet(() -> new Found(
+                        PartState.DAMAGED,
+                        Label.NONE,
+                        "the file with the id of the " + part.name().toLowerCase(Locale.ROOT) + " is damaged"));
+    }
+
+    private static Findings compare(
+            MemberFiles files,
+            MemberConfig.Directories places,
+            @Nullable WalIdentity identity,
+            Found log,
+            Found database)
+            throws IOException, StartException {
+        Optional<byte[]> bytes = files.readRecord();
+        DataDirRecord record =
+                bytes.isEmpty() ? null : DataDirRecord.decode(bytes.get()).orElse(null);
+        Label label = database.state == PartState.INTACT ? database.label : log.label;
+        PartState logState = stateOf(Part.LOG, log, record, label);
+        PartState databaseState = stateOf(Part.DATABASE, database, record, label);
+        RecordState recordState =
+                record != null ? stateOf(record) : bytes.isEmpty() ? RecordState.ABSENT : RecordState.DAMAGED;
+        if (record == null && logState == PartState.ABSENT && databaseState == PartState.INTACT && hasNeverRun(files)) {
+            recordState = RecordState.NEW;
+        }
+        String problem;
+        if (recordState == RecordState.REPLACING) {
+            problem = "this member was stopped while it replaced its files";
+        } else if (logState == PartState.DAMAGED || databaseState == PartState.DAMAGED) {
+            problem = logState == PartState.DAMAGED ? log.problem : database.problem;
+        } else if (logState == PartState.FOREIGN || databaseState == PartState.FOREIGN) {
+            problem = (logState == PartState.FOREIGN ? "the log in " + places.walDir() : "the database")
+                    + " belongs to another data dir than the other files in " + places.dataDir();
+        } else if (recordState == RecordState.RESTORED && databaseState == PartState.ABSENT) {
+            problem = "the database is missing from " + places.dataDir();
+        } else {
+            problem = logState == PartState.ABSENT ? "the log of this member is missing from " + places.walDir() : "";
+        }
+        return new Findings(recordState, logState, databaseState, record, identity, label, problem);
+    }
+
+    private static PartState stateOf(Part part, Found found, @Nullable DataDirRecord record, Label ofOtherParts) {
+        boolean belongs =
+                record == null ? found.label.dataDirId() == ofOtherParts.dataDirId() : record.owns(part, found.label);
+        return found.state == PartState.INTACT && !belongs ? PartState.FOREIGN : found.state;
+    }
+
+    private static RecordState stateOf(DataDirRecord record) {
+        return switch (record.stage()) {
+            case REPLACING -> RecordState.REPLACING;
+            case LABELLING, COMPLETE -> RecordState.IN_USE;
+            case CREATING -> {
+                if (record.origin() == DataDirRecord.Origin.RESTORED) {
+                    yield RecordState.RESTORED;
+                }
+                yield record.generation() > 0 ? RecordState.REPLACING : RecordState.NEW;
+            }
+        };
+    }
+
+    /** The restore of an earlier release leaves only a database, in which no member has published itself. */
+    private static boolean hasNeverRun(MemberFiles files) throws IOException {
+        try (DurableBackend backend = files.openDatabase()) {
+            return KeySpace.membersIn(backend).stream().noneMatch(ClusterMember::hasStarted);
+        } catch (DatabaseDamagedException e) {
+            return false;
+        } catch (BackendException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    public StartRules.Action action(boolean forcesNewCluster) {
+        return StartRules.decide(recordState, log, database, forcesNewCluster);
+    }
+
+    /** The id of the data dir; 0 if no file tells it. */
+    public long id() {
+        return record == null ? label.dataDirId() : record.id();
+    }
+
+    /** As {@link DataDirRecord#history}; 0 if no file tells it. */
+    public long history() {
+        return record == null ? label.history() : record.history();
+    }
+
+    /** Whether the member has no data and has never had contact, so that only the others know whether it has run. */
+    public boolean isEmpty() {
+        return record == null
+                ? log == PartState.ABSENT && database == PartState.ABSENT
+                : recordState == RecordState.NEW && record.origin() == DataDirRecord.Origin.EMPTY;
+    }
+
+    /** Whether the member has joined a restored cluster, so that it must not begin a new one from its flags. */
+    public boolean hasJoinedRestoredCluster() {
+        return record != null && record.origin() == DataDirRecord.Origin.EMPTY && record.history() != 0;
+    }
+}

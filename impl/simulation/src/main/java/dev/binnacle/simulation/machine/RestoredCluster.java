@@ -1,0 +1,115 @@
+package dev.binnacle.simulation.machine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.binnacle.config.StartException;
+import dev.binnacle.datadir.DataDirRecord;
+import dev.binnacle.datadir.InitialState;
+import dev.binnacle.simulation.scenario.SimulationRandom;
+import dev.binnacle.store.ClusterMember;
+import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.Result;
+import dev.binnacle.store.command.RangeQuery;
+import dev.binnacle.store.mvcc.KeySpace;
+import dev.binnacle.store.mvcc.StoreConfig;
+import dev.binnacle.store.mvcc.View;
+import dev.binnacle.store.storage.MemoryBackend;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The end of some runs: an operator restores a backup on one, some or all machines, empties some of the others, and
+ * does so in any order while the former cluster runs. RestoreKept: no member gives up restored data. OneHistory: no
+ * restored member exchanges a message with a member of another history.
+ */
+public final class RestoredCluster {
+    /** Time for all steps of the operator, and for the members to act on them. */
+    public static final int DURATION_MS = 12_000;
+
+    private static final int STEP_MS_MAX = 1_500;
+    private static final byte[] KEY = "only in the backup".getBytes(UTF_8);
+
+    private final List<Machine> machines;
+    private final SimulationRandom random;
+
+    /** @param machines the founders of the cluster, which must still be all of its members */
+    public RestoredCluster(List<Machine> machines, SimulationRandom random) {
+        this.machines = machines;
+        this.random = random;
+    }
+
+    public void begin() {
+        machines.get(0).context().state().end();
+        List<Machine> rest = new ArrayList<>(machines);
+        Machine surelyRestored = random.pick(machines);
+        long delayMs = 0;
+        while (!rest.isEmpty()) {
+            Machine machine = rest.remove(random.between(0, rest.size() - 1));
+            int choice = machine == surelyRestored ? 0 : random.between(0, 3);
+            delayMs += random.nextBoolean(0.5) ? 0 : random.between(0, STEP_MS_MAX);
+            long downMs = random.between(0, STEP_MS_MAX);
+            machine.context().events().schedule(delayMs, () -> {
+                if (choice == 0) {
+                    restore(machine, downMs);
+                } else if (choice < 3) {
+                    machine.wipe(Machine.Loss.DATA_DIR, downMs);
+                }
+            });
+        }
+    }
+
+    /** The operator restores the machines that the restored members have not accepted. */
+    public void finish() {
+        List<Machine> restored = machines.stream()
+                .filter(machine -> machine.dataDir().isRestored())
+                .toList();
+        for (Machine machine : machines) {
+            long memberId = stateOf(machine).identity().memberId();
+            if (!restored.contains(machine) && restored.stream().noneMatch(other -> other.hasMet(memberId))) {
+                restore(machine, 0);
+            }
+        }
+    }
+
+    /** Whether every member serves the restored data, and knows that all members have started. */
+    public boolean isRestored() {
+        return machines.stream()
+                .allMatch(machine ->
+                        machine.acceptsCalls() && hasBackup(machine.clientPort().view()));
+    }
+
+    private static boolean hasBackup(View view) {
+        return view.members().stream().allMatch(ClusterMember::hasStarted)
+                && view.range(RangeQuery.single(KEY)).result() instanceof Result.Range range
+                && range.count() == 1;
+    }
+
+    private void restore(Machine machine, long downMs) {
+        InitialState state = stateOf(machine);
+        MemoryBackend contents = new MemoryBackend();
+        contents.append(2, 0, new MvccKeyValue(KEY, 2, 2, 1, KEY, 0));
+        KeySpace keySpace = KeySpace.open(contents, StoreConfig.DEFAULT);
+        keySpace.bootstrap(state.members());
+        keySpace.markApplied(machines.size() + 1L, 1);
+        contents.flush();
+        machine.wipe(Machine.Loss.DATA_DIR, downMs);
+        machine.dataDir()
+                .restore(
+                        contents,
+                        DataDirRecord.create(
+                                random,
+                                0,
+                                DataDirRecord.Origin.RESTORED,
+                                DataDirRecord.urlsOfOthers(
+                                        state.members(), state.identity().memberId())));
+    }
+
+    private InitialState stateOf(Machine machine) {
+        try {
+            return InitialState.ofNewCluster(machine.flags()
+                    .config(machines.stream().map(Machine::number).toList(), false));
+        } catch (StartException e) {
+            throw new IllegalStateException("the founders have started with these flags before", e);
+        }
+    }
+}
