@@ -116,7 +116,11 @@ abstract sealed class CampaigningRole extends RaftRole permits PreCandidate, Can
      */
     @Override
     public final void onVoteReply(Message.VoteReply reply) {
-        if (node.log().contains(reply.commitIndex()) && node.log().matches(reply.commitIndex(), reply.commitTerm())) {
+        // A granted pre-vote may be from before a restart that lost the term. It then has commits of a later term.
+        boolean isOfLaterTerm = reply.term() > node.term() + 1;
+        if (!isOfLaterTerm
+                && node.log().contains(reply.commitIndex())
+                && node.log().matches(reply.commitIndex(), reply.commitTerm())) {
             node.commitThrough(reply.commitIndex());
         }
         if (!node.mayCampaign()) {

@@ -247,10 +247,14 @@ final class RaftNode {
             log.markApplyingThrough(log.maxAppliableIndex());
             emit(new Output.Apply(entries));
             for (Entry entry : entries) {
-                if (entry.kind() == EntryKind.CONFIGURATION) {
-                    changeMembership(membership.with(ConfigurationChange.decode(entry.payload())), entry.index());
-                }
+                applyToMembership(entry);
             }
+        }
+    }
+
+    private void applyToMembership(Entry entry) {
+        if (entry.kind() == EntryKind.CONFIGURATION) {
+            changeMembership(membership.with(ConfigurationChange.decode(entry.payload())), entry.index());
         }
     }
 

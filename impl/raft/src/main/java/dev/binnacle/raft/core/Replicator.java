@@ -87,10 +87,13 @@ final class Replicator {
         replicate(progress, readRound);
     }
 
+    /** A compaction during the read may have removed the entry before them, which the request must name. */
     private boolean areInLog(Input.EntriesRead read) {
         long index = read.fromIndex();
         for (Entry entry : read.entries()) {
-            if (entry.index() != index || !node.log().matches(index, entry.term())) {
+            if (entry.index() != index
+                    || !node.log().contains(index)
+                    || !node.log().matches(index, entry.term())) {
                 return false;
             }
             index++;
