@@ -21,6 +21,15 @@
       <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-cli</artifactId>
     </dependency>
+    <!-- The proof reads its class files; no class here refers to it. -->
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-raft</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-tree</artifactId>
+    </dependency>
     <dependency>
       <groupId>de.hhu.stups</groupId>
       <artifactId>tlatools</artifactId>

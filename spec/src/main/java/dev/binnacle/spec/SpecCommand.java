@@ -6,7 +6,10 @@ import dev.binnacle.spec.logic.Conjunct;
 import dev.binnacle.spec.proof.Proof;
 import dev.binnacle.spec.proof.ProofMutant;
 import dev.binnacle.spec.proof.ProofReport;
+import dev.binnacle.spec.refinement.CodeProof;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,9 +53,10 @@ public final class SpecCommand extends Subcommand {
                 names = "--prove",
                 arity = "0..1",
                 fallbackValue = "",
-                paramLabel = "<mutant>",
+                paramLabel = "<name>",
                 description = {
-                    "Prove the safety of Raft, for any number of servers, terms and entries.",
+                    "Prove that the models are safe, and that the code of the Raft core follows its model.",
+                    "With 'models', 'code', or a part such as VoteRequest: only that.",
                     "With the name of a mutant: show why the proof fails with this mistake."
                 })
         private @Nullable String proof;
@@ -77,6 +81,18 @@ public final class SpecCommand extends Subcommand {
     @ArgGroup
     private Selection selection = new Selection();
 
+    @Option(
+            names = "--voters",
+            paramLabel = "<count>",
+            description = "With --prove: the most voters in the proof of the code. Default: ${DEFAULT-VALUE}.")
+    private int voterCountMax = CodeProof.Bounds.DEFAULT.voterCountMax();
+
+    @Option(
+            names = "--smt",
+            paramLabel = "<dir>",
+            description = "With --prove: write the questions about the code as SMT-LIB. Each answer must be unsat.")
+    private @Nullable Path scriptDirectory;
+
     private final SpecTables tables = SpecTables.load();
 
     @Override
@@ -86,7 +102,7 @@ public final class SpecCommand extends Subcommand {
         } else if (selection.name != null) {
             return checkOnly(selection.name);
         } else if (selection.proof != null) {
-            return selection.proof.isEmpty() ? prove() : explain(selection.proof);
+            return prove(selection.proof);
         } else if (!selection.traces.isEmpty()) {
             return checkTraces(selection.traces);
         } else if (selection.hasMutants) {
@@ -151,7 +167,44 @@ public final class SpecCommand extends Subcommand {
         return results.get(0).isAsExpected() ? ExitCodes.SUCCESS : ExitCodes.FAILURE;
     }
 
-    private int prove() {
+    private int prove(String name) {
+        if (voterCountMax < 1) {
+            throw usageError("--voters must be at least 1");
+        }
+        var code =
+                CodeProof.ofClassPath(new CodeProof.Bounds(voterCountMax, CodeProof.Bounds.DEFAULT.learnerCountMax()));
+        boolean isProved;
+        if (code.partNames().contains(name)) {
+            isProved = print(code.prove(List.of(name), this::writeScript));
+        } else if (name.isEmpty() || name.equals("models") || name.equals("code")) {
+            isProved = name.equals("code") || proveModels();
+            isProved &= name.equals("models") || print(code.proveAll(this::writeScript));
+            if (!name.equals("models") && !code.unprovedParts().isEmpty()) {
+                out().println("spec: code: NOT PROVED: " + String.join(", ", code.unprovedParts()));
+            }
+        } else {
+            return explain(name);
+        }
+        return isProved ? ExitCodes.SUCCESS : ExitCodes.FAILURE;
+    }
+
+    private boolean print(CodeProof.Report report) {
+        report.failures().forEach(out()::println);
+        out().println("spec: code, up to " + voterCountMax + " voters: " + report.summary());
+        return report.isProved();
+    }
+
+    private void writeScript(String part, String script) {
+        if (scriptDirectory != null) {
+            try {
+                Files.writeString(Files.createDirectories(scriptDirectory).resolve(part + ".smt2"), script);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    private boolean proveModels() {
         boolean isProved = true;
         for (Proof proof : Proof.all()) {
             ProofReport report = proof.prove();
@@ -164,7 +217,7 @@ public final class SpecCommand extends Subcommand {
             out().println("spec: " + proof.name() + ": " + report.summary());
             isProved &= report.isProved();
         }
-        return isProved ? ExitCodes.SUCCESS : ExitCodes.FAILURE;
+        return isProved;
     }
 
     private int explain(String mutantName) {
@@ -202,6 +255,9 @@ public final class SpecCommand extends Subcommand {
         }
         proofMutants()
                 .forEach(mutant -> out().printf("%-34s mutant of the proof: %s%n", mutant.name(), mutant.mistake()));
+        CodeProof.ofClassPath(CodeProof.Bounds.DEFAULT)
+                .partNames()
+                .forEach(part -> out().printf("%-34s part of the proof of the code%n", part));
         return ExitCodes.SUCCESS;
     }
 }

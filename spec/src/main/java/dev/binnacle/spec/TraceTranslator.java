@@ -39,6 +39,7 @@ final class TraceTranslator {
     private final Map<Long, MemberState> members = new HashMap<>();
     private final List<String> steps = new ArrayList<>();
     private final List<Integer> lineOfStep = new ArrayList<>();
+    private final TracedReads reads = new TracedReads();
     private long termMax;
     private boolean usesPreVote;
     private int lineIndex;
@@ -242,6 +243,11 @@ final class TraceTranslator {
             case "receive" -> receive(line, member, line.message());
             case "propose" -> maybePropose(line, member, "put");
             case "propose-change" -> maybePropose(line, member, "put-change");
+            case "read" ->
+                step(
+                        line,
+                        "request-read",
+                        reads.startOfClient(line.member(), line.input().get(1)));
             case "persisted" -> step(line, "persisted", line.input().get(1));
             case "restored" -> step(line, "restored", line.input().get(1));
             case "restore-failed" -> step(line, "restore-failed");
@@ -330,9 +336,12 @@ final class TraceTranslator {
             case "serve-read" -> {
                 if (member.role.equals(ROLE_LEADER)) {
                     finishRead(line, member, output.get(2));
-                } else {
+                } else if (reads.isAnsweredBy(line, output.get(1), output.get(2))) {
                     stepOnce(line, "served-read", output.get(2));
+                } else {
+                    step(line, "read-without-reply"); // not the name of any action
                 }
+                step(line, "answer-read", reads.ofClient(line.member(), output.get(1)), output.get(2));
             }
             case "restore" -> step(line, "restore", output.get(1), output.get(2));
             case "log-lost" -> step(line, "log-lost"); // not the name of any action: disks keep what they confirmed
@@ -451,6 +460,13 @@ final class TraceTranslator {
             case "read-index-reply" -> {
                 if (Long.parseLong(message.get(5)) >= 0) {
                     finishRead(line, member, message.get(5));
+                    int request = reads.ofFollower(Long.parseLong(message.get(3)), message.get(4));
+                    step(line, "answer-read", request, message.get(5));
+                }
+            }
+            case "read-index-request" -> {
+                if (reads.ofFollower(line.member(), message.get(4)) == TracedReads.UNKNOWN) {
+                    step(line, "request-read", reads.startOfFollower(line.member(), message.get(4)));
                 }
             }
             default -> {}

@@ -66,6 +66,17 @@ class TraceTest {
         assertAccepted(traceWith(pattern));
     }
 
+    /** In the first six, a joining member restarts before its first snapshot. The others are every sixteenth. */
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(longs = {39, 41, 58, 92, 110, 118, 16, 32, 48, 64, 80, 96, 112, 128})
+    void the_model_of_the_proof_accepts_a_whole_run(long seed) {
+        List<String> lines = new ArrayList<>();
+        Simulation.runTraced(seed, lines::add);
+
+        assertThat(TraceCheck.play("seed", lines).rejectedLine()).isEmpty();
+    }
+
     private static void assertAccepted(List<String> lines) {
 
         TraceCheck.TraceCheckResult result = TraceCheck.check("seed", lines);
@@ -95,6 +106,11 @@ class TraceTest {
                 of("a leader without votes", "; role (?:PRE_)?CANDIDATE (\\d+) 0", "; role LEADER $1 0"),
                 of("an entry applied before it is committed", "; apply (\\d+) 1x", "; apply 99$1 1x"),
                 of("a read of the leader served too early", "(; serve-read \\d+) \\d+(?=.*= LEADER)", "$1 0"),
+                of("a stale read on a follower", "(; serve-read \\d+) \\d\\d+(?=.*= FOLLOWER)", "$1 9"),
+                of(
+                        "a read on a follower with the reply to another request",
+                        "(receive read-index-reply \\d+ \\d+ \\d+) \\d+(?= \\d+ ; serve-read)",
+                        "$1 77"),
                 of("a request for votes with a longer log", "(; send vote-request \\d+ \\d \\d) \\d+", "$1 77"),
                 of(
                         "a notice of entries that no follower acknowledged",

@@ -21,6 +21,7 @@ public final class ProofModel {
     private final Map<String, Action> actions = new LinkedHashMap<>();
     private final List<Conjunct> invariant = new ArrayList<>();
     private final List<Conjunct> safety = new ArrayList<>();
+    private final List<Conjunct> corollaries = new ArrayList<>();
     private final List<ProofRun> runs = new ArrayList<>();
     private final List<SExpression> worlds = new ArrayList<>();
 
@@ -58,6 +59,7 @@ public final class ProofModel {
             case "action" -> addAction(declaration);
             case "invariant" -> invariant.add(conjunct(declaration));
             case "safety" -> safety.add(conjunct(declaration));
+            case "corollary" -> corollaries.add(conjunct(declaration));
             case "world" -> worlds.add(declaration);
             case "run" -> runs.add(ProofRun.parse(declaration, this));
             default -> throw declaration.error("unknown declaration " + declaration.head());
@@ -156,6 +158,11 @@ public final class ProofModel {
 
     public List<Conjunct> safety() {
         return safety;
+    }
+
+    /** Consequences of the invariant that other proofs use. */
+    public List<Conjunct> corollaries() {
+        return corollaries;
     }
 
     /** Small clusters in which to search for counterexamples. */

@@ -84,6 +84,7 @@ final class StepProver implements AutoCloseable {
         model.invariant().forEach(conjunct -> addPremise(conjunct.name(), writer.forAll(conjunct.formula(), Set.of())));
         if (action == null) {
             model.safety().forEach(property -> check(property, List.of(), Set.of()));
+            model.corollaries().forEach(corollary -> check(corollary, List.of(), Set.of()));
         } else {
             prove(action);
         }

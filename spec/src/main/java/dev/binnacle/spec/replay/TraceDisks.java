@@ -115,8 +115,9 @@ final class TraceDisks {
                 return false;
             }
         }
-        boolean isOnDisk =
-                model.diskLastIndexOf(server) == last && model.diskLogTermAt(server, last) == found.lastTerm();
+        // A joining member has no entry before its first snapshot, not even the one that stands for the founding ones.
+        boolean isOnDisk = model.diskLastIndexOf(server) == last
+                && (found.lastIndex() == 0 || model.diskLogTermAt(server, last) == found.lastTerm());
         return isOnDisk
                 || (model.logTermAt(server, last) == found.lastTerm()
                         && model.take("PersistLog", "s", server, "n", last))

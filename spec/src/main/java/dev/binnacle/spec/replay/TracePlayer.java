@@ -27,7 +27,8 @@ public final class TracePlayer {
     private final TracedModel model;
     private final TraceDisks disks;
     private final Map<Integer, List<Read>> readsByTerm = new HashMap<>();
-    private final Set<Integer> finishedIndexes = new HashSet<>();
+    private final Map<Integer, Integer> readOfRequest = new HashMap<>();
+    private final Map<Integer, Integer> newestReadAtIndex = new HashMap<>(); // of the completed reads
     private final Set<Integer> joining = new HashSet<>(); // they have no log before their first snapshot
     private final Set<Integer> restoring = new HashSet<>();
     private int readCount;
@@ -75,13 +76,14 @@ public final class TracePlayer {
             case "start-read" -> startRead(server);
             case "receive-round" -> receiveRound(server, step.argument(0));
             case "finish-read" -> finishRead(server, world.indexOf(step.argument(0)));
-            case "served-read" -> finishedIndexes.contains(world.indexOf(step.argument(0)));
+            case "request-read" -> requestRead(server, step.argument(0));
+            case "answer-read" -> answerRead(server, step.argument(0), world.indexOf(step.argument(1)));
             case "restore" -> restoring.add(server);
             case "restore-failed" -> restoring.remove(server);
             case "restored" -> restoreSnapshot(server, world.indexOf(step.argument(0)));
             case "state" -> hasState(step);
             // The model has no pre-votes, and nothing depends on these steps.
-            case "grant-pre-vote", "timeout-now", "wait-read", "settle", "received-notice" -> true;
+            case "grant-pre-vote", "timeout-now", "wait-read", "settle", "received-notice", "served-read" -> true;
             default -> isSent(step) || isOnDisk(step);
         };
     }
@@ -261,12 +263,25 @@ public final class TracePlayer {
             if (read.index() == index && model.holds("reading", server, read.number(), index)) {
                 model.take("ReceiveRound", "s", server, "d", read.number());
                 if (model.take("FinishRead", "s", server, "d", read.number())) {
-                    finishedIndexes.add(index);
+                    newestReadAtIndex.merge(index, read.number(), Math::max);
                     return true;
                 }
             }
         }
         return false;
+    }
+
+    private boolean requestRead(int server, int request) {
+        readOfRequest.put(request, readCount);
+        return model.take("RequestRead", "s", server, "d", readCount++);
+    }
+
+    private boolean answerRead(int server, int request, int index) {
+        Integer read = readOfRequest.get(request);
+        Integer later = newestReadAtIndex.get(index);
+        return read != null
+                && later != null
+                && model.take("AnswerRead", "s", server, "d", read, "d2", later, "n", index);
     }
 
     // ---- checks

@@ -1,0 +1,34 @@
+package dev.binnacle.spec.bytecode;
+
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What a proof adds to the code. */
+public interface Annotations {
+    /**
+     * Executes a call, or replaces it by what is known about it.
+     *
+     * @param state the state of the caller, whose memory the call changes
+     */
+    Value call(Executor executor, Method method, List<Value> arguments, State state, @Nullable Frame caller);
+
+    /** The invariant of a loop. Without one, the loop is executed as often as it can run. */
+    Optional<LoopInvariant> loop(Frame frame, int number);
+
+    /** The code passes an object to a {@code Consumer}. */
+    void output(Value output, State state, Frame frame);
+
+    /** What holds whenever a loop tests its condition. */
+    interface LoopInvariant {
+        /** Before the loop. */
+        void enter(State state);
+
+        void prove(State state);
+
+        void assume(State state);
+
+        /** After the invariant is assumed, and before the condition is tested. */
+        void beginRound(State state);
+    }
+}

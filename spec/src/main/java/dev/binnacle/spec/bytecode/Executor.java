@@ -1,0 +1,142 @@
+package dev.binnacle.spec.bytecode;
+
+import static dev.binnacle.spec.smt.Exprs.FALSE;
+import static dev.binnacle.spec.smt.Exprs.ZERO;
+import static dev.binnacle.spec.smt.Exprs.equal;
+import static dev.binnacle.spec.smt.Exprs.not;
+
+import dev.binnacle.spec.smt.Expr;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.MethodInsnNode;
+
+/**
+ * Executes methods on all paths at once: where two paths meet, their states are merged. It asks no solver, but collects
+ * {@link Conditions}. An exception stops the member, so a path that throws one just ends.
+ */
+public final class Executor {
+    private static final int RECURSION_DEPTH_MAX = 2;
+
+    private final Program program;
+    private final Conditions conditions = new Conditions();
+    private final Heap heap;
+    private final Library library;
+    private final Annotations annotations;
+    private final int sizeMax;
+
+    /** {@code sizeMax} limits the rounds of a loop without an invariant, and the size of a list that is searched. */
+    public Executor(Program program, Set<String> singletons, Annotations annotations, int sizeMax) {
+        this.program = program;
+        this.heap = new Heap(program, conditions, singletons);
+        this.annotations = annotations;
+        this.sizeMax = sizeMax;
+        this.library = new Library(this, heap, conditions);
+    }
+
+    public Program program() {
+        return program;
+    }
+
+    public Conditions conditions() {
+        return conditions;
+    }
+
+    public Heap heap() {
+        return heap;
+    }
+
+    public Library library() {
+        return library;
+    }
+
+    Annotations annotations() {
+        return annotations;
+    }
+
+    int sizeMax() {
+        return sizeMax;
+    }
+
+    /** Executes the instructions of a method, and changes the memory of {@code state} as it does. */
+    public Value execute(Frame frame, State state) {
+        if (!frame.method().node().tryCatchBlocks.isEmpty()) {
+            throw new UnknownCodeException(frame.method().name() + " catches exceptions");
+        }
+        State end = null;
+        if (frame.recursionDepth() < RECURSION_DEPTH_MAX) {
+            end = new ControlFlow(this, frame).run();
+        } else {
+            conditions.prove(state, FALSE, "the recursion ends", frame);
+        }
+        if (end == null) {
+            state.path.add(FALSE);
+            return heap.unknown("result", frame.method().resultType());
+        }
+        state.takeMemoryOf(end);
+        Value result = end.pop();
+        return result instanceof Value.Scalar
+                ? heap.scalar(result.expr(), frame.method().resultType())
+                : result;
+    }
+
+    Value invoke(MethodInsnNode call, List<Value> arguments, State state, Frame frame) {
+        if (call.getOpcode() == Opcodes.INVOKESTATIC
+                || call.getOpcode() == Opcodes.INVOKESPECIAL
+                || !program.has(call.owner)) {
+            return invoke(program.method(call.owner, call.name, call.desc), call, arguments, state, frame);
+        }
+        Expr receiver = arguments.get(0).expr();
+        conditions.assume(state, not(equal(receiver, ZERO)));
+        Map<Optional<Method>, List<String>> targets = new LinkedHashMap<>();
+        List<String> classes = classesOf(arguments.get(0), call.owner);
+        for (String each : classes) {
+            targets.computeIfAbsent(
+                            Optional.ofNullable(program.method(each, call.name, call.desc)), any -> new ArrayList<>())
+                    .add(each);
+        }
+        if (targets.size() == 1) {
+            return invoke(targets.keySet().iterator().next().orElse(null), call, arguments, state, frame);
+        }
+        conditions.assume(state, heap.hasClass(receiver, classes));
+        List<State> ends = new ArrayList<>();
+        targets.forEach((target, ofTarget) -> {
+            State branch = state.where(heap.hasClass(receiver, ofTarget));
+            if (!branch.isImpossible()) {
+                branch.push(invoke(target.orElse(null), call, arguments, branch, frame));
+                ends.add(branch);
+            }
+        });
+        Optional<State> end = ends.stream().filter(each -> !each.isImpossible()).reduce(State::merge);
+        end.ifPresentOrElse(state::takeMemoryOf, () -> state.path.add(FALSE));
+        return end.map(State::pop).orElseGet(() -> heap.unknown("result", Type.getReturnType(call.desc)));
+    }
+
+    private Value invoke(
+            @Nullable Method method, MethodInsnNode call, List<Value> arguments, State state, Frame frame) {
+        return method == null
+                ? library.call(call, arguments, state, frame)
+                : annotations.call(this, method, arguments, state, frame);
+    }
+
+    private List<String> classesOf(Value receiver, String owner) {
+        String type = ((Value.Scalar) receiver).type().getInternalName();
+        boolean isEnum = !program.constantsOf(owner).isEmpty();
+        return Stream.of(
+                        isEnum ? List.<String>of() : heap.classesOf(receiver.expr()),
+                        program.classesOf(owner),
+                        program.classesOf(type))
+                .filter(classes -> !classes.isEmpty())
+                .min(Comparator.comparingInt(List::size))
+                .orElseThrow(
+                        () -> new UnknownCodeException("a call on " + owner + ", which is neither final nor sealed"));
+    }
+}

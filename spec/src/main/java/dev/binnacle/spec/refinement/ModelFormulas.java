@@ -1,0 +1,140 @@
+package dev.binnacle.spec.refinement;
+
+import static dev.binnacle.spec.smt.Exprs.and;
+import static dev.binnacle.spec.smt.Exprs.atMost;
+import static dev.binnacle.spec.smt.Exprs.equal;
+import static dev.binnacle.spec.smt.Exprs.forAll;
+import static dev.binnacle.spec.smt.Exprs.implies;
+import static dev.binnacle.spec.smt.Exprs.less;
+import static dev.binnacle.spec.smt.Exprs.not;
+import static dev.binnacle.spec.smt.Exprs.or;
+
+import dev.binnacle.spec.bytecode.Value;
+import dev.binnacle.spec.logic.Formula;
+import dev.binnacle.spec.logic.SExpression;
+import dev.binnacle.spec.logic.Term;
+import dev.binnacle.spec.logic.Vocabulary;
+import dev.binnacle.spec.smt.Expr;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** The formulas of {@code raft.proof}, with each relation replaced by what {@code core.proof} maps it to. */
+final class ModelFormulas {
+    private final Specification specification;
+    private final Evaluator evaluator;
+    private final Vocabulary vocabulary;
+
+    /** What stands for the facts "member" and "quorumOf" of an action's quorum: a condition on the id of a voter. */
+    private final UnaryOperator<Expr> isInQuorum;
+
+    ModelFormulas(Specification specification, Evaluator evaluator, UnaryOperator<Expr> isInQuorum) {
+        this.specification = specification;
+        this.evaluator = evaluator;
+        this.vocabulary = specification.model().vocabulary();
+        this.isInQuorum = isInQuorum;
+    }
+
+    /** The formula for all values of the variables that the scope lacks. Ghost columns are left out. */
+    Expr forAllValues(Formula formula, Scope scope) {
+        List<Term.Variable> free = formula.freeVariables().stream()
+                .filter(variable -> !scope.names().containsKey(variable.name()))
+                .toList();
+        return quantify(free, scope, inner -> of(formula, inner));
+    }
+
+    static Expr quantify(List<Term.Variable> variables, Scope scope, Function<Scope, Expr> body) {
+        if (variables.isEmpty()) {
+            return body.apply(scope);
+        }
+        Expr rest = quantify(
+                variables.subList(1, variables.size()),
+                scope.binding(variables.get(0).name()),
+                body);
+        return forAll(scope.nextVariable(), rest, List.of());
+    }
+
+    Expr of(Formula formula, Scope scope) {
+        List<Formula> parts = formula.parts();
+        if (formula instanceof Formula.Fact fact) {
+            return fact(fact, scope);
+        } else if (formula instanceof Formula.And) {
+            return and(parts.stream().map(part -> of(part, scope)).toList());
+        } else if (formula instanceof Formula.Or) {
+            return or(parts.stream().map(part -> of(part, scope)).toList());
+        } else if (formula instanceof Formula.Not) {
+            return not(of(parts.get(0), scope.signed(-1)));
+        } else if (formula instanceof Formula.Implies) {
+            return implies(of(parts.get(0), scope.signed(-1)), of(parts.get(1), scope));
+        } else if (formula instanceof Formula.Iff) {
+            return equal(of(parts.get(0), scope.signed(0)), of(parts.get(1), scope.signed(0)));
+        } else if (formula instanceof Formula.ForAll) {
+            return quantify(formula.boundVariables(), scope, inner -> of(parts.get(0), inner));
+        } else if (formula instanceof Formula.Exists) {
+            return not(quantify(formula.boundVariables(), scope, inner -> not(of(parts.get(0), inner))));
+        }
+        Expr left = of(formula.terms().get(0), scope);
+        Expr right = of(formula.terms().get(1), scope);
+        if (formula instanceof Formula.Equal) {
+            return equal(left, right);
+        }
+        return formula instanceof Formula.Less ? less(left, right) : atMost(left, right);
+    }
+
+    Expr of(Term term, Scope scope) {
+        if (term instanceof Term.Application application) {
+            List<Value> argument = List.of(Evaluator.plain(of(application.argument(), scope)));
+            return evaluator.call(application.function(), argument, scope).expr();
+        } else if (term instanceof Term.Constant constant) {
+            return evaluator.call(constant.name(), List.of(), scope).expr();
+        }
+        Value value = scope.names().get(term.toString());
+        if (value == null) {
+            throw new IllegalArgumentException("the variable " + term + " of the model has no value");
+        }
+        return value.expr();
+    }
+
+    private Expr fact(Formula.Fact fact, Scope scope) {
+        return switch (fact.relation()) {
+            case "member" -> isInQuorum.apply(of(fact.arguments().get(0), scope));
+            case "quorumOf" -> {
+                List<Value> config = List.of(Evaluator.plain(of(fact.arguments().get(1), scope)));
+                yield evaluator.isMajority(
+                        evaluator.call("votersOf", config, scope).expr(), isInQuorum);
+            }
+            default ->
+                holds(
+                        fact.relation(),
+                        columnsOf(fact.relation(), fact.arguments()).stream()
+                                .map(term -> of(term, scope))
+                                .toList(),
+                        scope);
+        };
+    }
+
+    /** Without the ghost columns, and for the state of a server without the server, which must be this one. */
+    List<Term> columnsOf(String name, List<Term> all) {
+        Vocabulary.Relation relation = vocabulary.relation(name);
+        boolean isOfServer = relation.sorts().get(0).equals("server");
+        if (isOfServer && !all.get(0).toString().equals("s")) {
+            throw new IllegalArgumentException(name + " is about another server");
+        }
+        return all.subList(isOfServer ? 1 : 0, relation.isGhost() ? all.size() : relation.visibleCount());
+    }
+
+    Expr holds(String relation, List<Expr> columns, Scope scope) {
+        List<Value> arguments = columns.stream().map(Evaluator::plain).toList();
+        for (String kind : List.of("map", "map-part", "map-given")) {
+            Optional<SExpression> mapping = specification.find(kind, relation);
+            if (mapping.isPresent()) {
+                if (kind.equals("map-part") && scope.sign() != 1) {
+                    throw mapping.get().error("only a part of " + relation + " is mapped, so no guard may deny it");
+                }
+                return evaluator.expand(mapping.get(), arguments, scope).expr();
+            }
+        }
+        return evaluator.call(relation, arguments, scope).expr();
+    }
+}

@@ -1,0 +1,112 @@
+package dev.binnacle.spec.refinement;
+
+import static dev.binnacle.spec.smt.Exprs.not;
+
+import dev.binnacle.spec.bytecode.Conditions;
+import dev.binnacle.spec.smt.Cases;
+import dev.binnacle.spec.smt.Expr;
+import dev.binnacle.spec.smt.Exprs;
+import dev.binnacle.spec.smt.Solver;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Asks the solver about the conditions of one part, in their order, up to the first that fails. */
+final class PartCheck {
+    private static final String CREATION = "new ";
+
+    private final String name;
+    private final Part part;
+    private final Solver solver;
+    private final Set<String> reached;
+    private final Set<String> created = new HashSet<>();
+
+    /** {@code reached} collects the actions that are possible in any part. */
+    PartCheck(String name, Part part, Solver solver, Set<String> reached) {
+        this.name = name;
+        this.part = part;
+        this.solver = solver;
+        this.reached = reached;
+    }
+
+    CodeProof.Report run(boolean isStart) {
+        List<Conditions.Condition> all = part.conditions();
+        List<String> failures = new ArrayList<>();
+        int provedThrough = -1;
+        for (int i = 0; i < all.size() && failures.isEmpty(); i++) {
+            Conditions.Condition condition = all.get(i);
+            if (condition.kind() == Conditions.Kind.REACHED) {
+                checkReached(condition, isStart).ifPresent(failures::add);
+                continue;
+            }
+            if (isGoal(condition) && !(i > 0 && isGoal(all.get(i - 1)))) {
+                provedThrough = i - 1 + proveTogether(all.subList(i, all.size()));
+            }
+            if (isGoal(condition) && i > provedThrough) {
+                checkGoal(condition).ifPresent(failures::add);
+            }
+            solver.assume(condition.onPath());
+        }
+        return new CodeProof.Report(
+                1, (int) all.stream().filter(PartCheck::isGoal).count(), failures, reached);
+    }
+
+    private static boolean isGoal(Conditions.Condition condition) {
+        return condition.kind() == Conditions.Kind.GOAL;
+    }
+
+    /** One question for the goals at the start of a list takes less time. Returns how many it has proved. */
+    private int proveTogether(List<Conditions.Condition> conditions) {
+        List<Expr> goals = conditions.stream()
+                .takeWhile(PartCheck::isGoal)
+                .map(Conditions.Condition::onPath)
+                .toList();
+        boolean isProved = Cases.of(not(Exprs.and(goals))).stream()
+                .allMatch(each -> solver.ask(each, List::of).verdict() == Solver.Verdict.IMPOSSIBLE);
+        return isProved ? goals.size() : 0;
+    }
+
+    private Optional<String> checkReached(Conditions.Condition condition, boolean isStart) {
+        String what = condition.name();
+        if (what.startsWith(CREATION)) {
+            return isStart && created.add(what)
+                    ? Optional.empty()
+                    : Optional.of("UNKNOWN CODE in " + name + ": " + what + ", of which the proof knows only one");
+        } else if (reached.contains(what)) {
+            return Optional.empty();
+        }
+        boolean isPossible = solver.isPossible(condition.formula());
+        if (what.equals(CodeProof.END)) {
+            return isPossible ? Optional.empty() : Optional.of("VACUOUS: no path of " + name + " reaches its end");
+        } else if (isPossible) {
+            reached.add(what);
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> checkGoal(Conditions.Condition goal) {
+        Map<String, Expr> shown = new LinkedHashMap<>();
+        Solver.Answer answer = solver.ask(not(goal.onPath()), () -> {
+            shown.putAll(part.describe(goal.state()));
+            return List.copyOf(shown.values());
+        });
+        if (answer.verdict() == Solver.Verdict.IMPOSSIBLE) {
+            return Optional.empty();
+        }
+        StringBuilder text = new StringBuilder(answer.verdict() == Solver.Verdict.POSSIBLE ? "VIOLATED" : "UNKNOWN");
+        text.append(" in ").append(name).append(": ").append(goal.name());
+        goal.trace().forEach(line -> text.append("\n    at ").append(line));
+        List<String> labels = List.copyOf(shown.keySet());
+        for (int i = 0; i < answer.values().size(); i++) {
+            text.append("\n  ")
+                    .append(labels.get(i))
+                    .append(" = ")
+                    .append(answer.values().get(i));
+        }
+        return Optional.of(text.toString());
+    }
+}

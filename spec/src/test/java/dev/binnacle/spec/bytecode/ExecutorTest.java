@@ -1,0 +1,142 @@
+package dev.binnacle.spec.bytecode;
+
+import static dev.binnacle.spec.smt.Exprs.number;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.binnacle.raft.Entry;
+import dev.binnacle.raft.EntryKind;
+import dev.binnacle.raft.log.PersistQueue;
+import dev.binnacle.raft.log.RaftLog;
+import dev.binnacle.raft.quorum.Quorum;
+import dev.binnacle.raft.quorum.VoteCount;
+import dev.binnacle.spec.smt.Expr;
+import dev.binnacle.spec.smt.Exprs;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.objectweb.asm.Type;
+
+/** The executor agrees with the JVM. It executes each sample once with unknown values, which then get numbers. */
+class ExecutorTest {
+    private static final Program PROGRAM = new Program("dev/binnacle/", Program::fromClassPath);
+
+    /** They use the classes of the core, so that its instructions and its calls of the JDK are compared. */
+    static final class Samples {
+        private Samples() {}
+
+        static long majority(long a, long b, long c) {
+            return Quorum.reachedByMajority(new long[] {a, b, c, 2}, a < b ? 3 : 4);
+        }
+
+        static long votes(long a, long b, long c) {
+            var count = new VoteCount(List.of(1L, 2L, 3L));
+            count.add(a, true);
+            count.add(b, a < c);
+            return switch (count.add(c, a <= b)) {
+                case PENDING -> 1;
+                case WON -> 2;
+                case LOST -> 3;
+            };
+        }
+
+        static long queue(long a, long b, long c) {
+            var queue = new PersistQueue();
+            queue.add(a);
+            queue.add(b);
+            queue.truncateTo(c);
+            return queue.complete(a < b ? 1 : 2) * 10 + queue.durableId();
+        }
+
+        static long log(long a, long b, long c) {
+            var log = new RaftLog(a, 1, List.of(), 0);
+            for (int i = 1; i <= 3; i++) {
+                log.append(new Entry(a + i, i, EntryKind.NOOP, new byte[i]));
+            }
+            if (b > a && b <= a + 3) {
+                log.truncateFrom(b);
+            }
+            long sum = log.termAt(c) + log.highestWithTermAtMost(c, 1) * 10 + (log.isUpToDate(b, c) ? 100 : 0);
+            return sum + log.entriesBetween(a + 1, log.lastIndex()).size() * 1000L;
+        }
+
+        static long arrays(long a, long b, long c) {
+            long[] copy = Arrays.copyOf(Arrays.copyOfRange(new long[] {a, b, c}, a < c ? 1 : 0, 3), 4);
+            Arrays.fill(copy, 0, b < c ? 1 : 0, 7);
+            return copy[0] + copy[1] * 10 + copy[2] * 100 + copy[3]++ + Math.max(a, b) - Math.min(b, c);
+        }
+
+        static long parse(long a, long b, long c) {
+            return Long.parseLong("1") + a + b + c;
+        }
+    }
+
+    /** Executes every call and every round of a loop. */
+    private static final class NoAnnotations implements Annotations {
+        @Override
+        public Value call(
+                Executor executor, Method method, List<Value> arguments, State state, @Nullable Frame caller) {
+            return executor.execute(new Frame(method, arguments, state, caller), state);
+        }
+
+        @Override
+        public Optional<LoopInvariant> loop(Frame frame, int number) {
+            return Optional.empty();
+        }
+
+        @Override
+        public void output(Value output, State state, Frame frame) {}
+    }
+
+    private static Expr execute(String sample, List<Value> arguments) {
+        Executor executor = new Executor(PROGRAM, Set.of(), new NoAnnotations(), 4);
+        for (int i = 0; i < 3; i++) {
+            arguments.add(executor.heap().unknown("argument", Type.LONG_TYPE));
+        }
+        State state = new State(executor.heap());
+        Method method = Objects.requireNonNull(PROGRAM.method(Type.getInternalName(Samples.class), sample, "(JJJ)J"));
+        return executor.execute(new Frame(method, arguments, state, null), state)
+                .expr();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"majority", "votes", "queue", "log", "arrays"})
+    void the_result_is_that_of_the_jvm(String sample) throws ReflectiveOperationException {
+        List<Value> arguments = new ArrayList<>();
+        Expr result = execute(sample, arguments);
+        var method = Samples.class.getDeclaredMethod(sample, long.class, long.class, long.class);
+        var random = new SplittableRandom(1);
+
+        for (int round = 0; round < 200; round++) {
+            long[] values = random.longs(3, 0, 6).toArray();
+            Expr computed = result;
+            for (int i = 0; i < values.length; i++) {
+                computed = Exprs.replace(computed, arguments.get(i).expr(), number(values[i]));
+            }
+            assertThat(computed.value())
+                    .as("for %s", Arrays.toString(values))
+                    .isEqualTo(method.invoke(null, values[0], values[1], values[2]));
+        }
+    }
+
+    @Test
+    void a_method_of_the_jdk_that_it_does_not_know_is_an_error() {
+        assertThatThrownBy(() -> execute("parse", new ArrayList<>()))
+                .hasMessageStartingWith("the call of Long.parseLong in Samples.parse(ExecutorTest.java:");
+    }
+
+    @Test
+    void a_method_that_writes_a_field_cannot_be_left_out() {
+        Method add = Objects.requireNonNull(PROGRAM.method("dev/binnacle/raft/log/PersistQueue", "truncateTo", "(J)V"));
+
+        assertThatThrownBy(() -> Purity.check(PROGRAM, add)).hasMessageContaining("writes to memory");
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.binnacle.spec.bytecode;
+
+import org.jspecify.annotations.NullMarked;

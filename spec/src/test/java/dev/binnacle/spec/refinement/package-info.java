@@ -1,0 +1,4 @@
+@NullMarked
+package dev.binnacle.spec.refinement;
+
+import org.jspecify.annotations.NullMarked;
