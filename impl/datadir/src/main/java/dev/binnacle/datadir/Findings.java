@@ -44,8 +44,9 @@ public record Findings(
     /** Only what is seen twice counts, so that no single failed call or wrong read decides anything. */
     static Findings of(MemberFiles files, MemberConfig.Directories places) throws StartException {
         Findings first = lookOnce(files, places);
-        return first.isUnreadable() || first.equals(lookOnce(files, places))
-                ? first
+        Findings second = first.isUnreadable() ? first : lookOnce(files, places);
+        return second.isUnreadable() || second.equals(first)
+                ? second
                 : unreadable("its files have changed between two reads");
     }
 

@@ -211,6 +211,18 @@ enum CodeMutant {
             "datadir/Findings",
             "case LABELLING, COMPLETE -> RecordState.IN_USE;",
             "case LABELLING, COMPLETE -> RecordState.NEW;"),
+    RETURNED_LOG_ACCEPTED("datadir/Findings", "&& !belongs ?", "&& !belongs && part != Part.LOG ?"),
+    UNREADABLE_TAKEN_FOR_LOST(
+            "datadir/Findings",
+            "return unreadable(e.getClass().getSimpleName() + \": \" + e.getMessage());",
+            "throw DataLostException.ofFiles(e.toString());"),
+    WAITING_MEMBER_DOES_NOT_LOOK("node/Member", "        keepLooking(loss, lostId, files, reopenNs);\n", ""),
+    HISTORIES_NOT_COMPARED(
+            "node/healing/PeerAdmission", "if (peer.history() != record.history()) {", "if (peer.history() == 2) {"),
+    RESTORED_MEMBER_HEALS_BACK(
+            "datadir/StorageOpener",
+            "record = record.withHistory(RestoredHistory.of(backend));",
+            "record = DataDirRecord.create(random, 0, Origin.EMPTY, record.peerUrls());"),
     HEALED_MEMBER_KEEPS_ITS_SERVER_ID(
             "datadir/MemberStorage", "ServerIds.of(identity.memberId(), dataDir.generation())", "identity.memberId()"),
     HEALED_MEMBER_NOT_PROMOTED("node/healing/HealingLeader", "matchIndex >= awaitedIndex &&", "matchIndex < 0 &&"),

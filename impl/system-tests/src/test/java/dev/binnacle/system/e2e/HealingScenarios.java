@@ -162,6 +162,53 @@ class HealingScenarios {
     }
 
     @Test
+    void members_that_start_empty_receive_the_data_of_a_restored_one() throws IOException {
+        try (TestCluster cluster = new TestCluster(directory, 3).start()) {
+            Path backup = directory.resolve("backup.db");
+            cluster.client(0).put("key", "value");
+            cluster.client(0).saveSnapshot(backup);
+            for (int member : cluster.members()) {
+                cluster.kill(member);
+                DirectoryTree.delete(cluster.dataDir(member));
+            }
+            cluster.restore(0, backup);
+
+            cluster.launch(1);
+            cluster.launch(0);
+            cluster.awaitReady(List.of(0, 1));
+            cluster.launch(2);
+
+            for (int member : cluster.members()) {
+                assertIsWhole(cluster, member, Poll.await("an id", () -> cluster.memberId(member)), 1);
+            }
+        }
+    }
+
+    @Test
+    void members_that_wait_serve_again_when_their_logs_are_back() throws IOException {
+        try (TestCluster cluster = new TestCluster(directory, 3).start()) {
+            cluster.client(0).put("key", "value");
+            long memberId = cluster.memberId(0);
+            for (int member : cluster.members()) {
+                cluster.kill(member);
+                Files.move(cluster.dataDir(member).resolve("member/wal"), directory.resolve("volume" + member));
+            }
+            for (int member : cluster.members()) {
+                RunningServer waiting = cluster.launch(member);
+                Poll.await("the loss to be noticed", () -> waiting.log().contains(LOST) ? true : null);
+            }
+
+            for (int member : cluster.members()) {
+                Files.move(
+                        directory.resolve("volume" + member),
+                        cluster.dataDir(member).resolve("member/wal"));
+            }
+
+            assertIsWhole(cluster, 0, memberId, 1);
+        }
+    }
+
+    @Test
     void a_single_member_without_its_log_refuses_to_start() throws IOException {
         try (TestCluster cluster = new TestCluster(directory, 1).start()) {
             cluster.client(0).put("key", "value");

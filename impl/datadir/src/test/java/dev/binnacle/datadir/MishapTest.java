@@ -1,0 +1,236 @@
+package dev.binnacle.datadir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.binnacle.config.ConfigException;
+import dev.binnacle.config.ConfigLoader;
+import dev.binnacle.config.MemberConfig;
+import dev.binnacle.config.StartException;
+import dev.binnacle.datadir.StartRules.Action;
+import dev.binnacle.datadir.disk.DiskFiles;
+import dev.binnacle.datadir.migration.DirectoryTree;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Real files whose parts are missing, damaged or exchanged, and calls that fail. */
+class MishapTest {
+    private static final List<String> PARTS = List.of("member/data-dir", "member/wal", "member/kv");
+
+    private final SplittableRandom random = new SplittableRandom(1);
+
+    @TempDir
+    Path folder = Path.of("set by JUnit");
+
+    enum Mishap {
+        NONE,
+        ABSENT,
+        DAMAGED,
+        FOREIGN
+    }
+
+    private MemberConfig config(String name) throws ConfigException {
+        return ConfigLoader.load(Map.of("data-dir", folder.resolve(name).toString()), Map.of())
+                .config();
+    }
+
+    private StorageOpener opener(String name) throws ConfigException {
+        return new StorageOpener(config(name), new DiskFiles(config(name)), random);
+    }
+
+    /** Starts as a member does, and returns the id of the data dir. */
+    private long start(StorageOpener opener) throws IOException, StartException, ConfigException {
+        Optional<MemberStorage> opened = opener.open();
+        MemberStorage storage =
+                opened.isPresent() ? opened.get() : opener.create(InitialState.ofNewCluster(config("any")));
+        storage.close();
+        assertThat(storage.recovered().lastIndex()).isOne();
+        return storage.dataDir().id();
+    }
+
+    private void heal(StorageOpener opener, int generation) throws IOException, StartException, ConfigException {
+        InitialState state = InitialState.ofNewCluster(config("any"));
+        opener.replace(new InitialState(state.identity(), state.members(), List.of(), 0), generation)
+                .close();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_member_keeps_its_id_only_if_all_parts_that_it_finds_are_its_own(Mishap ofRecord) throws Exception {
+        long id = start(opener("own"));
+        start(opener("other"));
+        for (Mishap ofLog : Mishap.values()) {
+            for (Mishap ofDatabase : Mishap.values()) {
+                List<Mishap> mishaps = List.of(ofRecord, ofLog, ofDatabase);
+                String name = ofLog + "-" + ofDatabase;
+                for (int part = 0; part < PARTS.size(); part++) {
+                    place(PARTS.get(part), mishaps.get(part), name);
+                }
+
+                Findings found = opener(name).look();
+
+                boolean runsAsBefore = found.action(false) == Action.OPEN && found.record() != null && found.id() == id;
+                assertThat(runsAsBefore)
+                        .as("%s", mishaps)
+                        .isEqualTo(ofRecord == Mishap.NONE
+                                && ofLog == Mishap.NONE
+                                && (ofDatabase == Mishap.NONE || ofDatabase == Mishap.ABSENT));
+                if (mishaps.containsAll(List.of(Mishap.NONE, Mishap.FOREIGN))) {
+                    assertThatThrownBy(() -> opener(name).open())
+                            .as("%s", mishaps)
+                            .isInstanceOf(DataLostException.class);
+                }
+            }
+        }
+    }
+
+    private void place(String part, Mishap mishap, String name) throws IOException {
+        Path from = folder.resolve(mishap == Mishap.FOREIGN ? "other" : "own").resolve(part);
+        Path to = folder.resolve(name).resolve(part);
+        Files.createDirectories(folder.resolve(name).resolve("member"));
+        if (mishap != Mishap.ABSENT) {
+            try (Stream<Path> files = Files.walk(from)) {
+                for (Path file : files.toList()) {
+                    Files.copy(file, to.resolve(from.relativize(file)));
+                }
+            }
+        }
+        if (mishap == Mishap.DAMAGED) {
+            Files.writeString(Files.isDirectory(to) ? DataDir.label(to) : to, "damaged");
+        }
+    }
+
+    @Test
+    void the_log_from_before_a_healing_is_not_taken_for_the_own_one() throws Exception {
+        start(opener("m"));
+        Path log = folder.resolve("m/member/wal");
+        Files.move(log, folder.resolve("volume"));
+        heal(opener("m"), 1);
+        DirectoryTree.delete(log);
+        Files.move(folder.resolve("volume"), log);
+
+        assertThatThrownBy(() -> opener("m").open())
+                .isInstanceOf(DataLostException.class)
+                .hasMessageContaining("belongs to another data dir");
+    }
+
+    @Test
+    void a_former_log_is_not_replayed_over_a_restore() throws Exception {
+        start(opener("m"));
+        DiskFiles.markRestored(
+                DataDir.of(config("m")), DataDirRecord.create(random, 0, DataDirRecord.Origin.RESTORED, List.of()));
+
+        assertThatThrownBy(() -> opener("m").open())
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("was restored, but the log");
+    }
+
+    @Test
+    void healing_twice_moves_all_files_of_the_member_and_no_other() throws Exception {
+        start(opener("m"));
+        List<Path> foreign = Stream.of(
+                        "wal/monday.db", "wal/0-0.wal", "wal/set-aside/notes", "kv/copy.db", "set-aside/kv/notes")
+                .map(folder.resolve("m/member")::resolve)
+                .toList();
+        for (Path file : foreign) {
+            Files.createDirectories(file.resolveSibling(""));
+            Files.writeString(file, "of the operator");
+        }
+
+        heal(opener("m"), 1);
+        heal(opener("m"), 2);
+        new DiskFiles(config("m")).setAside(false);
+
+        assertThat(foreign).allSatisfy(file -> assertThat(file).hasContent("of the operator"));
+        assertThat(folder.resolve("m/member/wal").toFile().list())
+                .containsExactlyInAnyOrder("monday.db", "0-0.wal", "set-aside");
+        assertThat(folder.resolve("m/member/kv").toFile().list()).containsExactly("copy.db");
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_start_goes_on_after_the_failure_of_any_call(boolean hasStarted) throws Exception {
+        int number = 0;
+        for (boolean hasFailed = true; hasFailed; ) {
+            String name = "m" + ++number;
+            long id = hasStarted ? start(opener(name)) : 0;
+            hasFailed = fails(() -> start(failingAt(name)));
+
+            long idAfterwards = start(opener(name));
+
+            assertThat(hasStarted ? idAfterwards : 0).isEqualTo(id);
+            assertThat(folder.resolve(name + "/member/set-aside")).doesNotExist();
+        }
+        assertThat(number).isGreaterThan(10);
+    }
+
+    @Tag("slow")
+    @Test
+    void a_healing_keeps_the_former_files_after_the_failure_of_any_call() throws Exception {
+        int number = 0;
+        for (boolean hasFailed = true; hasFailed; ) {
+            String name = "m" + ++number;
+            long formerId = start(opener(name));
+            StorageOpener opener = failingAt(name);
+            hasFailed = fails(() -> heal(opener, 1));
+
+            if (hasFailed) {
+                heal(opener, 1);
+            }
+
+            assertThat(Stream.of("wal/set-aside", "set-aside/kv").map(folder.resolve(name + "/member")::resolve))
+                    .allSatisfy(
+                            aside -> assertThat(DataDir.label(aside)).content().contains(Long.toHexString(formerId)));
+            assertThat(opener(name).look().action(false)).isEqualTo(Action.OPEN);
+        }
+        assertThat(number).isGreaterThan(10);
+    }
+
+    private interface Steps {
+        void run() throws IOException, StartException, ConfigException;
+    }
+
+    private static boolean fails(Steps steps) throws StartException, ConfigException {
+        try {
+            steps.run();
+            return false;
+        } catch (IOException e) {
+            assertThat(e).hasMessageContaining("Too many open files");
+            return true;
+        }
+    }
+
+    /** The opener of the data dir {@code mN}, whose Nth call that can fail does so. */
+    private StorageOpener failingAt(String name) throws ConfigException {
+        MemberFiles disk = new DiskFiles(config(name));
+        AtomicInteger callsLeft = new AtomicInteger(Integer.parseInt(name.substring(1)));
+        var files = (MemberFiles) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {MemberFiles.class}, (proxy, method, arguments) -> {
+                    if (method.getExceptionTypes().length > 0 && callsLeft.decrementAndGet() == 0) {
+                        throw new IOException("Too many open files");
+                    }
+                    try {
+                        return method.invoke(disk, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getTargetException();
+                    }
+                });
+        return new StorageOpener(config(name), files, random);
+    }
+}
