@@ -64,10 +64,13 @@ final class JepsenLogFormat {
             return false;
         }
         String[] columns = text.strip().split("\\s+", -1);
-        return columns.length > 2
-                && columns[1].startsWith(":")
-                && columns[2].startsWith(":")
-                && JepsenEvents.FUNCTIONS.contains(columns[2].substring(1));
+        boolean isEvent = false;
+        for (int index = 2; index < columns.length; index++) {
+            isEvent |= columns[index - 1].startsWith(":")
+                    && columns[index].startsWith(":")
+                    && JepsenEvents.FUNCTIONS.contains(columns[index].substring(1));
+        }
+        return isEvent;
     }
 
     private static boolean beginsWithDigit(byte[] entry) {

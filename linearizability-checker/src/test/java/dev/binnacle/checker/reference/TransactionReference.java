@@ -220,11 +220,11 @@ final class TransactionReference {
         return commits == 0 ? initial : apply(version(key, commits - 1), key, steps(commits - 1));
     }
 
-    private static @Nullable Object apply(@Nullable Object before, Object key, List<Step> steps) {
+    private @Nullable Object apply(@Nullable Object before, Object key, List<Step> steps) {
         Object value = before;
         for (Step step : steps) {
             if (!step.isRead && step.key.equals(key)) {
-                value = value instanceof List<?> list
+                value = isList && value instanceof List<?> list
                         ? Stream.concat(list.stream(), Stream.of(step.value)).toList()
                         : step.value;
             }
