@@ -87,7 +87,8 @@ ReturnLog(i, volume) ==
   /\ leads' = [leads EXCEPT ![i] = FALSE]
   /\ commit' = [commit EXCEPT ![i] = 0]
   /\ applied' = [applied EXCEPT ![i] = 0]
-  /\ match' = [match EXCEPT ![i] = [j \in Server |-> 0]]
+  \* A leader that remembers what i had acknowledged notices the loss.  The harm comes from one that does not.
+  /\ match' = [a \in Server |-> [b \in Server |-> IF i \in {a, b} THEN 0 ELSE match[a][b]]]
   /\ UNCHANGED <<elected, chosen, changes, restarts, dataDir, remembered>>
 
 Replace(i, old, fresh) ==

@@ -49,7 +49,8 @@ public interface MemberFiles {
     boolean hasDatabase() throws IOException;
 
     /**
-     * Takes log and database out of use, so that new ones can be created. Nothing may be open. Can be repeated after a failure.
+     * Takes log and database out of use, so that new ones can be created. Nothing may be open. Can be repeated after a
+     * failure.
      *
      * @param keepsFiles whether they are kept, if the disk has the room
      */

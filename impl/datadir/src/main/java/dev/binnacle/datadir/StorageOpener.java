@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Opens, creates or replaces the files of a member, as {@link StartRules} decides. If some that the member once had are
- * gone, its methods throw an exception for which {@link DataLostException#of} has a result. After any other failure, the
- * same call may be repeated.
+ * gone, its methods throw an exception for which {@link DataLostException#of} has a result. After any other failure,
+ * the same call may be repeated.
  */
 public final class StorageOpener {
     private static final Logger LOG = LoggerFactory.getLogger(StorageOpener.class);
@@ -104,7 +104,9 @@ public final class StorageOpener {
         return found;
     }
 
-    /** Creates the files of a member for which {@link #open} has found none. A restored member already has a database. */
+    /**
+     * Creates the files of a member for which {@link #open} has found none. A restored member already has a database.
+     */
     public MemberStorage create(InitialState state) throws IOException, StartException {
         Findings found = requireUsable(read());
         DataDirRecord record = found.record();

@@ -15,8 +15,8 @@ import java.util.concurrent.ScheduledExecutorService;
 public interface Transport extends AutoCloseable {
     /**
      * Sends {@code message} to its receiver, after earlier messages. The message is dropped and counted if the receiver
-     * is not connected, if its queue is full, or if the connection breaks. On a slow link, heartbeats, their replies and
-     * votes also arrive a second time, ahead of earlier messages.
+     * is not connected, if its queue is full, or if the connection breaks. On a slow link, heartbeats, their replies
+     * and votes also arrive a second time, ahead of earlier messages.
      */
     void send(Message message);
 

@@ -59,7 +59,9 @@ public final class Bootstrap {
                 });
     }
 
-    /** If other members of the same cluster were restored, this one begins with an empty log and receives their data. */
+    /**
+     * If other members of the same cluster were restored, this one begins with an empty log and receives their data.
+     */
     private static InitialState foundCluster(MemberConfig config, PeerClient.Answers answers) throws StartException {
         InitialState state = InitialState.ofNewCluster(config);
         return answers.clusters().values().stream()

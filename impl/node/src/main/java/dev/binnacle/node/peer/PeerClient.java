@@ -33,7 +33,9 @@ public final class PeerClient implements AutoCloseable {
      */
     public record Answers(SortedMap<URI, ClusterMembers> clusters, List<String> failures) {}
 
-    /** Asks all URLs at once. Completes when all requests have ended, or else with the first answer that has members. */
+    /**
+     * Asks all URLs at once. Completes when all requests have ended, or else with the first answer that has members.
+     */
     public CompletableFuture<Answers> askForMembers(List<URI> urls, Duration timeout, boolean awaitsAll) {
         Answers answers = new Answers(new TreeMap<>(), new ArrayList<>());
         CompletableFuture<Answers> result = new CompletableFuture<>();

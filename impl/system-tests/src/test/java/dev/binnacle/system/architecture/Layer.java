@@ -46,7 +46,7 @@ enum Layer {
             case WAL_LOG -> List.of(RAFT, WAL_FORMAT);
             case BACKEND -> List.of(STORE);
             case BACKUP -> List.of(STORE, BACKEND);
-            case RECOVERY -> List.of(CLI, STORE, BACKEND, BACKUP, ETCD, INSPECT, CONFIG, DATADIR);
+            case RECOVERY -> List.of(CLI, STORE, WAL_FORMAT, BACKEND, BACKUP, ETCD, INSPECT, CONFIG, DATADIR);
             case ETCD -> List.of(STORE, TLS);
             case INSPECT -> List.of(CLI, STORE, BACKEND, BACKUP, TLS, ETCD);
             case WAL_DISK -> List.of(WAL_FORMAT);
