@@ -49,6 +49,7 @@ public final class Simulation {
     private static final int SEEDS_PER_PROOF_CHECK = 16;
     private static final int SEEDS_PER_RECOVERY = 8;
     private static final int PROBE_MS = 200;
+    private static final int LAST_CALLS_MS = 10_000;
     private static final Pattern MEMBER_ID = Pattern.compile("-?\\d{12,}");
 
     private final SimulationScenario scenario;
@@ -217,6 +218,7 @@ public final class Simulation {
                                                 .filter(machine -> machine.hasMet(member.memberId()))
                                                 .count()
                                         == machines.size() - 1)) {
+            runUntil(events.nowMs() + LAST_CALLS_MS); // their answers are checked against the history that ends here
             cluster.clients().onDisturbance();
             RestoredCluster restored = new RestoredCluster(machines, new SimulationRandom(scenario.seed()));
             restored.begin();
