@@ -6,6 +6,9 @@ import dev.binnacle.raft.RaftConfig;
  * How many bytes the commands of clients may take in the memory of a member, in proportion to its heap. Beyond a limit
  * clients get {@code too many requests}, followers read the log from disk, and a leader waits for a follower.
  *
+ * @param queuedCountMax requests that wait for the core, for the store, or in one waiting list; a power of two. Twice
+ *     as many proposals may be pending
+ * @param pendingSizeBytesMax commands of this member's clients that are not applied yet
  * @param unappliedSizeBytesMax entries of the log that are not applied yet, from the clients of all members
  * @param logSizeBytesMax entries of the log in memory
  * @param inflightSizeBytesMax entries on their way to one follower
@@ -13,7 +16,8 @@ import dev.binnacle.raft.RaftConfig;
  * @param responseSizeBytesMax keys and values in one response
  */
 public record MemoryLimits(
-        QueueLimits queues,
+        int queuedCountMax,
+        long pendingSizeBytesMax,
         long unappliedSizeBytesMax,
         long logSizeBytesMax,
         long inflightSizeBytesMax,
@@ -30,24 +34,13 @@ public record MemoryLimits(
     public static MemoryLimits ofHeap(long heapBytes) {
         long unitBytes = Math.max(UNIT_BYTES_MIN, Math.min(heapBytes / 16, UNIT_BYTES_MAX));
         return new MemoryLimits(
-                new QueueLimits(QUEUED_COUNT_MAX, 2 * unitBytes),
-                4 * unitBytes,
-                2 * unitBytes,
-                unitBytes,
-                unitBytes,
-                heapBytes / 4);
+                QUEUED_COUNT_MAX, 2 * unitBytes, 4 * unitBytes, 2 * unitBytes, unitBytes, unitBytes, heapBytes / 4);
     }
 
-    /**
-     * @param queuedCountMax requests and messages that wait for the core, a power of two; twice as many proposals may
-     *     be pending
-     * @param pendingSizeBytesMax commands of this member's clients that are not applied yet
-     */
-    public record QueueLimits(int queuedCountMax, long pendingSizeBytesMax) {}
-
-    public MemoryLimits withQueues(QueueLimits other) {
+    public MemoryLimits withQueues(int countMax, long sizeBytesMax) {
         return new MemoryLimits(
-                other,
+                countMax,
+                sizeBytesMax,
                 unappliedSizeBytesMax,
                 logSizeBytesMax,
                 inflightSizeBytesMax,

@@ -1,16 +1,22 @@
 package dev.binnacle.node;
 
+import dev.binnacle.etcd.rpc.LeaseApi;
+import dev.binnacle.etcd.rpc.MaintenanceApi;
 import dev.binnacle.etcd.rpc.MemberApi;
-import dev.binnacle.etcd.rpc.MemberApi.DatabaseCopy;
 import dev.binnacle.etcd.rpc.MemberApi.WatchStreamHandle;
+import dev.binnacle.etcd.rpc.MembershipApi;
+import dev.binnacle.etcd.rpc.SpaceApi;
+import dev.binnacle.node.apply.StoreAgent;
+import dev.binnacle.node.apply.StoreMetrics;
 import dev.binnacle.node.apply.StoreObserver;
+import dev.binnacle.node.compaction.RevisionCompactor;
 import dev.binnacle.node.consensus.ConsensusClient;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.feature.MemberCondition;
-import dev.binnacle.node.leases.Leases;
-import dev.binnacle.node.maintenance.Maintenance;
-import dev.binnacle.node.membership.MembershipRequests;
-import dev.binnacle.node.peer.LeaderApi;
+import dev.binnacle.node.feature.NodeContext;
+import dev.binnacle.node.leadership.Leadership;
+import dev.binnacle.node.space.SpaceLimits;
+import dev.binnacle.node.watch.Watches;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.Result;
@@ -19,9 +25,6 @@ import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.request.CommandReplicator;
-import dev.binnacle.store.request.LeaseTimes;
-import dev.binnacle.store.request.MemberAddResult;
-import dev.binnacle.store.request.MemberStatus;
 import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.request.ResponseCallback;
 import dev.binnacle.store.watch.WatchSink;
@@ -30,36 +33,50 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 
-/** The running member behind its client port. It combines the classes that serve one kind of request each. */
-public final class LocalMember implements MemberApi, LeaderApi, StoreObserver {
+/** The running member behind its client port. It passes each request to its feature. */
+final class LocalMember implements MemberApi, StoreObserver {
     private final WalIdentity identity;
     private final ConsensusState state;
     private final ConsensusClient consensus;
-    private final Maintenance store;
-    private final Leases leases;
-    private final MembershipRequests membership;
+    private final StoreAgent store;
     private final MemberCondition condition;
+    private final Features features;
+    private final StoreMetrics storeMetrics;
     private final LongAdder slowReads = new LongAdder();
     private final LongAdder failedReads = new LongAdder();
-    private volatile IntConsumer rangeListener = count -> {};
+
     private volatile BiConsumer<AuthCommand, Result> authListener = (command, result) -> {};
 
-    public LocalMember(
-            MemberCondition condition,
-            ConsensusState state,
-            ConsensusClient consensus,
-            Maintenance store,
-            Leases leases,
-            MembershipRequests membership) {
-        this.condition = condition;
-        this.identity = condition.identity();
-        this.state = state;
-        this.consensus = consensus;
-        this.store = store;
-        this.leases = leases;
-        this.membership = membership;
+    /** The features that serve requests of clients. */
+    record Features(
+            LeaseApi leases,
+            MembershipApi membership,
+            MaintenanceApi maintenance,
+            SpaceLimits space,
+            Watches watches,
+            RevisionCompactor compactor,
+            Leadership leadership) {}
+
+    LocalMember(NodeContext node, Features features) {
+        this.identity = node.identity();
+        this.state = node.state();
+        this.consensus = node.consensus();
+        this.store = node.store();
+        this.condition = node.condition();
+        this.features = features;
+        this.storeMetrics = new StoreMetrics(node.metrics(), store);
+        store.addObserver(this);
+        node.metrics()
+                .counter(
+                        "etcd_server_slow_read_indexes_total",
+                        "Linearizable reads without a read index in time.",
+                        slowReads::sum);
+        node.metrics()
+                .counter(
+                        "etcd_server_read_indexes_failed_total",
+                        "Linearizable reads whose read index failed.",
+                        failedReads::sum);
     }
 
     @Override
@@ -126,37 +143,14 @@ public final class LocalMember implements MemberApi, LeaderApi, StoreObserver {
         });
     }
 
-    /** Linearizable reads that got no read index in time. */
-    public long slowReadCount() {
-        return slowReads.sum();
-    }
-
-    /** Linearizable reads that failed for another reason, such as a change of the leader. */
-    public long failedReadCount() {
-        return failedReads.sum();
-    }
-
     @Override
     public void countRanges(int count) {
-        rangeListener.accept(count);
-    }
-
-    /** @param listener receives the number of ranges that each read request reads */
-    public void onRangesRead(IntConsumer listener) {
-        rangeListener = listener;
+        storeMetrics.countRanges(count);
     }
 
     @Override
     public void moveLeader(long targetId, ResponseCallback<Boolean> callback) {
-        if (!state.isLeader()) {
-            callback.fail(RequestFailure.NOT_LEADER);
-        } else if (!state.membership().isVoter(targetId)) {
-            callback.fail(RequestFailure.BAD_LEADER_TRANSFEREE);
-        } else if (targetId == identity.memberId()) {
-            callback.succeed(true);
-        } else {
-            consensus.transferLeadership(targetId, callback);
-        }
+        features.leadership.moveLeader(targetId, callback);
     }
 
     // ---- state machine
@@ -168,52 +162,22 @@ public final class LocalMember implements MemberApi, LeaderApi, StoreObserver {
 
     @Override
     public WatchStreamHandle openWatchStream(WatchSink sink) {
-        return store.openWatchStream(sink);
+        return features.watches.open(sink);
     }
 
     @Override
-    public MemberStatus status() {
-        return store.status(state.commitIndex());
-    }
-
-    @Override
-    public boolean hasRoomFor(long costBytes) {
-        return store.space().hasRoomFor(costBytes);
-    }
-
-    @Override
-    public boolean hasRoomToOverwrite(long costBytes) {
-        return store.space().hasRoomToOverwrite(costBytes);
-    }
-
-    @Override
-    public boolean hasAmpleDiskSpace() {
-        return store.space().hasAmpleDiskSpace();
+    public boolean isStoreOverloaded() {
+        return store.isQueueFull();
     }
 
     @Override
     public List<Alarm> alarms() {
-        return store.space().alarms(store.view());
-    }
-
-    @Override
-    public void defragment(ResponseCallback<Boolean> callback) {
-        store.defragment(callback);
-    }
-
-    @Override
-    public void copyDatabase(ResponseCallback<DatabaseCopy> callback) {
-        store.copy(callback);
+        return features.space.alarms(store.view());
     }
 
     @Override
     public void awaitCompaction(long revision, ResponseCallback<Boolean> callback) {
-        store.awaitCompaction(revision, callback);
-    }
-
-    @Override
-    public void hash(ResponseCallback<Integer> callback) {
-        store.hash(callback);
+        features.compactor.await(revision, callback);
     }
 
     @Override
@@ -228,57 +192,23 @@ public final class LocalMember implements MemberApi, LeaderApi, StoreObserver {
         }
     }
 
-    // ---- leases
-
     @Override
-    public void leaseKeepAlive(long leaseId, ResponseCallback<Long> callback) {
-        leases.keepAlive(leaseId, callback);
+    public LeaseApi leases() {
+        return features.leases();
     }
 
     @Override
-    public void leaseTimeToLive(long leaseId, boolean wantsKeys, ResponseCallback<LeaseTimes> callback) {
-        leases.timeToLive(leaseId, wantsKeys, callback);
+    public MembershipApi membership() {
+        return features.membership();
     }
 
     @Override
-    public void renewLeaseAsLeader(long leaseId, ResponseCallback<Long> callback) {
-        leases.keepAliveAsLeader(leaseId, callback);
+    public MaintenanceApi maintenance() {
+        return features.maintenance();
     }
 
     @Override
-    public void leaseTimeToLiveAsLeader(long leaseId, boolean wantsKeys, ResponseCallback<LeaseTimes> callback) {
-        leases.timeToLiveAsLeader(leaseId, wantsKeys, callback);
-    }
-
-    @Override
-    public void leaseIds(ResponseCallback<List<Long>> callback) {
-        leases.leaseIds(callback);
-    }
-
-    // ---- membership
-
-    @Override
-    public void addMember(List<String> peerUrls, boolean isLearner, ResponseCallback<MemberAddResult> callback) {
-        membership.add(peerUrls, isLearner, callback);
-    }
-
-    @Override
-    public void removeMember(long memberId, ResponseCallback<List<ClusterMember>> callback) {
-        membership.remove(memberId, callback);
-    }
-
-    @Override
-    public void updateMember(long memberId, List<String> peerUrls, ResponseCallback<List<ClusterMember>> callback) {
-        membership.update(memberId, peerUrls, callback);
-    }
-
-    @Override
-    public void promoteMember(long memberId, ResponseCallback<List<ClusterMember>> callback) {
-        membership.promote(memberId, callback);
-    }
-
-    @Override
-    public void promoteMemberAsLeader(long memberId, ResponseCallback<List<ClusterMember>> callback) {
-        membership.promoteAsLeader(memberId, callback);
+    public SpaceApi space() {
+        return features.space();
     }
 }

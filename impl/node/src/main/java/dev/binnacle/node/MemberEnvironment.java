@@ -3,11 +3,10 @@ package dev.binnacle.node;
 import dev.binnacle.backup.ship.ShippingSetup;
 import dev.binnacle.config.MemoryLimits;
 import dev.binnacle.datadir.MemberFiles;
-import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.node.consensus.agent.CoreFactory;
+import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.node.runtime.Clock;
 import dev.binnacle.node.runtime.Scheduler;
-import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -34,6 +33,6 @@ public interface MemberEnvironment {
     /** Empty without {@code --backup-url}. The same for all calls. */
     Optional<ShippingSetup> backup();
 
-    /** Observers that look at the process or the machine. */
-    List<StoreObserver> newMonitors();
+    /** Registers what looks at the process or the machine. Called for each run of the member, before it starts. */
+    void addMonitors(NodeContext node);
 }

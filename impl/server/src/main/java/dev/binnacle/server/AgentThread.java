@@ -82,10 +82,9 @@ final class AgentThread implements AgentRunner {
 
     private void idle() {
         wakeupSignal.prepareToPark();
-        if (agent.doWork() != 0 || isStopping) {
-            wakeupSignal.cancelPark();
-        } else {
-            wakeupSignal.park(agent.idleNs(System.nanoTime()));
+        if (agent.doWork() == 0 && !isStopping && wakeupSignal.isParked()) {
+            LockSupport.parkNanos(wakeupSignal, agent.idleNs(System.nanoTime()));
         }
+        wakeupSignal.cancelPark();
     }
 }

@@ -14,7 +14,6 @@ import dev.binnacle.config.log.LogSetup;
 import dev.binnacle.etcd.EtcdServer;
 import dev.binnacle.node.Member;
 import dev.binnacle.node.Termination;
-import dev.binnacle.node.runtime.Clock;
 import dev.binnacle.server.jvm.HeapGrowthLimit;
 import dev.binnacle.tls.HostNames;
 import java.io.PrintStream;
@@ -84,7 +83,7 @@ public final class MemberProcess {
                 .exceptionally(failure -> null);
         SystemEnvironment environment;
         try {
-            environment = new SystemEnvironment(config, Clock.SYSTEM);
+            environment = new SystemEnvironment(config, new SystemClock());
         } catch (StartException e) {
             LOG.error("cannot start: {}", e.getMessage());
             LOG.debug("the cause", e);

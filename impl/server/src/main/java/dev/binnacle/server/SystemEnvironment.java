@@ -11,8 +11,8 @@ import dev.binnacle.datadir.MemberFiles;
 import dev.binnacle.datadir.disk.DiskFiles;
 import dev.binnacle.node.MemberEnvironment;
 import dev.binnacle.node.Network;
-import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.node.consensus.agent.CoreFactory;
+import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.node.runtime.Clock;
 import dev.binnacle.node.runtime.Scheduler;
 import dev.binnacle.server.jvm.HeapGrowthLimit;
@@ -20,8 +20,6 @@ import dev.binnacle.server.jvm.HeapMonitor;
 import dev.binnacle.server.jvm.ManyKeysMark;
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -105,13 +103,16 @@ public final class SystemEnvironment implements MemberEnvironment {
     }
 
     @Override
-    public List<StoreObserver> newMonitors() {
-        List<StoreObserver> monitors = new ArrayList<>();
-        monitors.add(new HeapMonitor());
-        monitors.add(new ManyKeysMark(DataDir.of(config).manyKeysMark(), MANY_KEYS));
+    public void addMonitors(NodeContext node) {
+        node.timers().every(HeapMonitor.INTERVAL, HeapMonitor::check);
+        ManyKeysMark mark = new ManyKeysMark(DataDir.of(config).manyKeysMark(), MANY_KEYS);
+        node.store()
+                .timers()
+                .nowAndEvery(
+                        ManyKeysMark.INTERVAL, () -> mark.update(node.store().view()));
         if (Boolean.getBoolean(HeapGrowthLimit.PROPERTY)) {
-            monitors.add(new HeapGrowthLimit(Runtime.getRuntime()::totalMemory, System::gc));
+            HeapGrowthLimit limit = new HeapGrowthLimit(Runtime.getRuntime()::totalMemory, System::gc);
+            node.timers().nowAndEvery(HeapGrowthLimit.INTERVAL, limit::check);
         }
-        return monitors;
     }
 }

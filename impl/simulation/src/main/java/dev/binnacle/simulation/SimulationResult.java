@@ -30,13 +30,7 @@ public record SimulationResult(
      * held.
      */
     public String violatedProperty() {
-        if (violation == null) {
-            return "";
-        }
-        String message = String.valueOf(violation.getMessage());
-        return violation instanceof InvariantViolation
-                ? message.substring(0, message.indexOf(':'))
-                : violation.getClass().getSimpleName();
+        return violation == null ? "" : InvariantViolation.propertyOf(violation);
     }
 
     /** One line with the result and the figures that identify the run. */

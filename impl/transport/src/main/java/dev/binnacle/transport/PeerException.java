@@ -20,6 +20,11 @@ public final class PeerException extends RuntimeException {
         this.kind = kind;
     }
 
+    /** For {@link Kind#REFUSED}: exactly what the other member has sent. */
+    public String refusal() {
+        return String.valueOf(getMessage());
+    }
+
     public Kind kind() {
         return kind;
     }

@@ -82,7 +82,7 @@ public final class ElectionService {
     private void proclaim(ProclaimRequest request, UnaryCall<ProclaimResponse> call) throws InvalidRequestException {
         byte[] key = leaderKey(request.hasLeader(), request.getLeader());
         byte[] value = request.getValue().toByteArray();
-        if (!context.member().hasRoomFor(WriteAdmission.putCost(key.length, value.length))) {
+        if (!context.member().space().hasRoomFor(WriteAdmission.putCost(key.length, value.length))) {
             throw new InvalidRequestException(EtcdErrors.NO_SPACE);
         }
         long leaseId = request.getLeader().getLease();

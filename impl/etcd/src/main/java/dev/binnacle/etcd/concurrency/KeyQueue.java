@@ -188,7 +188,7 @@ public final class KeyQueue {
                     .concat(ByteString.copyFromUtf8("/" + Long.toString(leaseId, 16)))
                     .toByteArray();
             byte[] value = request.value.toByteArray();
-            if (!member.hasRoomFor(WriteAdmission.putCost(key.length, value.length))) {
+            if (!member.space().hasRoomFor(WriteAdmission.putCost(key.length, value.length))) {
                 call.close(EtcdErrors.NO_SPACE);
                 return;
             }

@@ -72,7 +72,7 @@ public final class LeaseService {
     }
 
     private void grant(LeaseGrantRequest request, UnaryCall<LeaseGrantResponse> call) throws InvalidRequestException {
-        if (!member.hasRoomFor(GRANT_COST_BYTES)) {
+        if (!member.space().hasRoomFor(GRANT_COST_BYTES)) {
             throw new InvalidRequestException(EtcdErrors.NO_SPACE);
         }
         Optional<RequestValidator.RequestError> error = rules.checkLeaseTtl(request.getTTL());
@@ -134,7 +134,7 @@ public final class LeaseService {
         if (request.getKeys()) {
             throwIfRefused(checkPermission(call.principal(view.authState()), Permission.Kind.READ, view, leaseId));
         }
-        member.leaseTimeToLive(leaseId, request.getKeys(), call.<LeaseTimes>onResult(times -> {
+        member.leases().leaseTimeToLive(leaseId, request.getKeys(), call.<LeaseTimes>onResult(times -> {
             LeaseTimeToLiveResponse.Builder response = LeaseTimeToLiveResponse.newBuilder()
                     .setHeader(responseMapper.header(member.view().revision()))
                     .setID(leaseId)
@@ -162,7 +162,7 @@ public final class LeaseService {
                     .flatMap(Optional::stream)
                     .findFirst());
         }
-        member.leaseIds(call.<List<Long>>onResult(ids -> {
+        member.leases().leaseIds(call.<List<Long>>onResult(ids -> {
             LeaseLeasesResponse.Builder response =
                     LeaseLeasesResponse.newBuilder().setHeader(responseMapper.header(view.revision()));
             ids.forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
@@ -180,7 +180,7 @@ public final class LeaseService {
         }
         // The revision before the renewal: at a later revision the lease may already have expired.
         ResponseHeader header = responseMapper.header(view.revision());
-        member.leaseKeepAlive(leaseId, (ttl, failure) -> {
+        member.leases().leaseKeepAlive(leaseId, (ttl, failure) -> {
             if (ttl == null) {
                 renewal.fail(EtcdErrors.of(failure == null ? RequestFailure.STOPPED : failure));
             } else {

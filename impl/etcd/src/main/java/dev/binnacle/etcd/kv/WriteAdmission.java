@@ -29,8 +29,8 @@ public final class WriteAdmission {
 
     static void requireRoom(MemberApi member, UnaryCall<?> call, PutRequest put) throws InvalidRequestException {
         long costBytes = cost(put);
-        if (!member.hasRoomFor(costBytes)
-                && !(member.hasRoomToOverwrite(costBytes) && overwrites(member.view(), call, put))) {
+        if (!member.space().hasRoomFor(costBytes)
+                && !(member.space().hasRoomToOverwrite(costBytes) && overwrites(member.view(), call, put))) {
             throw new InvalidRequestException(EtcdErrors.NO_SPACE);
         }
     }
@@ -38,8 +38,8 @@ public final class WriteAdmission {
     static void requireRoom(MemberApi member, UnaryCall<?> call, TxnRequest txn) throws InvalidRequestException {
         long costBytes = cost(txn);
         if (costBytes > 0
-                && !member.hasRoomFor(costBytes)
-                && !(member.hasRoomToOverwrite(costBytes) && onlyOverwrites(member.view(), call, txn))) {
+                && !member.space().hasRoomFor(costBytes)
+                && !(member.space().hasRoomToOverwrite(costBytes) && onlyOverwrites(member.view(), call, txn))) {
             throw new InvalidRequestException(EtcdErrors.NO_SPACE);
         }
     }

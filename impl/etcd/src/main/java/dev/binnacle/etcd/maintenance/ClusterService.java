@@ -47,34 +47,37 @@ public final class ClusterService {
 
     private void add(MemberAddRequest request, UnaryCall<MemberAddResponse> call) throws InvalidRequestException {
         List<String> peerUrls = PeerUrlValidator.validated(request.getPeerURLsList());
-        member.addMember(
-                peerUrls,
-                request.getIsLearner(),
-                call.<MemberAddResult>onResult(added -> call.send(MemberAddResponse.newBuilder()
-                        .setHeader(header())
-                        .setMember(ResponseMapper.member(added.member()))
-                        .addAllMembers(memberMessages(added.members()))
-                        .build())));
+        member.membership()
+                .addMember(
+                        peerUrls,
+                        request.getIsLearner(),
+                        call.<MemberAddResult>onResult(added -> call.send(MemberAddResponse.newBuilder()
+                                .setHeader(header())
+                                .setMember(ResponseMapper.member(added.member()))
+                                .addAllMembers(memberMessages(added.members()))
+                                .build())));
     }
 
     private void remove(MemberRemoveRequest request, UnaryCall<MemberRemoveResponse> call) {
-        member.removeMember(
-                request.getID(),
-                call.<List<ClusterMember>>onResult(members -> call.send(MemberRemoveResponse.newBuilder()
-                        .setHeader(header())
-                        .addAllMembers(memberMessages(members))
-                        .build())));
+        member.membership()
+                .removeMember(
+                        request.getID(),
+                        call.<List<ClusterMember>>onResult(members -> call.send(MemberRemoveResponse.newBuilder()
+                                .setHeader(header())
+                                .addAllMembers(memberMessages(members))
+                                .build())));
     }
 
     /** As in etcd, the URLs are not validated. */
     private void update(MemberUpdateRequest request, UnaryCall<MemberUpdateResponse> call) {
-        member.updateMember(
-                request.getID(),
-                List.copyOf(request.getPeerURLsList()),
-                call.<List<ClusterMember>>onResult(members -> call.send(MemberUpdateResponse.newBuilder()
-                        .setHeader(header())
-                        .addAllMembers(memberMessages(members))
-                        .build())));
+        member.membership()
+                .updateMember(
+                        request.getID(),
+                        List.copyOf(request.getPeerURLsList()),
+                        call.<List<ClusterMember>>onResult(members -> call.send(MemberUpdateResponse.newBuilder()
+                                .setHeader(header())
+                                .addAllMembers(memberMessages(members))
+                                .build())));
     }
 
     private void list(MemberListRequest request, UnaryCall<MemberListResponse> call) {
@@ -93,12 +96,13 @@ public final class ClusterService {
     }
 
     private void promote(MemberPromoteRequest request, UnaryCall<MemberPromoteResponse> call) {
-        member.promoteMember(
-                request.getID(),
-                call.<List<ClusterMember>>onResult(members -> call.send(MemberPromoteResponse.newBuilder()
-                        .setHeader(header())
-                        .addAllMembers(memberMessages(members))
-                        .build())));
+        member.membership()
+                .promoteMember(
+                        request.getID(),
+                        call.<List<ClusterMember>>onResult(members -> call.send(MemberPromoteResponse.newBuilder()
+                                .setHeader(header())
+                                .addAllMembers(memberMessages(members))
+                                .build())));
     }
 
     private ResponseHeader header() {

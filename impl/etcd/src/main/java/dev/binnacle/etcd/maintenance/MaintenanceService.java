@@ -115,7 +115,7 @@ public final class MaintenanceService {
 
     private void status(StatusRequest request, UnaryCall<StatusResponse> call) {
         View view = member.view();
-        MemberStatus status = member.status();
+        MemberStatus status = member.maintenance().status();
         StatusResponse.Builder response = StatusResponse.newBuilder()
                 .setHeader(responseMapper.header(view.revision()))
                 .setVersion(ApiVersion.CURRENT)
@@ -144,8 +144,9 @@ public final class MaintenanceService {
 
     /** As in etcd, the responses of Defragment and MoveLeader have no header. */
     private void defragment(DefragmentRequest request, UnaryCall<DefragmentResponse> call) {
-        member.defragment(metrics.defragmentation(
-                call.<Boolean>onResult(done -> call.send(DefragmentResponse.getDefaultInstance()))));
+        member.maintenance()
+                .defragment(metrics.defragmentation(
+                        call.<Boolean>onResult(done -> call.send(DefragmentResponse.getDefaultInstance()))));
     }
 
     private void moveLeader(MoveLeaderRequest request, UnaryCall<MoveLeaderResponse> call)
@@ -159,10 +160,11 @@ public final class MaintenanceService {
     }
 
     private void hash(HashRequest request, UnaryCall<HashResponse> call) {
-        member.hash(metrics.hash(call.<Integer>onResult(hash -> call.send(HashResponse.newBuilder()
-                .setHeader(responseMapper.header(member.view().revision()))
-                .setHash(hash)
-                .build()))));
+        member.maintenance()
+                .hash(metrics.hash(call.<Integer>onResult(hash -> call.send(HashResponse.newBuilder()
+                        .setHeader(responseMapper.header(member.view().revision()))
+                        .setHash(hash)
+                        .build()))));
     }
 
     private void hashKv(HashKVRequest request, UnaryCall<HashKVResponse> call) {

@@ -6,8 +6,8 @@ import dev.binnacle.etcd.api.SnapshotRequest;
 import dev.binnacle.etcd.api.SnapshotResponse;
 import dev.binnacle.etcd.http.ClientMemory;
 import dev.binnacle.etcd.rpc.EtcdErrors;
+import dev.binnacle.etcd.rpc.MaintenanceApi.DatabaseCopy;
 import dev.binnacle.etcd.rpc.MemberApi;
-import dev.binnacle.etcd.rpc.MemberApi.DatabaseCopy;
 import dev.binnacle.etcd.rpc.StreamingCall;
 import dev.binnacle.etcd.rpc.UnreadResponses;
 import dev.binnacle.etcd.service.ReadExecutor;
@@ -85,7 +85,7 @@ final class SnapshotStreamHandler {
         public void onHalfClose() {
             stream.authenticate(identity -> {
                 if (buffers.tryAdd(COPY_BYTES)) {
-                    member.copyDatabase(this::start);
+                    member.maintenance().copyDatabase(this::start);
                 } else {
                     stream.close(EtcdErrors.TOO_MANY_REQUESTS);
                 }

@@ -57,11 +57,11 @@ public final class MemberMetrics {
         factory.gauge(
                 "etcd_server_proposals_committed_total",
                 "Consensus proposals committed.",
-                () -> member.status().raftIndex());
+                () -> member.maintenance().status().raftIndex());
         factory.gauge(
                 "etcd_server_proposals_applied_total",
                 "Consensus proposals applied.",
-                () -> member.status().raftAppliedIndex());
+                () -> member.maintenance().status().raftAppliedIndex());
         factory.gauge("etcd_server_proposals_pending", "Proposals in progress.", commandRunner::pendingCount);
         factory.counter("etcd_server_proposals_failed_total", "Proposals that failed.", commandRunner::failedCount);
         factory.counter(
@@ -76,15 +76,15 @@ public final class MemberMetrics {
         factory.gauge(
                 "etcd_mvcc_db_total_size_in_bytes",
                 "Size of the database file.",
-                () -> member.status().dbSizeBytes());
+                () -> member.maintenance().status().dbSizeBytes());
         factory.gauge(
                 "etcd_mvcc_db_total_size_in_use_in_bytes",
                 "Bytes of the database file in use.",
-                () -> member.status().dbUsedBytes());
+                () -> member.maintenance().status().dbUsedBytes());
         factory.gauge(
                 "etcd_server_quota_backend_bytes",
                 "Quota of the database file.",
-                () -> member.status().quotaBytes());
+                () -> member.maintenance().status().quotaBytes());
         factory.gauge(
                 "etcd_debugging_mvcc_current_revision",
                 "Current revision of the store.",

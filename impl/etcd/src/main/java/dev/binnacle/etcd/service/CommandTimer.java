@@ -1,6 +1,5 @@
 package dev.binnacle.etcd.service;
 
-import dev.binnacle.etcd.rpc.MetricFactory;
 import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.TxnOp;
@@ -46,17 +45,14 @@ public final class CommandTimer {
         this.histograms = histograms;
     }
 
-    /**
-     * @param type of the unwrapped command
-     * @param startNs from {@link System#nanoTime}
-     */
-    public void record(Class<? extends Command> type, boolean isSuccessful, long startNs) {
+    /** @param type of the unwrapped command */
+    public void record(Class<? extends Command> type, boolean isSuccessful, long durationNs) {
 
         String name = NAMES.get(type);
         if (name != null) {
             (isSuccessful ? successes : failures)
                     .computeIfAbsent(type, each -> histograms.apply(name, Boolean.toString(isSuccessful)))
-                    .observe(MetricFactory.secondsSince(startNs));
+                    .observe(durationNs / 1e9);
         }
     }
 }

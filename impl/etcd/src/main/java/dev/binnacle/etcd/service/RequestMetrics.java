@@ -35,7 +35,7 @@ public final class RequestMetrics {
     }
 
     void recordCommand(Class<? extends Command> type, boolean isSuccessful, long startNs) {
-        commands.record(type, isSuccessful, startNs);
+        commands.record(type, isSuccessful, System.nanoTime() - startNs);
     }
 
     /** Reads a range and measures that. */

@@ -15,6 +15,7 @@ import dev.binnacle.etcd.token.VerifiedIdentity;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.Permission;
 import dev.binnacle.store.auth.AuthState;
+import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.watch.WatchRequest.Cancel;
 import dev.binnacle.store.watch.WatchRequest.Create;
 import dev.binnacle.store.watch.WatchRequest.Options;
@@ -54,6 +55,9 @@ public final class WatchService {
     }
 
     private StreamingCall.RequestListener<WatchRequest> open(StreamingCall<WatchResponse> stream) {
+        if (member.isStoreOverloaded()) {
+            return stream.refuse(EtcdErrors.of(RequestFailure.TOO_MANY_REQUESTS));
+        }
         OpenWatches watches = OpenWatches.tryOpen(freeBytes, metrics);
         if (watches == null) {
             return stream.refuse(EtcdErrors.TOO_MANY_WATCHES);
@@ -147,6 +151,14 @@ public final class WatchService {
             if (responseQueue.hasRefused()) {
                 isReadPaused = true; // responses to further requests would not fit into the queue
             } else {
+                readWhenStoreIsReady();
+            }
+        }
+
+        private void readWhenStoreIsReady() {
+            if (member.isStoreOverloaded()) {
+                storeStream.whenReady(() -> stream.onEventLoop(stream::requestNext));
+            } else {
                 stream.requestNext();
             }
         }
@@ -155,7 +167,7 @@ public final class WatchService {
             storeStream.onSinkReady();
             if (isReadPaused) {
                 isReadPaused = false;
-                stream.requestNext();
+                readWhenStoreIsReady();
             }
         }
 

@@ -24,13 +24,25 @@ import org.openjdk.jcstress.infra.results.JJ_Result;
 @Outcome(expect = Expect.FORBIDDEN, desc = "the term of one moment and the leader of another")
 @State
 public class ConsensusStateStress {
+    private static final Clock STOPPED_CLOCK = new Clock() {
+        @Override
+        public long nowNs() {
+            return 0;
+        }
+
+        @Override
+        public long wallTimeMs() {
+            return 0;
+        }
+    };
+
     private final ConsensusState state = new ConsensusState(new RaftStatus(
             RoleName.FOLLOWER,
             new HardState(1, HardState.NONE, 0),
             HardState.NONE,
             new RaftStatus.Positions(1, 0, 0, 0),
             Membership.EMPTY,
-            Map.of()), Clock.SYSTEM, id -> id);
+            Map.of()), STOPPED_CLOCK, id -> id);
 
     @Actor
     public void consensus() {

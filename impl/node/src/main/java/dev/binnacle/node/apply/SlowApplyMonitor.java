@@ -37,10 +37,10 @@ public final class SlowApplyMonitor {
         this.commands = new CommandTimer((name, success) -> durations.labelValues("v3", name, success));
     }
 
-    void recordCommand(Command command, StoreResponse response, long startNs) {
+    void recordCommand(Command command, StoreResponse response, long durationNs) {
         boolean isSuccessful =
                 !(response.result() instanceof Result.Refused refused) || refused.error() == StoreError.COMPACTED;
-        commands.record(command.unwrapped().getClass(), isSuccessful, startNs);
+        commands.record(command.unwrapped().getClass(), isSuccessful, durationNs);
     }
 
     void recordBatch(long durationNs, int entryCount) {

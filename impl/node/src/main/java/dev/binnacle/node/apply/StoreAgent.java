@@ -6,10 +6,11 @@ import dev.binnacle.datadir.ProposalHeader;
 import dev.binnacle.node.consensus.PendingProposals;
 import dev.binnacle.node.consensus.ReadRequest;
 import dev.binnacle.node.runtime.Agent;
-import dev.binnacle.node.runtime.AgentQueue;
-import dev.binnacle.node.runtime.Clock;
-import dev.binnacle.node.runtime.WakeupSignal;
+import dev.binnacle.node.runtime.TaskQueue;
+import dev.binnacle.node.runtime.Timers;
+import dev.binnacle.node.runtime.WaitingList;
 import dev.binnacle.raft.Entry;
+import dev.binnacle.raft.Invariant;
 import dev.binnacle.store.ApplyResult;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreResponse;
@@ -30,16 +31,16 @@ import java.util.List;
  * response or event it has received.
  */
 public final class StoreAgent implements Agent {
-    private static final int QUEUE_CAPACITY = 1 << 15;
     private static final int DRAIN_COUNT_MAX = 256;
     private static final int UNPUBLISHED_RESPONSE_BYTES_MAX = 1 << 20;
     private static final int CATCH_UP_RECORDS_MAX = 2_000;
 
     private final StoreConfig config;
-    private final Clock clock;
+    private final Timers timers;
     private final PendingProposals pendingProposals;
-    private final AgentQueue<StoreTask> tasks;
+    private final TaskQueue<StoreTask> tasks;
     private final SlowApplyMonitor slowApplyMonitor;
+    private final WaitingList<ReadRound> waitingReads;
     private final List<StoreObserver> observers = new ArrayList<>();
 
     // written by this agent, read by any thread
@@ -50,7 +51,7 @@ public final class StoreAgent implements Agent {
     // owned by this agent
     private KeySpace keySpace;
     private final WatchHub hub;
-    private final WaitingReads waitingReads = new WaitingReads();
+
     private final List<AppliedEntry> unpublished = new ArrayList<>();
     private long unpublishedResponseBytes;
     private boolean hasLaggingWatches;
@@ -59,13 +60,14 @@ public final class StoreAgent implements Agent {
             DurableBackend backend,
             StoreConfig config,
             PendingProposals pendingProposals,
-            WakeupSignal wakeupSignal,
+            TaskQueue<StoreTask> tasks,
             SlowApplyMonitor slowApplyMonitor,
-            Clock clock) {
-        this.clock = clock;
+            Timers timers) {
+        this.timers = timers;
         this.config = config;
         this.pendingProposals = pendingProposals;
-        this.tasks = new AgentQueue<>(QUEUE_CAPACITY, wakeupSignal);
+        this.tasks = tasks;
+        this.waitingReads = new WaitingList<>(timers, tasks.countMax(), round -> round.fail(RequestFailure.TIMEOUT));
         this.slowApplyMonitor = slowApplyMonitor;
         this.backend = backend;
         this.keySpace = KeySpace.open(backend, config);
@@ -84,17 +86,24 @@ public final class StoreAgent implements Agent {
         static final long NO_SEQUENCE = -1;
     }
 
+    /** Linearizable reads that share a read index. */
+    private record ReadRound(long index, List<ReadRequest> requests) {
+        void succeed(View view) {
+            requests.forEach(request -> request.callback().succeed(view));
+        }
+
+        void fail(RequestFailure failure) {
+            requests.forEach(request -> request.callback().fail(failure));
+        }
+    }
+
     /** Only before the agent starts. */
     public void addObserver(StoreObserver observer) {
-        observer.started(clock.nowNs());
+
         observers.add(observer);
     }
 
     // ---- any thread
-
-    public Clock clock() {
-        return clock;
-    }
 
     public View view() {
         return view;
@@ -108,59 +117,73 @@ public final class StoreAgent implements Agent {
         return backend;
     }
 
-    /** Consensus agent only: committed entries, in the order of the log. */
+    /** Consensus agent only: committed entries, in the order of the log. It limits their size. */
     public void enqueueEntries(List<Entry> entries) {
-        tasks.put(agent -> agent.applyEntries(entries));
+        tasks.add(agent -> agent.applyEntries(entries));
     }
 
     /** The reads get their view once {@code index} is applied: at once and on the caller's thread, if it already is. */
     public void enqueueReads(long index, List<ReadRequest> requests) {
+        ReadRound round = new ReadRound(index, requests);
         if (index <= appliedIndex) {
-            View current = view; // published before its index, so it is at least as new
-            requests.forEach(request -> request.callback().succeed(current));
-        } else {
-            tasks.put(agent -> agent.serveReads(index, requests));
+            round.succeed(view); // published before its index, so it is at least as new
+        } else if (waitingReads.add(round, requests.get(0).deadlineNs()) == WaitingList.FULL) {
+            round.fail(RequestFailure.TOO_MANY_REQUESTS);
+        } else if (appliedIndex >= index) {
+            serveReads(); // the agent has published the index in the meantime, and may not have seen the round
         }
     }
 
-    /** Runs {@code task} on the thread of this agent. Waits while the queue is full. */
+    /** Runs {@code task} on the thread of this agent, also if its queue is full. The caller limits such tasks. */
     public void execute(StoreTask task) {
-        tasks.put(task);
+        tasks.add(task);
     }
 
-    /** As {@link #execute}, but returns false if the queue is full. Safe on the thread of this agent, too. */
+    /** As {@link #execute}, but returns false if the queue is full. */
     public boolean tryExecute(StoreTask task) {
         return tasks.offer(task);
+    }
+
+    /** Runs the task of a client's request, or fails the request if the queue is full. */
+    public void executeOrRefuse(ResponseCallback<?> request, StoreTask task) {
+        if (!tasks.offer(task)) {
+            request.fail(RequestFailure.TOO_MANY_REQUESTS);
+        }
+    }
+
+    public boolean isQueueFull() {
+        return tasks.isFull();
+    }
+
+    /** Timers whose tasks run on the thread of this agent, at a moment when its view shows all applied entries. */
+    public Timers timers() {
+        return timers.on(task -> execute(agent -> {
+            publishIfApplied();
+            task.run();
+        }));
     }
 
     // ---- the thread of this agent
 
     @Override
     public int doWork() {
-        long appliedBefore = keySpace.appliedIndex();
+
         int workCount = tasks.drain(task -> task.run(this), DRAIN_COUNT_MAX);
-        if (keySpace.appliedIndex() != appliedBefore) {
-            publish();
-        }
+        publishIfApplied();
         if (hasLaggingWatches) {
             hasLaggingWatches = hub.catchUp(view, CATCH_UP_RECORDS_MAX);
             workCount++;
-        }
-        long nowNs = clock.nowNs();
-        for (StoreObserver observer : observers) {
-            if (observer.nextRunNs(nowNs) - nowNs <= 0) {
-                observer.runPeriodic(nowNs, view);
-            }
         }
         return workCount;
     }
 
     private void applyEntries(List<Entry> entries) {
-        long startNs = System.nanoTime();
+        long startNs = timers.nowNs();
         for (Entry entry : entries) {
             if (entry.index() <= keySpace.appliedIndex()) {
                 continue; // after a restart the core passes entries that the database already has
             }
+            Invariant.check(entry.index() == keySpace.appliedIndex() + 1, "entries are applied without a gap");
             byte[] proposal = ProposalHeader.proposalIn(entry);
             if (proposal.length == 0) {
                 keySpace.markApplied(entry.index(), entry.term());
@@ -171,14 +194,14 @@ public final class StoreAgent implements Agent {
                 publish(); // small commands can have large responses
             }
         }
-        slowApplyMonitor.recordBatch(System.nanoTime() - startNs, entries.size());
+        slowApplyMonitor.recordBatch(timers.nowNs() - startNs, entries.size());
     }
 
     private void applyCommand(Entry entry, byte[] proposal) {
         Command command = CommandCodec.decode(proposal, ProposalHeader.SIZE_BYTES);
-        long startNs = System.nanoTime();
+        long startNs = timers.nowNs();
         ApplyResult result = keySpace.apply(entry.index(), entry.term(), command);
-        slowApplyMonitor.recordCommand(command, result.response(), startNs);
+        slowApplyMonitor.recordCommand(command, result.response(), timers.nowNs() - startNs);
         unpublishedResponseBytes += result.copiedBytes();
         if (pendingProposals.isOwn(proposal)) {
             unpublished.add(new AppliedEntry(ProposalHeader.sequence(proposal), result));
@@ -193,11 +216,17 @@ public final class StoreAgent implements Agent {
         }
     }
 
+    private void publishIfApplied() {
+        if (keySpace.appliedIndex() != appliedIndex) {
+            publish();
+        }
+    }
+
     private void publish() {
         view = keySpace.view();
         appliedIndex = keySpace.appliedIndex();
         completeProposals();
-        waitingReads.serve(appliedIndex, view, clock.nowNs());
+        serveReads();
         for (AppliedEntry entry : unpublished) {
             if (!entry.result.events().isEmpty()) {
                 hub.publish(entry.result.response().revision(), entry.result.events(), view);
@@ -221,9 +250,10 @@ public final class StoreAgent implements Agent {
         }
     }
 
-    private void serveReads(long index, List<ReadRequest> requests) {
-        waitingReads.add(index, requests);
-        waitingReads.serve(appliedIndex, view, clock.nowNs());
+    /** Any thread. */
+    private void serveReads() {
+        long index = appliedIndex;
+        waitingReads.removeIf(round -> round.index <= index, round -> round.succeed(view));
     }
 
     // ---- for tasks and observers
@@ -260,17 +290,8 @@ public final class StoreAgent implements Agent {
     }
 
     @Override
-    public long idleNs(long nowNs) {
-        long delayNs = StoreObserver.NEVER_NS;
-        for (StoreObserver observer : observers) {
-            delayNs = Math.min(delayNs, observer.nextRunNs(nowNs) - nowNs);
-        }
-        return Math.max(delayNs, 0);
-    }
-
-    @Override
     public void close() {
-        waitingReads.failAll(RequestFailure.STOPPED);
+        waitingReads.removeAll(round -> round.fail(RequestFailure.STOPPED));
         backend.close();
     }
 }

@@ -1,6 +1,7 @@
 package dev.binnacle.node.apply;
 
 import dev.binnacle.etcd.rpc.MetricFactory;
+import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.Command;
@@ -8,13 +9,20 @@ import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.mvcc.View;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.IntSupplier;
 
 /** Counts the operations on keys and leases. Only reads arrive on other threads than that of the store. */
 public final class StoreMetrics implements StoreObserver {
-    private static final long INTERVAL_NS = 5_000_000_000L;
+    private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(5);
+    private static final RangeQuery COUNT = new RangeQuery(
+            KeyRange.all(),
+            0,
+            0,
+            RangeQuery.Sort.BY_KEY,
+            RangeQuery.RevisionBounds.NONE,
+            RangeQuery.Projection.COUNT_ONLY);
 
     private final LongAdder ranges = new LongAdder();
     private final LongAdder puts = new LongAdder();
@@ -24,13 +32,9 @@ public final class StoreMetrics implements StoreObserver {
     private final LongAdder grantedLeases = new LongAdder();
     private final LongAdder revokedLeases = new LongAdder();
     private final DistributionDataPoint leaseTtls;
-    private final IntSupplier slowWatchers;
     private volatile int slowWatcherCount;
-    private long nextNs;
 
-    /** @param slowWatchers counts the watchers that lag behind; called on the thread of the store */
-    public StoreMetrics(MetricFactory factory, IntSupplier slowWatchers) {
-        this.slowWatchers = slowWatchers;
+    public StoreMetrics(MetricFactory factory, StoreAgent store) {
         factory.counter("etcd_mvcc_range_total", "Ranges read by this member.", ranges::sum);
         factory.counter("etcd_mvcc_put_total", "Puts seen by this member.", puts::sum);
         factory.counter("etcd_mvcc_delete_total", "Deletes seen by this member.", deletes::sum);
@@ -40,6 +44,22 @@ public final class StoreMetrics implements StoreObserver {
         factory.counter("etcd_debugging_lease_granted_total", "Granted leases.", grantedLeases::sum);
         factory.counter("etcd_debugging_lease_revoked_total", "Revoked leases.", revokedLeases::sum);
         leaseTtls = factory.histogram("etcd_debugging_lease_ttl_total", "Seconds that leases last.", 1, 24);
+        DistributionDataPoint commits = factory.histogram(
+                "etcd_disk_backend_commit_duration_seconds", "Time to write a group of changes durably.", 0.001, 14);
+        store.backend().observeCommits(durationNs -> commits.observe(durationNs / 1e9));
+        factory.gauge(
+                "etcd_mvcc_db_open_read_transactions",
+                "Open read transactions of the database.",
+                () -> store.backend().openReadCount());
+        factory.gauge("etcd_debugging_mvcc_keys_total", "Keys in the store.", () -> keyCount(store.view()));
+        store.timers()
+                .nowAndEvery(
+                        SAMPLE_INTERVAL, () -> slowWatcherCount = store.hub().slowWatcherCount());
+        store.addObserver(this);
+    }
+
+    public static long keyCount(View view) {
+        return view.range(COUNT).result() instanceof Result.Range range ? range.count() : 0;
     }
 
     /** Counts the ranges of one read request. Any thread. */
@@ -87,21 +107,5 @@ public final class StoreMetrics implements StoreObserver {
             ranges.increment();
         }
         return 1;
-    }
-
-    @Override
-    public void started(long nowNs) {
-        nextNs = nowNs;
-    }
-
-    @Override
-    public void runPeriodic(long nowNs, View view) {
-        nextNs = nowNs + INTERVAL_NS;
-        slowWatcherCount = slowWatchers.getAsInt();
-    }
-
-    @Override
-    public long nextRunNs(long nowNs) {
-        return nextNs;
     }
 }

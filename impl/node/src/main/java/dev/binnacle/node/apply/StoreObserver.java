@@ -6,11 +6,6 @@ import dev.binnacle.store.mvcc.View;
 
 /** Follows the state machine, on the thread of the {@link StoreAgent}. */
 public interface StoreObserver {
-    /** Added to the current time: no call is needed. */
-    long NEVER_NS = Long.MAX_VALUE / 2;
-
-    /** Called once, before all other methods. */
-    default void started(long nowNs) {}
 
     /** A command of any member was applied or rejected; the view does not show it yet. */
     default void applied(Command command, StoreResponse response) {}
@@ -20,12 +15,4 @@ public interface StoreObserver {
 
     /** A batch of entries was applied and its view is published. */
     default void published(View view, long appliedTerm) {}
-
-    /** Called when the time of {@link #nextRunNs} has come. */
-    default void runPeriodic(long nowNs, View view) {}
-
-    /** When to call {@link #runPeriodic}, on the member's clock. */
-    default long nextRunNs(long nowNs) {
-        return nowNs + NEVER_NS;
-    }
 }

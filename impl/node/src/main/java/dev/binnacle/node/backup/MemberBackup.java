@@ -13,6 +13,7 @@ import dev.binnacle.etcd.rpc.MetricFactory;
 import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.node.consensus.ConsensusClient;
+import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.node.runtime.Clock;
 import dev.binnacle.node.runtime.Worker;
 import dev.binnacle.store.mvcc.View;
@@ -23,7 +24,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -37,36 +37,34 @@ public final class MemberBackup implements BackupSource, StoreObserver {
     private final ChangeJournal journal;
     private final StoreAgent store;
     private final ConsensusClient consensus;
-    private final Standing standing;
+    private final NodeContext node;
+    private final Supplier<DataDirRecord> dataDirRecord;
     private final Clock clock;
     private @Nullable Running running;
     private volatile boolean isStopped;
 
-    /** What the member is in its cluster. Thread-safe. */
-    public record Standing(
-            long clusterId, Supplier<DataDirRecord> dataDir, BooleanSupplier isLeader, BooleanSupplier isHealing) {}
-
     private record Running(Shipper shipper, Worker worker, Worker slowWorker) {}
 
-    /** @param store has a {@link JournaledBackend} with this journal */
-    public MemberBackup(ChangeJournal journal, StoreAgent store, ConsensusClient consensus, Standing standing) {
+    /** @param node its store has a {@link JournaledBackend} with this journal */
+    public MemberBackup(NodeContext node, ChangeJournal journal, Supplier<DataDirRecord> dataDirRecord) {
         this.journal = journal;
-        this.store = store;
-        this.consensus = consensus;
-        this.standing = standing;
-        this.clock = store.clock();
+        this.node = node;
+        this.store = node.store();
+        this.consensus = node.consensus();
+        this.dataDirRecord = dataDirRecord;
+        this.clock = node.clock();
         snapshotInstalled(store.view());
         published(store.view(), 0);
         store.addObserver(this);
     }
 
-    public void start(
-            ShippingSetup setup, Function<String, Worker> workers, RandomGenerator random, MetricFactory metrics) {
-        Worker slowWorker = workers.apply("backup-base");
+    public void start(ShippingSetup setup, RandomGenerator random) {
+        MetricFactory metrics = node.metrics();
+        Worker slowWorker = node.newWorker("backup-base");
         ShippingClock shippingClock =
                 new ShippingClock(() -> TimeUnit.NANOSECONDS.toMillis(clock.nowNs()), clock::wallTimeMs);
         Running started = new Running(
-                new Shipper(this, setup, shippingClock, slowWorker, random), workers.apply("backup"), slowWorker);
+                new Shipper(this, setup, shippingClock, slowWorker, random), node.newWorker("backup"), slowWorker);
         started.shipper.status().register(metrics::gauge, metrics::counter);
         running = started;
         started.worker.execute(() -> round(started));
@@ -74,7 +72,7 @@ public final class MemberBackup implements BackupSource, StoreObserver {
 
     private void round(Running started) {
         if (!isStopped) {
-            started.worker.schedule(started.shipper.round(), () -> round(started));
+            node.timers().on(started.worker).after(started.shipper.round(), () -> round(started));
         }
     }
 
@@ -122,14 +120,18 @@ public final class MemberBackup implements BackupSource, StoreObserver {
 
     @Override
     public Identity identity() {
-        DataDirRecord dataDir = standing.dataDir.get();
+        DataDirRecord dataDir = dataDirRecord.get();
         Set<Long> ids = new TreeSet<>(Set.of(dataDir.id()));
         dataDir.peers().values().stream()
                 .map(DataDirRecord.KnownDataDir::id)
                 .filter(id -> id != 0)
                 .forEach(ids::add);
         return new Identity(
-                standing.clusterId, false, dataDir.id(), ids, dataDir.origin() == DataDirRecord.Origin.RESTORED);
+                node.identity().clusterId(),
+                false,
+                dataDir.id(),
+                ids,
+                dataDir.origin() == DataDirRecord.Origin.RESTORED);
     }
 
     @Override
@@ -139,12 +141,12 @@ public final class MemberBackup implements BackupSource, StoreObserver {
 
     @Override
     public boolean isReady() {
-        return !store.view().members().isEmpty() && !standing.isHealing.getAsBoolean();
+        return !store.view().members().isEmpty() && !node.condition().isHealing();
     }
 
     @Override
     public boolean isLeader() {
-        return standing.isLeader.getAsBoolean();
+        return node.state().isLeader();
     }
 
     @Override

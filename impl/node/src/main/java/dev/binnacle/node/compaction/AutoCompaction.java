@@ -1,14 +1,13 @@
 package dev.binnacle.node.compaction;
 
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.node.apply.StoreObserver;
+import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.View;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,42 +16,41 @@ import org.slf4j.LoggerFactory;
  * times per period and keeps what is younger than the retention; in the revision mode it keeps the newest revisions and
  * checks every five minutes.
  */
-public final class AutoCompaction implements StoreObserver {
+final class AutoCompaction {
     private static final Logger LOG = LoggerFactory.getLogger(AutoCompaction.class);
     private static final long HOUR_MS = 3_600_000L;
     private static final long REVISION_PERIOD_MS = 300_000L;
     private static final int SAMPLES_PER_PERIOD = 10;
 
     private final MemberConfig.AutoCompactionSettings config;
-    private final BooleanSupplier isLeader;
-    private final Consumer<Command> proposer;
+    private final NodeContext node;
     private final Deque<RevisionSample> samples = new ArrayDeque<>();
-    private final long intervalNs;
-    private long nextNs;
     private long lastCompactNs;
 
-    public AutoCompaction(
-            MemberConfig.AutoCompactionSettings config, BooleanSupplier isLeader, Consumer<Command> proposer) {
-        this.config = config;
-        this.isLeader = isLeader;
-        this.proposer = proposer;
-        long periodMs = config.isPeriodic() ? Math.min(config.retentionMs(), HOUR_MS) : REVISION_PERIOD_MS;
-        this.intervalNs = TimeUnit.MILLISECONDS.toNanos(periodMs) / (config.isPeriodic() ? SAMPLES_PER_PERIOD : 1);
+    private AutoCompaction(NodeContext node) {
+        this.node = node;
+        this.config = node.config().storage().compaction();
+        this.lastCompactNs = node.clock().nowNs();
     }
 
-    private boolean isEnabled() {
-        return config.isPeriodic() ? config.retentionMs() > 0 : config.retentionRevisions() > 0;
+    static void start(NodeContext node) {
+        new AutoCompaction(node).schedule();
     }
 
-    @Override
-    public void started(long nowNs) {
-        lastCompactNs = nowNs;
-        nextNs = nowNs + intervalNs;
+    private void schedule() {
+        Duration interval = config.isPeriodic()
+                ? Duration.ofMillis(Math.min(config.retentionMs(), HOUR_MS)).dividedBy(SAMPLES_PER_PERIOD)
+                : Duration.ofMillis(REVISION_PERIOD_MS);
+        if (config.isPeriodic() ? config.retentionMs() > 0 : config.retentionRevisions() > 0) {
+            node.store()
+                    .timers()
+                    .every(
+                            interval,
+                            () -> check(node.clock().nowNs(), node.store().view()));
+        }
     }
 
-    @Override
-    public void runPeriodic(long nowNs, View view) {
-        nextNs = nowNs + intervalNs;
+    private void check(long nowNs, View view) {
         if (config.isPeriodic()) {
             samples.add(new RevisionSample(nowNs, view.revision()));
             compactByAge(nowNs, view);
@@ -80,15 +78,10 @@ public final class AutoCompaction implements StoreObserver {
     }
 
     private void compactTo(long revision, View view) {
-        if (isLeader.getAsBoolean() && revision > Math.max(0, view.compactRevision())) {
+        if (node.state().isLeader() && revision > Math.max(0, view.compactRevision())) {
             LOG.atInfo().addKeyValue("revision", revision).log("starting auto compaction");
-            proposer.accept(new Command.Compact(revision));
+            node.proposeAsRoot(new Command.Compact(revision));
         }
-    }
-
-    @Override
-    public long nextRunNs(long nowNs) {
-        return isEnabled() ? nextNs : nowNs + NEVER_NS;
     }
 
     private record RevisionSample(long timeNs, long revision) {}

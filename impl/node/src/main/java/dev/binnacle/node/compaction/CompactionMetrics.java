@@ -5,7 +5,7 @@ import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Measures how old revisions are removed. */
-public final class CompactionMetrics {
+final class CompactionMetrics {
     private static final String PREFIX = "etcd_debugging_mvcc_db_compaction_";
 
     private final DistributionDataPoint slices;
@@ -13,7 +13,7 @@ public final class CompactionMetrics {
     private final AtomicLong lastSeconds = new AtomicLong();
     private final AtomicLong removedRecords = new AtomicLong();
 
-    public CompactionMetrics(MetricFactory factory) {
+    CompactionMetrics(MetricFactory factory) {
         slices = factory.histogram(
                 PREFIX + "pause_duration_milliseconds", "How long a part of a compaction stops writes.", 1, 13);
         totals = factory.histogram(PREFIX + "total_duration_milliseconds", "How long a compaction takes.", 100, 14);
@@ -21,13 +21,13 @@ public final class CompactionMetrics {
         factory.counter(PREFIX + "keys_total", "Records that compactions removed.", removedRecords::get);
     }
 
-    public void recordSlice(long durationNs, long removedRecordCount) {
+    void recordSlice(long durationNs, long removedRecordCount) {
         slices.observe(durationNs / 1e6);
         removedRecords.addAndGet(removedRecordCount);
     }
 
-    public void recordEnd(long durationNs) {
+    void recordEnd(long durationNs, long wallTimeMs) {
         totals.observe(durationNs / 1e6);
-        lastSeconds.set(System.currentTimeMillis() / 1000);
+        lastSeconds.set(wallTimeMs / 1000);
     }
 }

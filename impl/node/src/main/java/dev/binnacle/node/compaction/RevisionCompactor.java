@@ -2,17 +2,19 @@ package dev.binnacle.node.compaction;
 
 import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.apply.StoreObserver;
+import dev.binnacle.node.feature.NodeContext;
+import dev.binnacle.node.runtime.Clock;
+import dev.binnacle.node.runtime.Timers;
+import dev.binnacle.node.runtime.WaitingList;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.View;
+import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.request.ResponseCallback;
 import dev.binnacle.store.storage.StorageBackend;
-import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.List;
+import java.time.Duration;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -27,43 +29,67 @@ public final class RevisionCompactor implements StoreObserver {
 
     private final StoreAgent store;
     private final int recordsPerSlice;
-    private final long pauseNs;
+    private final Duration pause;
+    private final Clock clock;
+    private final Timers timers;
     private final CompactionMetrics metrics;
-    private final List<CompactionWaiter> waiters = new ArrayList<>();
-    private long nextSliceNs;
+    private final WaitingList<CompactionWaiter> waiters;
     private long startNs; // of the compaction that is running
     private boolean isRunning;
     private boolean hasAppliedSinceSlice;
-    private boolean hasWork = true; // the last stop may have interrupted a compaction
+    private boolean isSliceScheduled;
 
     private record CompactionWaiter(long revision, ResponseCallback<Boolean> callback) {}
 
-    public RevisionCompactor(StoreAgent store, int recordsPerSlice, int pauseMs, CompactionMetrics metrics) {
-        this.store = store;
-        this.recordsPerSlice = recordsPerSlice;
-        this.pauseNs = TimeUnit.MILLISECONDS.toNanos(pauseMs);
-        this.metrics = metrics;
+    /** Also starts the automatic compaction, if the flags ask for it. */
+    public RevisionCompactor(NodeContext node) {
+        this.store = node.store();
+        this.clock = node.clock();
+        this.timers = store.timers();
+        this.recordsPerSlice = node.config().storage().backend().compactionSliceCount();
+        this.pause = Duration.ofMillis(node.config().storage().backend().compactionPauseMs());
+        this.metrics = new CompactionMetrics(node.metrics());
+        this.waiters = new WaitingList<>(
+                node.timers(), node.limits().queuedCountMax(), waiter -> waiter.callback.fail(RequestFailure.TIMEOUT));
+        store.addObserver(this);
+        scheduleSlice(Duration.ZERO); // the last stop may have interrupted a compaction
+        AutoCompaction.start(node);
     }
 
-    /** Succeeds once all records that are superseded at {@code revision} are removed. */
+    /** Succeeds once all records that are superseded at {@code revision} are removed. Any thread. */
     public void await(long revision, ResponseCallback<Boolean> callback) {
-        waiters.add(new CompactionWaiter(revision, callback));
-        hasWork = true;
+        // The compaction is applied, so "too many requests" would wrongly tell the client that its request had no
+        // effect.
+        boolean isQueued = store.tryExecute(agent -> {
+            if (waiters.add(new CompactionWaiter(revision, callback), clock.nowNs() + WaitingList.FOREVER_NS)
+                    == WaitingList.FULL) {
+                callback.fail(RequestFailure.TIMEOUT);
+            }
+            scheduleSlice(Duration.ZERO);
+        });
+        if (!isQueued) {
+            callback.fail(RequestFailure.TIMEOUT);
+        }
     }
 
     @Override
     public void applied(Command command, StoreResponse response) {
         hasAppliedSinceSlice = true;
-        hasWork |= command instanceof Command.Compact;
+        if (command instanceof Command.Compact) {
+            scheduleSlice(Duration.ZERO);
+        }
     }
 
-    @Override
-    public void started(long nowNs) {
-        nextSliceNs = nowNs;
+    private void scheduleSlice(Duration delay) {
+        if (!isSliceScheduled) {
+            isSliceScheduled = true;
+            timers.after(delay, this::runSlice);
+        }
     }
 
-    @Override
-    public void runPeriodic(long nowNs, View view) {
+    private void runSlice() {
+        isSliceScheduled = false;
+        long nowNs = clock.nowNs();
         KeySpace keySpace = store.keySpace();
         long finishedBefore = keySpace.finishedCompactRevision();
         long removedBefore = keySpace.removedRecordCount();
@@ -71,20 +97,24 @@ public final class RevisionCompactor implements StoreObserver {
             isRunning = true;
             startNs = nowNs;
         }
-        hasWork = keySpace.compactStep(recordsPerSlice);
+        boolean hasWork = keySpace.compactStep(recordsPerSlice);
         boolean isFinished = keySpace.finishedCompactRevision() != finishedBefore;
         if (hasWork || isFinished) {
-            metrics.recordSlice(store.clock().nowNs() - nowNs, keySpace.removedRecordCount() - removedBefore);
+            metrics.recordSlice(clock.nowNs() - nowNs, keySpace.removedRecordCount() - removedBefore);
         }
         isRunning = hasWork && !isFinished;
         if (isFinished) {
-            metrics.recordEnd(store.clock().nowNs() - startNs);
+            metrics.recordEnd(clock.nowNs() - startNs, clock.wallTimeMs());
             store.publishView(); // etcd's HashKV returns the hash of a finished compaction
-            logEnd(keySpace.finishedCompactRevision(), store.clock().nowNs() - startNs);
+            logEnd(keySpace.finishedCompactRevision(), clock.nowNs() - startNs);
         }
-        nextSliceNs = hasAppliedSinceSlice ? nowNs + pauseNs : nowNs;
+        if (hasWork) {
+            scheduleSlice(hasAppliedSinceSlice ? pause.minusNanos(clock.nowNs() - nowNs) : Duration.ZERO);
+        }
         hasAppliedSinceSlice = false;
-        completeWaiters(keySpace.finishedCompactRevision());
+        waiters.removeIf(
+                waiter -> waiter.revision <= keySpace.finishedCompactRevision(),
+                waiter -> waiter.callback.succeed(true));
     }
 
     /** With the message and the fields of etcd, which dashboards and scripts look for. */
@@ -101,20 +131,5 @@ public final class RevisionCompactor implements StoreObserver {
         line.addKeyValue("current-db-size-bytes", size.totalBytes())
                 .addKeyValue("current-db-size-in-use-bytes", size.usedBytes())
                 .log("finished scheduled compaction");
-    }
-
-    private void completeWaiters(long finishedRevision) {
-        for (Iterator<CompactionWaiter> each = waiters.iterator(); each.hasNext(); ) {
-            CompactionWaiter waiter = each.next();
-            if (waiter.revision <= finishedRevision) {
-                each.remove();
-                waiter.callback.succeed(true);
-            }
-        }
-    }
-
-    @Override
-    public long nextRunNs(long nowNs) {
-        return hasWork ? nextSliceNs : nowNs + NEVER_NS;
     }
 }

@@ -1,8 +1,8 @@
 package dev.binnacle.node.consensus;
 
 import dev.binnacle.datadir.ProposalHeader;
+import dev.binnacle.node.runtime.Clock;
 import dev.binnacle.raft.ConfigurationChange;
-import dev.binnacle.raft.Input;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
@@ -21,31 +21,27 @@ public final class ConsensusClient implements CommandReplicator {
     private static final long UNAPPLIED_COUNT_MAX = 5_000;
 
     private final PendingProposals pendingProposals;
-    private final TransferWaiters transferWaiters;
     private final ConsensusInbox inbox;
     private final LongSupplier unappliedCount;
-    private final RequestDeadlines deadlines;
+    private final Clock clock;
+    private final long requestTimeoutNs;
 
     /**
      * @param unappliedCount number of entries that are committed and not applied here
-     * @param deadlines when a callback gets a timeout
+     * @param requestTimeoutNs after which a callback gets a timeout
      */
     public ConsensusClient(
             PendingProposals pendingProposals,
-            TransferWaiters transferWaiters,
             ConsensusInbox inbox,
             LongSupplier unappliedCount,
-            RequestDeadlines deadlines) {
+            Clock clock,
+            long requestTimeoutNs) {
         this.pendingProposals = pendingProposals;
-        this.transferWaiters = transferWaiters;
+
         this.inbox = inbox;
         this.unappliedCount = unappliedCount;
-        this.deadlines = deadlines;
-    }
-
-    /** The id of this member. */
-    public long memberId() {
-        return pendingProposals.memberId();
+        this.clock = clock;
+        this.requestTimeoutNs = requestTimeoutNs;
     }
 
     @Override
@@ -88,7 +84,7 @@ public final class ConsensusClient implements CommandReplicator {
 
     /** Calls back with a view that includes every write acknowledged before this call (ReadIndex, Raft thesis §6.4). */
     public void read(ResponseCallback<View> callback) {
-        if (!inbox.offerRead(new ReadRequest(callback, deadlines.nextNs()))) {
+        if (!inbox.offerRead(new ReadRequest(callback, clock.nowNs() + requestTimeoutNs))) {
             callback.fail(RequestFailure.TOO_MANY_REQUESTS);
         }
     }
@@ -102,12 +98,6 @@ public final class ConsensusClient implements CommandReplicator {
         }
     }
 
-    /** Transfers leadership from this member; succeeds once the transferee is the leader. */
-    public void transferLeadership(long transfereeId, ResponseCallback<Boolean> callback) {
-        transferWaiters.await(transfereeId, deadlines.nextNs(), callback);
-        inbox.offerInput(new Input.TransferRequested(transfereeId));
-    }
-
     private byte[] payload(long sequence, byte[] encoded) {
         return ProposalHeader.prepend(pendingProposals.memberId(), sequence, encoded);
     }
@@ -119,7 +109,7 @@ public final class ConsensusClient implements CommandReplicator {
     private long register(ResponseCallback<StoreResponse> callback, int sizeBytes) {
         long sequence = unappliedCount.getAsLong() > UNAPPLIED_COUNT_MAX
                 ? PendingProposals.FULL
-                : pendingProposals.register(callback, deadlines.nextNs(), sizeBytes);
+                : pendingProposals.register(callback, clock.nowNs() + requestTimeoutNs, sizeBytes);
         if (sequence == PendingProposals.FULL) {
             callback.fail(RequestFailure.TOO_MANY_REQUESTS);
         }

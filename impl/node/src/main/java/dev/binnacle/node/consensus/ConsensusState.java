@@ -2,6 +2,7 @@ package dev.binnacle.node.consensus;
 
 import dev.binnacle.node.runtime.Clock;
 import dev.binnacle.raft.HardState;
+import dev.binnacle.raft.Invariant;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.Output;
 import dev.binnacle.raft.RaftStatus;
@@ -64,6 +65,7 @@ public final class ConsensusState {
 
     public void setLeadership(Output.Transition transition) {
         LeadershipStatus before = leadership;
+        Invariant.check(transition.term() >= before.term(), "the term of a member never decreases");
         LeadershipStatus now = new LeadershipStatus(
                 transition.to(), transition.term(), memberIdOf.applyAsLong(transition.leaderId()), clock.nowNs());
         leadership = now;

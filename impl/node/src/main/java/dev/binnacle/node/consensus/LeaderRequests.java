@@ -1,14 +1,14 @@
 package dev.binnacle.node.consensus;
 
 import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
+import dev.binnacle.node.runtime.Timers;
+import dev.binnacle.node.runtime.WaitingList;
 import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.request.ResponseCallback;
+import java.time.Duration;
 import java.util.EnumSet;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,14 +25,22 @@ public final class LeaderRequests {
             RequestFailure.TOO_MANY_REQUESTS);
 
     private final ConsensusState state;
-    private final RequestDeadlines deadlines;
-    private final AtomicLong nextNumber = new AtomicLong();
-    // By number, so that their order does not depend on addresses in memory.
-    private final Map<Long, LeaderRequest<?>> pending = new ConcurrentHashMap<>();
+    private final Timers timers;
+    private final long requestTimeoutNs;
+    private final WaitingList<LeaderRequest<?>> pending;
 
-    public LeaderRequests(ConsensusState state, RequestDeadlines deadlines) {
+    /** @param countMax further requests are refused */
+    public LeaderRequests(ConsensusState state, Timers timers, long requestTimeoutNs, int countMax) {
         this.state = state;
-        this.deadlines = deadlines;
+        this.timers = timers;
+        this.requestTimeoutNs = requestTimeoutNs;
+        this.pending = new WaitingList<>(
+                timers,
+                countMax,
+                request -> request.callback.fail(
+                        state.leadership().isLeaderKnown() ? RequestFailure.TIMEOUT : RequestFailure.NO_LEADER));
+        // The answers of the old leader may never come. The consensus thread has no time to start all requests again.
+        state.addListener((before, now) -> timers.after(Duration.ZERO, () -> pending.forEach(LeaderRequest::start)));
     }
 
     /** Executes a request if this member is the leader, and sends it to the leader otherwise. */
@@ -43,47 +51,43 @@ public final class LeaderRequests {
 
     /** Any thread. */
     public <T> void run(Attempt<T> attempt, ResponseCallback<T> callback) {
-        LeaderRequest<T> request = new LeaderRequest<>(attempt, callback, deadlines.nextNs());
-        pending.put(request.id, request);
-        request.start();
-    }
-
-    /** Starts all requests again: the answers of the old leader may never come. */
-    public void onLeaderChange() {
-        pending.values().forEach(LeaderRequest::start);
-    }
-
-    /** Starts requests again whose last attempt failed, and fails those whose deadline has passed. */
-    public void retryAndExpire(long nowNs) {
-        for (LeaderRequest<?> request : pending.values()) {
-            if (request.deadlineNs - nowNs <= 0) {
-                request.complete(
-                        null, state.leadership().isLeaderKnown() ? RequestFailure.TIMEOUT : RequestFailure.NO_LEADER);
-            } else if (request.hasFailed) {
-                request.start();
-            }
+        LeaderRequest<T> request = new LeaderRequest<>(attempt, callback);
+        request.ticket = pending.add(request, timers.nowNs() + requestTimeoutNs);
+        if (request.ticket == WaitingList.FULL) {
+            callback.fail(RequestFailure.TOO_MANY_REQUESTS);
+        } else {
+            request.start();
         }
     }
 
+    /** Starts the requests again whose last attempt has failed. */
+    public void retryFailed() {
+        pending.forEach(request -> {
+            if (request.hasFailed) {
+                request.start();
+            }
+        });
+    }
+
     private final class LeaderRequest<T> {
-        private final long id = nextNumber.getAndIncrement();
+
         private final Attempt<T> attempt;
         private final ResponseCallback<T> callback;
-        private final long deadlineNs;
+
         private final AtomicInteger attemptCount = new AtomicInteger();
         private volatile boolean hasFailed;
+        private volatile long ticket = WaitingList.FULL;
 
-        LeaderRequest(Attempt<T> attempt, ResponseCallback<T> callback, long deadlineNs) {
+        LeaderRequest(Attempt<T> attempt, ResponseCallback<T> callback) {
             this.attempt = attempt;
             this.callback = callback;
-            this.deadlineNs = deadlineNs;
         }
 
         void start() {
             int number = attemptCount.incrementAndGet();
             hasFailed = false;
             LeadershipStatus leadership = state.leadership();
-            if (leadership.isLeaderKnown()) {
+            if (leadership.isLeaderKnown() && ticket != WaitingList.FULL) {
                 attempt.run(leadership, (value, failure) -> onResult(number, value, failure));
             }
         }
@@ -97,7 +101,7 @@ public final class LeaderRequests {
         }
 
         void complete(@Nullable T value, @Nullable RequestFailure failure) {
-            if (pending.remove(id) != null) {
+            if (pending.remove(ticket)) {
                 callback.accept(value, failure);
             }
         }

@@ -2,9 +2,8 @@ package dev.binnacle.node.corruption;
 
 import dev.binnacle.config.MemberConfig.CorruptionCheckSettings;
 import dev.binnacle.config.StartException;
-import dev.binnacle.etcd.rpc.MemberApi;
-import dev.binnacle.node.apply.StoreObserver;
-import dev.binnacle.node.peer.PeerNetwork;
+import dev.binnacle.node.feature.NodeContext;
+import dev.binnacle.node.peer.PeerRequest;
 import dev.binnacle.node.peer.PeerRpcCodec;
 import dev.binnacle.node.runtime.Worker;
 import dev.binnacle.store.Alarm;
@@ -12,6 +11,9 @@ import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
+import dev.binnacle.store.request.RequestFailure;
+import dev.binnacle.store.request.ResponseCallback;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,11 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,61 +30,61 @@ import org.slf4j.LoggerFactory;
  * Compares the data of this member with that of the others: before it starts, and while it is the leader at intervals
  * and after compactions. Hashing reads all records, so it has a thread of its own.
  */
-public final class CorruptionChecks implements StoreObserver, AutoCloseable {
+public final class CorruptionChecks {
     private static final Logger LOG = LoggerFactory.getLogger(CorruptionChecks.class);
     private static final int WAITING_MAX = 16;
     private static final long AWAITED_SIZE_BYTES_MAX = 128L << 20;
 
-    private final MemberApi member;
-    private final PeerNetwork peers;
-    private final CorruptionCheckSettings settings;
-    private final Consumer<Command> proposer;
+    /** A revision → hash (4), compact revision (8), hash revision (8), current revision (8). */
+    static final PeerRequest<Long, MemberHash> HASH_KV =
+            new PeerRequest<>(5, PeerRpcCodec.LONG, new PeerRequest.Codec<>(MemberHash::encode, MemberHash::decode));
+
+    private final NodeContext node;
     private final Worker hasher;
     private final AtomicInteger waitingCount = new AtomicInteger();
     private volatile boolean isComparing;
 
-    // owned by the store thread
-    private long nextComparisonNs;
-    private long nextCompactionCheckNs;
-
     private long checkedCompaction; // owned by the thread of the hasher
 
-    /** @param proposer of the alarm */
-    public CorruptionChecks(
-            MemberApi member,
-            PeerNetwork peers,
-            CorruptionCheckSettings settings,
-            Consumer<Command> proposer,
-            Worker hasher) {
-        this.member = member;
-        this.peers = peers;
-        this.settings = settings;
-        this.proposer = proposer;
-        this.hasher = hasher;
+    public CorruptionChecks(NodeContext node) {
+        this.node = node;
+        this.hasher = node.newWorker("corruption-check");
+        node.peers().serve(HASH_KV, this::serveHash);
+        CorruptionCheckSettings settings = node.config().storage().corruptionChecks();
+        compareEvery(settings.intervalMs(), this::compareWithPeers);
+        compareEvery(settings.compactionIntervalMs(), () -> {
+            View view = node.store().view();
+            return checkCompactions(view, view.compactionHashes());
+        });
     }
 
-    @Override
-    public void started(long nowNs) {
-        nextComparisonNs = next(nowNs, settings.intervalMs());
-        nextCompactionCheckNs = next(nowNs, settings.compactionIntervalMs());
-    }
-
-    private static long next(long nowNs, long intervalMs) {
-        return nowNs + (intervalMs == 0 ? NEVER_NS : TimeUnit.MILLISECONDS.toNanos(intervalMs));
-    }
-
-    /** Runs requests of other members for a hash. Rejects them while too many wait. */
-    public Executor hasher() {
-        return task -> {
-            if (waitingCount.incrementAndGet() > WAITING_MAX) {
-                waitingCount.decrementAndGet();
-                throw new RejectedExecutionException("too many requests for a hash are waiting");
-            }
-            hasher.execute(() -> {
-                waitingCount.decrementAndGet();
-                task.run();
+    /** @param intervalMs 0 for never */
+    private void compareEvery(long intervalMs, Supplier<CompletableFuture<Void>> comparison) {
+        if (intervalMs > 0) {
+            node.timers().every(Duration.ofMillis(intervalMs), () -> {
+                if (node.state().isLeader()) {
+                    startComparison(comparison);
+                }
             });
-        };
+        }
+    }
+
+    private void serveHash(long revision, ResponseCallback<MemberHash> callback) {
+        if (waitingCount.incrementAndGet() > WAITING_MAX) {
+            waitingCount.decrementAndGet();
+            callback.fail(RequestFailure.TOO_MANY_REQUESTS);
+            return;
+        }
+        hasher.execute(() -> {
+            waitingCount.decrementAndGet();
+            View view = node.store().view();
+            View.HashKv hash = view.hashKv(revision);
+            if (hash.error() == null) {
+                callback.succeed(MemberHash.of(hash, view.revision()));
+            } else {
+                callback.fail(RequestFailure.TIMEOUT); // compacted, or in the future: the sender leaves this member out
+            }
+        });
     }
 
     /** The size of the store up to which each compaction computes the hash that CompactHashCheck compares. */
@@ -100,13 +98,13 @@ public final class CorruptionChecks implements StoreObserver, AutoCloseable {
      */
     public CompletableFuture<Void> checkAtStart() {
         LOG.info("starting initial corruption check");
-        View view = member.view();
-        boolean isLarge = member.status().dbUsedBytes() > AWAITED_SIZE_BYTES_MAX;
+        View view = node.store().view();
+        boolean isLarge = node.store().backend().size().usedBytes() > AWAITED_SIZE_BYTES_MAX;
         CompletableFuture<Void> check = hashesOfPeers(view.revision()).thenAccept(hashes -> {
             if (!hashes.isEmpty()) {
                 MemberHash own = MemberHash.of(view, 0);
                 if (isLarge && hashes.values().stream().anyMatch(own::contradicts)) {
-                    raiseAlarm(member.memberId(), own.hashRevision());
+                    raiseAlarm(node.memberId(), own.hashRevision());
                     return;
                 }
                 hashes.forEach((peerId, hash) -> requireSame(own, peerId, hash));
@@ -127,7 +125,7 @@ public final class CorruptionChecks implements StoreObserver, AutoCloseable {
 
     private void requireSame(MemberHash own, long peerId, MemberHash hash) {
         if (hash.contradicts(own)) {
-            throw new CompletionException(new StartException(Long.toHexString(member.memberId())
+            throw new CompletionException(new StartException(Long.toHexString(node.memberId())
                     + " found data inconsistency with peers: at revision " + own.hashRevision() + " the data of member "
                     + Long.toHexString(peerId)
                     + " differs; remove the corrupt member from the cluster, delete its data dir and add it again"));
@@ -138,47 +136,20 @@ public final class CorruptionChecks implements StoreObserver, AutoCloseable {
     private CompletableFuture<Map<Long, MemberHash>> hashesOfPeers(long revision) {
         Map<Long, MemberHash> hashes = new ConcurrentHashMap<>();
         List<CompletableFuture<Void>> replies = new ArrayList<>();
-        for (ClusterMember each : member.view().members()) {
-            if (each.memberId() != member.memberId()) {
+        for (ClusterMember each : node.store().view().members()) {
+            if (each.memberId() != node.memberId()) {
                 CompletableFuture<Void> reply = new CompletableFuture<>();
                 replies.add(reply);
-                peers.request(
-                        each.memberId(),
-                        PeerRpcCodec.HASH_KV,
-                        PeerRpcCodec.encodeLong(revision),
-                        MemberHash::decode,
-                        (hash, failure) -> {
-                            if (hash != null) {
-                                hashes.put(each.memberId(), hash);
-                            }
-                            reply.complete(null);
-                        });
+                node.peers().request(each.memberId(), HASH_KV, revision, (hash, failure) -> {
+                    if (hash != null) {
+                        hashes.put(each.memberId(), hash);
+                    }
+                    reply.complete(null);
+                });
             }
         }
         return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
                 .thenApplyAsync(done -> hashes, hasher);
-    }
-
-    @Override
-    public void runPeriodic(long nowNs, View view) {
-        boolean isLeader = member.leaderId() == member.memberId();
-        if (nextComparisonNs - nowNs <= 0) {
-            nextComparisonNs = next(nowNs, settings.intervalMs());
-            if (isLeader) {
-                startComparison(this::compareWithPeers);
-            }
-        }
-        if (nextCompactionCheckNs - nowNs <= 0) {
-            nextCompactionCheckNs = next(nowNs, settings.compactionIntervalMs());
-            if (isLeader) {
-                startComparison(() -> checkCompactions(view, view.compactionHashes()));
-            }
-        }
-    }
-
-    @Override
-    public long nextRunNs(long nowNs) {
-        return nowNs + Math.min(nextComparisonNs - nowNs, nextCompactionCheckNs - nowNs);
     }
 
     /** One comparison runs at a time. */
@@ -198,16 +169,16 @@ public final class CorruptionChecks implements StoreObserver, AutoCloseable {
     }
 
     private CompletableFuture<Void> compareWithPeers() {
-        MemberHash before = MemberHash.of(member.view(), 0);
+        MemberHash before = MemberHash.of(node.store().view(), 0);
         return hashesOfPeers(before.hashRevision()).thenCompose(hashes -> {
             CompletableFuture<Optional<View>> newest = new CompletableFuture<>();
-            member.linearizableView((view, failure) -> newest.complete(Optional.ofNullable(view)));
+            node.consensus().read((view, failure) -> newest.complete(Optional.ofNullable(view)));
             return newest.thenAcceptAsync(view -> view.ifPresent(after -> compare(before, after, hashes)), hasher);
         });
     }
 
     private void compare(MemberHash before, View after, Map<Long, MemberHash> hashes) {
-        HashComparison.findCorrupt(member.memberId(), before, MemberHash.of(after, 0), hashes)
+        HashComparison.findCorrupt(node.memberId(), before, MemberHash.of(after, 0), hashes)
                 .ifPresent(id -> raiseAlarm(id, before.hashRevision()));
         LOG.atInfo().addKeyValue("number-of-peers-checked", hashes.size()).log("finished peer corruption check");
     }
@@ -226,7 +197,7 @@ public final class CorruptionChecks implements StoreObserver, AutoCloseable {
     }
 
     private boolean isDecided(MemberHash own, Map<Long, MemberHash> hashes, int peerCount) {
-        List<Long> corrupt = HashComparison.findCorruptAfterCompaction(member.memberId(), own, hashes);
+        List<Long> corrupt = HashComparison.findCorruptAfterCompaction(node.memberId(), own, hashes);
         corrupt.forEach(id -> raiseAlarm(id, own.hashRevision()));
         long comparedCount = hashes.values().stream()
                 .filter(hash -> hash.compactRevision() == own.compactRevision())
@@ -247,11 +218,6 @@ public final class CorruptionChecks implements StoreObserver, AutoCloseable {
                 .addKeyValue("corrupt-member-id", Long.toHexString(memberId))
                 .addKeyValue("revision", revision)
                 .log("the data of the members differs; raising alarm CORRUPT");
-        proposer.accept(new Command.AlarmChange(true, new Alarm(memberId, Alarm.Kind.CORRUPT)));
-    }
-
-    @Override
-    public void close() {
-        hasher.shutDown();
+        node.proposeAsRoot(new Command.AlarmChange(true, new Alarm(memberId, Alarm.Kind.CORRUPT)));
     }
 }

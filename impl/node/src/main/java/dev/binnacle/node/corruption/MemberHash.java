@@ -11,11 +11,11 @@ import java.nio.ByteBuffer;
  * @param hashRevision through which the records are hashed
  * @param currentRevision of the member
  */
-public record MemberHash(int hash, long compactRevision, long hashRevision, long currentRevision) {
+record MemberHash(int hash, long compactRevision, long hashRevision, long currentRevision) {
     private static final int BYTES = Integer.BYTES + 3 * Long.BYTES;
 
     /** Takes as long as reading all records. Throws if the revision is compacted or in the future. */
-    public static MemberHash of(View view, long revision) {
+    static MemberHash of(View view, long revision) {
         View.HashKv hash = view.hashKv(revision);
         if (hash.error() != null) {
             throw new IllegalArgumentException(hash.error().name());
@@ -27,7 +27,7 @@ public record MemberHash(int hash, long compactRevision, long hashRevision, long
         return new MemberHash(hash.hash(), hash.compactRevision(), hash.hashRevision(), currentRevision);
     }
 
-    public byte[] encode() {
+    byte[] encode() {
         return ByteBuffer.allocate(BYTES)
                 .putInt(hash)
                 .putLong(compactRevision)

@@ -29,10 +29,6 @@ public final class MemberCondition {
         return generation > 0 && (self == null || self.generation() < generation || self.isHealing());
     }
 
-    public WalIdentity identity() {
-        return identity;
-    }
-
     public boolean isDiskHanging() {
         return isDiskHanging;
     }

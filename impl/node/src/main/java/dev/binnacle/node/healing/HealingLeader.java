@@ -4,8 +4,12 @@ import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.node.consensus.ConsensusClient;
 import dev.binnacle.node.consensus.ConsensusState;
+import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.node.peer.DataDirApi;
 import dev.binnacle.node.peer.PeerNetwork;
+import dev.binnacle.node.peer.PeerRpcCodec;
+import dev.binnacle.node.peer.PeerRpcCodec.ClusterMembers;
+import dev.binnacle.node.peer.PeerRpcCodec.NewGeneration;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.ServerIds;
 import dev.binnacle.store.ClusterMember;
@@ -15,7 +19,10 @@ import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.request.ResponseCallback;
+import dev.binnacle.wal.format.WalIdentity;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,32 +30,37 @@ import org.slf4j.LoggerFactory;
  * The leader's part of healing: it makes a member that has lost its data a learner, and promotes it when it has caught
  * up.
  */
-public final class HealingLeader implements DataDirApi, StoreObserver {
+final class HealingLeader implements DataDirApi, StoreObserver {
     private static final Logger LOG = LoggerFactory.getLogger(HealingLeader.class);
-    private static final long CHECK_INTERVAL_NS = 100_000_000L;
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
 
     private final PeerAdmission admission;
+    private final WalIdentity identity;
     private final ConsensusState state;
     private final ConsensusClient consensus;
     private final StoreAgent store;
     private final PeerNetwork peers;
 
     // owned by the store thread
-    private long nextNs;
+    private boolean isChecking;
     private long awaitedIndex = Long.MAX_VALUE;
     private volatile boolean isPromoting;
 
-    public HealingLeader(
-            PeerAdmission admission,
-            ConsensusState state,
-            ConsensusClient consensus,
-            StoreAgent store,
-            PeerNetwork peers) {
+    HealingLeader(NodeContext node, PeerAdmission admission) {
         this.admission = admission;
-        this.state = state;
-        this.consensus = consensus;
-        this.store = store;
-        this.peers = peers;
+        this.identity = node.identity();
+        this.state = node.state();
+        this.consensus = node.consensus();
+        this.store = node.store();
+        this.peers = node.peers();
+        store.addObserver(this);
+        peers.serve(
+                PeerRpcCodec.MEMBERS,
+                (wantsHistory, callback) -> callback.succeed(new ClusterMembers(
+                        identity.clusterId(), store.view().members(), wantsHistory ? history() : 0)));
+        peers.serve(
+                PeerRpcCodec.REPLACE_DATA_DIR,
+                (request, callback) -> replaceDataDir(request.id(), request.flag(), callback));
     }
 
     @Override
@@ -73,8 +85,8 @@ public final class HealingLeader implements DataDirApi, StoreObserver {
 
     @Override
     public void onMessageFor(long serverId) {
-        if (ServerIds.areOfOneMember(serverId, consensus.memberId())) {
-            admission.onAddressedAs(ServerIds.generationOf(serverId, consensus.memberId()));
+        if (ServerIds.areOfOneMember(serverId, identity.memberId())) {
+            admission.onAddressedAs(ServerIds.generationOf(serverId, identity.memberId()));
         }
     }
 
@@ -82,22 +94,21 @@ public final class HealingLeader implements DataDirApi, StoreObserver {
      * The change needs a quorum without the member, so it is made only while a majority has its data. A member that is
      * still connected is not replaced: the request then comes from a second process with its flags.
      */
-    @Override
-    public void replaceDataDir(long memberId, boolean isKnownToOther, ResponseCallback<List<ClusterMember>> callback) {
+    private void replaceDataDir(long memberId, boolean isKnownToOther, ResponseCallback<NewGeneration> callback) {
         List<ClusterMember> members = store.view().members();
         ClusterMember member = ClusterMember.find(members, memberId);
         if (member == null || !(isKnownToOther || admission.knows(memberId))) {
             callback.fail(RequestFailure.MEMBER_NOT_FOUND);
         } else if (!state.isLeader()) {
             callback.fail(RequestFailure.NOT_LEADER);
-        } else if (memberId == consensus.memberId()
+        } else if (memberId == identity.memberId()
                 || peers.isConnected(memberId)
                 || member.generation() == ServerIds.GENERATION_MAX) {
-            callback.fail(RequestFailure.MEMBER_ID_EXISTS);
+            callback.fail(PeerRpcCodec.ALREADY_RUNNING);
         } else if (members.stream()
                 .map(ClusterMember::memberId)
-                .anyMatch(id -> id != memberId && id != consensus.memberId() && admission.isOfEarlierRelease(id))) {
-            callback.fail(RequestFailure.UNHEALTHY_CLUSTER);
+                .anyMatch(id -> id != memberId && id != identity.memberId() && admission.isOfEarlierRelease(id))) {
+            callback.fail(PeerRpcCodec.RELEASE_TOO_OLD);
         } else {
             replicateReplacement(member, callback);
         }
@@ -106,14 +117,17 @@ public final class HealingLeader implements DataDirApi, StoreObserver {
     /**
      * The read shows first that there is a quorum, so that no change waits in the log for a member that has given up.
      */
-    private void replicateReplacement(ClusterMember member, ResponseCallback<List<ClusterMember>> callback) {
+    private void replicateReplacement(ClusterMember member, ResponseCallback<NewGeneration> callback) {
         ResponseCallback<StoreResponse> onApplied = (response, failure) -> {
             if (response != null && response.result() instanceof Result.Members changed) {
                 LOG.atWarn()
                         .addKeyValue("member-id", Long.toHexString(member.memberId()))
                         .addKeyValue("name", member.name())
                         .log("a member has lost its data; it is a learner until it has received the data again");
-                callback.succeed(changed.members());
+                int generation = Objects.requireNonNull(ClusterMember.find(changed.members(), member.memberId()))
+                        .generation();
+                callback.succeed(
+                        new NewGeneration(generation, new ClusterMembers(identity.clusterId(), changed.members())));
             } else {
                 callback.fail(RequestFailure.TIMEOUT);
             }
@@ -132,14 +146,27 @@ public final class HealingLeader implements DataDirApi, StoreObserver {
     }
 
     @Override
-    public void started(long nowNs) {
-        nextNs = nowNs;
+    public void published(View view, long appliedTerm) {
+        if (!isChecking && hasHealingMember(view)) {
+            isChecking = true;
+            store.timers().repeat(CHECK_INTERVAL, () -> promoteIfCaughtUp(store.view()));
+        }
     }
 
-    /** A learner has caught up when it has everything that was committed at the previous check. */
-    @Override
-    public void runPeriodic(long nowNs, View view) {
-        nextNs = nowNs + CHECK_INTERVAL_NS;
+    private static boolean hasHealingMember(View view) {
+        for (ClusterMember member : view.members()) {
+            if (member.isHealing()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * A learner has caught up when it has everything that was committed at the previous check. Returns whether another
+     * check is needed.
+     */
+    private boolean promoteIfCaughtUp(View view) {
         for (ClusterMember member : view.members()) {
             long matchIndex = state.raftStatus().matchIndexes().getOrDefault(member.memberId(), 0L);
             if (member.isHealing() && matchIndex >= awaitedIndex && !isPromoting && state.isLeader()) {
@@ -151,17 +178,8 @@ public final class HealingLeader implements DataDirApi, StoreObserver {
                         (response, failure) -> isPromoting = false);
             }
         }
-        awaitedIndex = state.commitIndex();
-    }
-
-    @Override
-    public long nextRunNs(long nowNs) {
-        for (ClusterMember member : store.view().members()) {
-            if (member.isHealing()) {
-                return nextNs;
-            }
-        }
-        awaitedIndex = Long.MAX_VALUE;
-        return nowNs + NEVER_NS;
+        isChecking = hasHealingMember(view);
+        awaitedIndex = isChecking ? state.commitIndex() : Long.MAX_VALUE;
+        return isChecking;
     }
 }

@@ -1,6 +1,6 @@
 package dev.binnacle.node.healing;
 
-import dev.binnacle.node.runtime.Worker;
+import dev.binnacle.node.runtime.Timers;
 import dev.binnacle.wal.log.WriteAheadLog;
 import java.io.IOException;
 import java.time.Duration;
@@ -8,23 +8,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads the log again slowly, so that damage is found while the other members are intact and not at the next start. */
-public final class PeriodicLogCheck {
+final class PeriodicLogCheck {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicLogCheck.class);
     private static final int STEP_BYTES = 512 << 10;
     private static final Duration STEP_INTERVAL = Duration.ofSeconds(1);
     private static final Duration PASS_INTERVAL = Duration.ofSeconds(5);
 
     private final WriteAheadLog log;
-    private final Worker worker;
+    private final Timers timers;
 
-    /** @param worker reports the exception of a damaged log, and ends the checks when it ends */
-    public PeriodicLogCheck(WriteAheadLog log, Worker worker) {
+    /** @param timers on a worker, which reports the exception of a damaged log */
+    PeriodicLogCheck(WriteAheadLog log, Timers timers) {
         this.log = log;
-        this.worker = worker;
+        this.timers = timers;
     }
 
-    public void start() {
-        worker.schedule(PASS_INTERVAL, this::step);
+    void start() {
+        timers.after(PASS_INTERVAL, this::step);
     }
 
     private void step() {
@@ -34,6 +34,6 @@ public final class PeriodicLogCheck {
         } catch (IOException e) {
             LOG.warn("cannot read the log to check it: {}", e.toString());
         }
-        worker.schedule(isPassComplete ? PASS_INTERVAL : STEP_INTERVAL, this::step);
+        timers.after(isPassComplete ? PASS_INTERVAL : STEP_INTERVAL, this::step);
     }
 }

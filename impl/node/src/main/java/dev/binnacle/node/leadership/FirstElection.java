@@ -1,11 +1,9 @@
 package dev.binnacle.node.leadership;
 
-import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.node.consensus.ConsensusInbox;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.raft.Input;
-import dev.binnacle.store.mvcc.View;
-import java.util.List;
+import java.time.Duration;
 import java.util.function.IntSupplier;
 
 /**
@@ -13,59 +11,51 @@ import java.util.function.IntSupplier;
  * A member without others becomes leader immediately. In a cluster, the time of two heartbeats remains after the
  * connection to others, for an existing leader to make itself known (etcd {@code --initial-election-tick-advance}).
  */
-public final class FirstElection implements StoreObserver {
-    private static final long CHECK_INTERVAL_NS = 50_000_000;
+final class FirstElection {
+    static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
+
     private static final long GIVE_UP_AFTER_NS = 5_000_000_000L;
     private static final int TICK_COUNT_MAX = 10_000;
 
     private final ConsensusInbox inbox;
     private final ConsensusState state;
     private final IntSupplier connectedPeerCount;
-    private final TickCounts ticks;
-    private long startNs;
-    private long nextNs;
+    private final int aloneTicks;
+    private final int inClusterTicks;
 
     /**
-     * @param alone ticks after which a member without others has become leader
-     * @param inCluster 0 to wait for the whole timeout
+     * @param aloneTicks after which a member without others has become leader
+     * @param inClusterTicks 0 to wait for the whole timeout
      */
-    public record TickCounts(int alone, int inCluster) {}
-
-    public FirstElection(ConsensusInbox inbox, ConsensusState state, IntSupplier connectedPeerCount, TickCounts ticks) {
+    FirstElection(
+            ConsensusInbox inbox,
+            ConsensusState state,
+            IntSupplier connectedPeerCount,
+            int aloneTicks,
+            int inClusterTicks) {
         this.inbox = inbox;
         this.state = state;
         this.connectedPeerCount = connectedPeerCount;
-        this.ticks = ticks;
+        this.aloneTicks = aloneTicks;
+        this.inClusterTicks = inClusterTicks;
     }
 
-    @Override
-    public void started(long nowNs) {
-        startNs = nowNs;
-        nextNs = nowNs;
-    }
-
-    @Override
-    public void runPeriodic(long nowNs, View view) {
-        List<Long> voters = state.membership().voters();
-        nextNs = nowNs + CHECK_INTERVAL_NS;
-        if (state.leadership().isLeaderKnown() || nowNs - startNs > GIVE_UP_AFTER_NS) {
-            nextNs = nowNs + NEVER_NS;
-        } else if (voters.size() == 1) {
-            pass(ticks.alone());
-        } else if (connectedPeerCount.getAsInt() > 1) {
-            pass(ticks.inCluster());
+    /** Returns whether it must be called again. */
+    boolean check(long sinceStartNs) {
+        if (state.leadership().isLeaderKnown() || sinceStartNs > GIVE_UP_AFTER_NS) {
+            return false;
         }
+        boolean isAlone = state.membership().voters().size() == 1;
+        if (!isAlone && connectedPeerCount.getAsInt() <= 1) {
+            return true;
+        }
+        pass(isAlone ? aloneTicks : inClusterTicks);
+        return false;
     }
 
     private void pass(int count) {
         for (int i = 0; i < Math.min(count, TICK_COUNT_MAX); i++) {
             inbox.offerInput(new Input.Tick());
         }
-        nextNs += NEVER_NS;
-    }
-
-    @Override
-    public long nextRunNs(long nowNs) {
-        return nextNs;
     }
 }

@@ -1,6 +1,5 @@
 package dev.binnacle.node.leadership;
 
-import dev.binnacle.node.consensus.ConsensusClient;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.peer.PeerNetwork;
 import dev.binnacle.node.runtime.Worker;
@@ -11,6 +10,7 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,18 +18,18 @@ import org.slf4j.LoggerFactory;
  * Transfers leadership before this member stops: without a transfer, the others notice only after an election timeout
  * that there is no leader.
  */
-public final class LeadershipRelease {
+final class LeadershipRelease {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipRelease.class);
 
     private static final int FORWARDING_FRACTION = 4;
 
     private final ConsensusState state;
-    private final ConsensusClient consensus;
+    private final LongConsumer transfer;
     private final PeerNetwork peers;
 
-    public LeadershipRelease(ConsensusState state, ConsensusClient consensus, PeerNetwork peers) {
+    LeadershipRelease(ConsensusState state, LongConsumer transfer, PeerNetwork peers) {
         this.state = state;
-        this.consensus = consensus;
+        this.transfer = transfer;
         this.peers = peers;
     }
 
@@ -37,7 +37,7 @@ public final class LeadershipRelease {
      * Waits up to {@code timeout} until another member leads, and then for a quarter of that time: followers that do
      * not know the new leader yet still send their proposals here, and this member passes them on.
      */
-    public CompletableFuture<Boolean> run(Worker worker, Duration timeout) {
+    CompletableFuture<Boolean> run(Worker worker, Duration timeout) {
         Optional<Long> successor = state.isLeader() ? successor(state.raftStatus(), peers.stats()) : Optional.empty();
         if (successor.isEmpty()) {
             return CompletableFuture.completedFuture(false);
@@ -48,7 +48,7 @@ public final class LeadershipRelease {
                 released.complete(null);
             }
         });
-        consensus.transferLeadership(successor.get(), (done, failure) -> {});
+        transfer.accept(successor.get());
         return worker.await(released, timeout).thenCompose(isDone -> {
             LOG.atInfo()
                     .addKeyValue("to", Long.toHexString(successor.get()))

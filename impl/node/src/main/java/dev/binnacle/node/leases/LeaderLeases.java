@@ -12,6 +12,7 @@ import dev.binnacle.store.lease.LeaseClock;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.mvcc.View.LeaseInfo;
 import dev.binnacle.store.request.LeaseTimes;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -24,8 +25,8 @@ import java.util.function.Consumer;
  * <p>No lease ends while its renewals cannot be served. Before each scan the leader goes the way of a renewal, and the
  * time of all leases stands still while that is overdue.
  */
-public final class LeaderLeases implements StoreObserver {
-    private static final long SCAN_INTERVAL_NS = 500_000_000L;
+final class LeaderLeases implements StoreObserver {
+    static final Duration SCAN_INTERVAL = Duration.ofMillis(500);
     private static final long OVERDUE_NS = 200_000_000L;
     private static final int REVOKES_PER_SCAN_MAX = 500;
 
@@ -38,7 +39,6 @@ public final class LeaderLeases implements StoreObserver {
     private boolean awaitsFirstEntry;
     private long term;
     private volatile long leadershipEpoch; // written on the store thread, read by any
-    private long nextScanNs;
     private volatile boolean isScanning;
     private long overdueFromNs;
     private long stoodStillNs;
@@ -50,17 +50,17 @@ public final class LeaderLeases implements StoreObserver {
      * went to another leader, it could end a lease that was renewed there. A revoke that gets lost is proposed again.
      * TLA+: {@code Lease!ProposeRevoke}.
      */
-    public interface RevokeProposer {
+    interface RevokeProposer {
         void propose(long term, Command.LeaseRevoke revoke);
     }
 
     /** What a renewal must pass before it is served. */
-    public interface RenewalPath {
+    interface RenewalPath {
         /** Calls back on the store thread with true, or on any thread with false. */
         void pass(Consumer<Boolean> callback);
     }
 
-    public LeaderLeases(Clock time, long electionMs, RenewalPath renewalPath, RevokeProposer revokeProposer) {
+    LeaderLeases(Clock time, long electionMs, RenewalPath renewalPath, RevokeProposer revokeProposer) {
         this.time = time;
         this.electionMs = electionMs;
         this.renewalPath = renewalPath;
@@ -71,7 +71,7 @@ public final class LeaderLeases implements StoreObserver {
      * A new leader starts the times only when it has applied the first entry of its term, in {@link #published}. Before
      * that, entries of earlier terms can still grant and revoke leases.
      */
-    public void roleChanged(LeadershipStatus leadership) {
+    void roleChanged(LeadershipStatus leadership) {
         boolean isLeader = leadership.role() == RoleName.LEADER;
         term = leadership.term();
         awaitsFirstEntry = isLeader && !isPrimary;
@@ -93,24 +93,24 @@ public final class LeaderLeases implements StoreObserver {
     }
 
     /** Whether this member knows the times: it is the leader and has applied an entry of its term. */
-    public boolean isPrimary() {
+    boolean isPrimary() {
         return isPrimary;
     }
 
     /** Identifies the current leadership of this member. A request takes it before its ReadIndex round. Any thread. */
-    public long leadershipEpoch() {
+    long leadershipEpoch() {
         return leadershipEpoch;
     }
 
     /**
      * Whether this member has been the leader since a request took {@code epoch}; only then may it serve the request.
      */
-    public boolean isStillPrimary(long epoch) {
+    boolean isStillPrimary(long epoch) {
         return isPrimary && clock.isCurrentEpoch(epoch);
     }
 
     /** Restarts the time of a lease. Returns its granted TTL in seconds, or 0 if it does not exist or has expired. */
-    public long renew(long leaseId) {
+    long renew(long leaseId) {
         long ttlSeconds = clock.renew(nowMs(), leaseId);
         if (ttlSeconds > 0) {
             renewals.increment();
@@ -119,17 +119,17 @@ public final class LeaderLeases implements StoreObserver {
     }
 
     /** How often this member has renewed a lease. Any thread. */
-    public long renewalCount() {
+    long renewalCount() {
         return renewals.sum();
     }
 
     /** How many leases expired while this member was the leader. Any thread. */
-    public long expirationCount() {
+    long expirationCount() {
         return expirations.sum();
     }
 
     /** For an unknown lease the remaining time is -1. */
-    public LeaseTimes timeToLive(long leaseId, boolean wantsKeys, View view) {
+    LeaseTimes timeToLive(long leaseId, boolean wantsKeys, View view) {
         LeaseInfo lease = view.lease(leaseId);
         if (lease == null) {
             return new LeaseTimes(-1, 0, List.of());
@@ -139,7 +139,7 @@ public final class LeaderLeases implements StoreObserver {
     }
 
     /** The ids of all leases. On the leader, those that end first come first. */
-    public List<Long> leaseIds(View view) {
+    List<Long> leaseIds(View view) {
         return isPrimary
                 ? clock.byDeadline()
                 : view.leases().stream().map(LeaseInfo::leaseId).toList();
@@ -165,14 +165,8 @@ public final class LeaderLeases implements StoreObserver {
         return !(revokeResult instanceof Result.Refused refused) || refused.error() == StoreError.LEASE_NOT_FOUND;
     }
 
-    @Override
-    public void started(long nowNs) {
-        nextScanNs = nowNs;
-    }
-
-    @Override
-    public void runPeriodic(long nowNs, View view) {
-        nextScanNs = nowNs + SCAN_INTERVAL_NS;
+    /** Proposes to revoke the leases that have expired. Called after each {@link #SCAN_INTERVAL}. */
+    void scan() {
         if (isPrimary && clock.isEmpty()) {
             onRenewalsServed();
         } else if (isPrimary && !isScanning) {
@@ -191,19 +185,13 @@ public final class LeaderLeases implements StoreObserver {
     private void onRenewalsServed() {
         long nowNs = time.nowNs();
         stoodStillNs += isPrimary ? Math.max(0, nowNs - overdueFromNs) : 0;
-        nextScanNs = nowNs + SCAN_INTERVAL_NS;
-        overdueFromNs = nextScanNs + OVERDUE_NS;
+        overdueFromNs = nowNs + SCAN_INTERVAL.toNanos() + OVERDUE_NS;
     }
 
     private void revokeExpired() {
         for (long leaseId : clock.expired(nowMs(), REVOKES_PER_SCAN_MAX)) {
             revokeProposer.propose(term, new Command.LeaseRevoke(leaseId));
         }
-    }
-
-    @Override
-    public long nextRunNs(long nowNs) {
-        return isPrimary ? nextScanNs : nowNs + NEVER_NS;
     }
 
     private long nowMs() {

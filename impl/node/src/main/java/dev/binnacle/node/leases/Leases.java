@@ -1,108 +1,93 @@
 package dev.binnacle.node.leases;
 
+import dev.binnacle.etcd.rpc.LeaseApi;
 import dev.binnacle.node.apply.StoreAgent;
-import dev.binnacle.node.consensus.ConsensusClient;
-import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
-import dev.binnacle.node.consensus.LeaderRequests;
-import dev.binnacle.node.feature.MemberCondition;
-import dev.binnacle.node.peer.PeerNetwork;
+import dev.binnacle.node.feature.NodeContext;
+import dev.binnacle.node.peer.PeerRequest;
 import dev.binnacle.node.peer.PeerRpcCodec;
-import dev.binnacle.raft.RoleName;
+import dev.binnacle.node.peer.PeerRpcCodec.IdAndFlag;
 import dev.binnacle.store.request.LeaseTimes;
 import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.request.ResponseCallback;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Requests about the remaining time of leases, which only the leader serves. The leader first confirms its leadership
- * with a ReadIndex round: a member that was replaced without noticing must not promise more time than the new leader
- * will grant. A confirmation does not count if leadership was lost and regained after it was requested.
+ * Renews leases and lets them expire, which only the leader does. The leader first confirms its leadership with a
+ * ReadIndex round: a member that was replaced without noticing must not promise more time than the new leader will
+ * grant. A confirmation does not count if leadership was lost and regained after it was requested.
  */
-public final class Leases {
-    private final LeaderRequests leaderRequests;
-    private final ConsensusClient consensus;
+public final class Leases implements LeaseApi {
+    /** The id of a lease → its granted TTL in seconds. */
+    static final PeerRequest<Long, Long> RENEW = new PeerRequest<>(1, PeerRpcCodec.LONG, PeerRpcCodec.LONG);
+
+    /** The id of a lease, and whether its keys are wanted → TTL (8), granted (8), then each key with its length (4). */
+    static final PeerRequest<IdAndFlag, LeaseTimes> TIME_TO_LIVE = new PeerRequest<>(
+            2, PeerRpcCodec.ID_AND_FLAG, new PeerRequest.Codec<>(Leases::encode, Leases::decodeLeaseTimes));
+
+    private final NodeContext node;
     private final StoreAgent store;
     private final LeaderLeases leases;
-    private final PeerNetwork peers;
 
-    public Leases(
-            LeaderRequests leaderRequests,
-            ConsensusClient consensus,
-            StoreAgent store,
-            LeaderLeases leases,
-            PeerNetwork peers) {
-        this.leaderRequests = leaderRequests;
-        this.consensus = consensus;
-        this.store = store;
-        this.leases = leases;
-        this.peers = peers;
+    public Leases(NodeContext node) {
+        this.node = node;
+        this.store = node.store();
+        this.leases = new LeaderLeases(
+                node.clock(),
+                node.config().timing().electionMs(),
+                this::passRenewalPath,
+                (term, revoke) -> node.consensus()
+                        .proposeOnceInTerm(term, node.store().view().authState().asRoot(revoke)));
+        store.addObserver(leases);
+        store.timers().every(LeaderLeases.SCAN_INTERVAL, leases::scan);
+        node.state().addListener((before, now) -> store.execute(agent -> leases.roleChanged(now)));
+        node.peers().serve(RENEW, this::renewAsLeader);
+        node.peers().serve(TIME_TO_LIVE, this::timeToLiveAsLeader);
+        node.metrics()
+                .counter("etcd_debugging_lease_renewed_total", "Leases renewed by this leader.", leases::renewalCount);
+        node.metrics()
+                .counter(
+                        "etcd_debugging_server_lease_expired_total",
+                        "Leases that expired under this leader.",
+                        leases::expirationCount);
     }
 
-    public void keepAlive(long leaseId, ResponseCallback<Long> callback) {
-        byte[] request = PeerRpcCodec.encodeLong(leaseId);
-        leaderRequests.run(
-                (leadership, attemptCallback) -> {
-                    if (isLeader(leadership)) {
-                        keepAliveAsLeader(leaseId, attemptCallback);
-                    } else {
-                        peers.request(
-                                leadership.leaderId(),
-                                PeerRpcCodec.LEASE_RENEW,
-                                request,
-                                PeerRpcCodec::decodeLong,
-                                attemptCallback);
-                    }
-                },
-                callback);
+    @Override
+    public void leaseKeepAlive(long leaseId, ResponseCallback<Long> callback) {
+        node.askLeader(RENEW, leaseId, this::renewAsLeader, callback);
     }
 
-    public void keepAliveAsLeader(long leaseId, ResponseCallback<Long> callback) {
+    private void renewAsLeader(long leaseId, ResponseCallback<Long> callback) {
         runAsLeader(() -> callback.succeed(leases.renew(leaseId)), callback);
     }
 
-    public void timeToLive(long leaseId, boolean wantsKeys, ResponseCallback<LeaseTimes> callback) {
-        byte[] request = PeerRpcCodec.encodeIdAndFlag(leaseId, wantsKeys);
-        leaderRequests.run(
-                (leadership, attemptCallback) -> {
-                    if (isLeader(leadership)) {
-                        timeToLiveAsLeader(leaseId, wantsKeys, attemptCallback);
-                    } else {
-                        peers.request(
-                                leadership.leaderId(),
-                                PeerRpcCodec.LEASE_TIME_TO_LIVE,
-                                request,
-                                PeerRpcCodec::decodeLeaseTimes,
-                                attemptCallback);
-                    }
-                },
-                callback);
+    @Override
+    public void leaseTimeToLive(long leaseId, boolean wantsKeys, ResponseCallback<LeaseTimes> callback) {
+        node.askLeader(TIME_TO_LIVE, new IdAndFlag(leaseId, wantsKeys), this::timeToLiveAsLeader, callback);
     }
 
-    public void timeToLiveAsLeader(long leaseId, boolean wantsKeys, ResponseCallback<LeaseTimes> callback) {
-        runAsLeader(() -> callback.succeed(leases.timeToLive(leaseId, wantsKeys, store.view())), callback);
+    private void timeToLiveAsLeader(IdAndFlag lease, ResponseCallback<LeaseTimes> callback) {
+        runAsLeader(() -> callback.succeed(leases.timeToLive(lease.id(), lease.flag(), store.view())), callback);
     }
 
+    @Override
     public void leaseIds(ResponseCallback<List<Long>> callback) {
-        store.execute(agent -> callback.succeed(leases.leaseIds(agent.view())));
+        store.executeOrRefuse(callback, agent -> callback.succeed(leases.leaseIds(agent.view())));
     }
 
     /** Goes the way of a renewal without renewing anything; see {@link LeaderLeases.RenewalPath}. */
-    public static void passRenewalPath(
-            MemberCondition condition, ConsensusClient consensus, StoreAgent store, Consumer<Boolean> callback) {
-        if (condition.isDiskHanging()) { // it refuses keep-alive streams, and all other members may do so too
+    private void passRenewalPath(Consumer<Boolean> callback) {
+        if (node.condition().isDiskHanging()) { // it refuses keep-alive streams, and all other members may do so too
             callback.accept(false);
             return;
         }
-        consensus.read((view, failure) -> {
+        node.consensus().read((view, failure) -> {
             if (failure != null || !store.tryExecute(agent -> callback.accept(true))) {
                 callback.accept(false);
             }
         });
-    }
-
-    private static boolean isLeader(LeadershipStatus leadership) {
-        return leadership.role() == RoleName.LEADER;
     }
 
     /** Runs {@code onStoreThread} if this member is the leader, and fails with LEADER_CHANGED otherwise. */
@@ -117,12 +102,34 @@ public final class Leases {
                 callback.fail(RequestFailure.LEADER_CHANGED);
             }
         };
-        consensus.read((view, failure) -> {
+        node.consensus().read((view, failure) -> {
             if (failure != null) {
                 callback.fail(failure);
-            } else if (!store.tryExecute(serve)) {
-                callback.fail(RequestFailure.TOO_MANY_REQUESTS);
+            } else {
+                store.executeOrRefuse(callback, serve);
             }
         });
+    }
+
+    private static byte[] encode(LeaseTimes times) {
+        int size = 2 * Long.BYTES;
+        for (byte[] key : times.keys()) {
+            size += Integer.BYTES + key.length;
+        }
+        ByteBuffer buffer =
+                ByteBuffer.allocate(size).putLong(times.ttlSeconds()).putLong(times.grantedTtlSeconds());
+        times.keys().forEach(key -> buffer.putInt(key.length).put(key));
+        return buffer.array();
+    }
+
+    private static LeaseTimes decodeLeaseTimes(byte[] body) {
+        ByteBuffer buffer = ByteBuffer.wrap(body);
+        long ttlSeconds = buffer.getLong();
+        long grantedTtlSeconds = buffer.getLong();
+        List<byte[]> keys = new ArrayList<>();
+        while (buffer.hasRemaining()) {
+            keys.add(PeerRpcCodec.readBytes(buffer));
+        }
+        return new LeaseTimes(ttlSeconds, grantedTtlSeconds, keys);
     }
 }

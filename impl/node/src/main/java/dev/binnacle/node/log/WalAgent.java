@@ -1,11 +1,12 @@
 package dev.binnacle.node.log;
 
 import dev.binnacle.node.runtime.Agent;
-import dev.binnacle.node.runtime.AgentQueue;
+import dev.binnacle.node.runtime.TaskQueue;
 import dev.binnacle.node.runtime.WakeupSignal;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.HardState;
+import dev.binnacle.raft.Invariant;
 import dev.binnacle.raft.Output;
 import dev.binnacle.raft.SnapshotMeta;
 import dev.binnacle.wal.log.WriteAheadLog;
@@ -17,11 +18,11 @@ import java.util.List;
  * It publishes the newest durable persist id, which the consensus agent reads.
  */
 public final class WalAgent implements Agent {
-    private static final int QUEUE_CAPACITY = 1 << 12;
+
     private static final int BATCH_COUNT_MAX = 1024;
 
     private final WriteAheadLog log;
-    private final AgentQueue<WalTask> tasks;
+    private final TaskQueue<WalTask> tasks;
     private final WakeupSignal consensusSignal;
     private final WalMetrics metrics;
     private final boolean isSynced;
@@ -47,7 +48,7 @@ public final class WalAgent implements Agent {
             WalMetrics metrics,
             boolean isSynced) {
         this.log = log;
-        this.tasks = new AgentQueue<>(QUEUE_CAPACITY, wakeupSignal);
+        this.tasks = new TaskQueue<>(Integer.MAX_VALUE, wakeupSignal);
         this.consensusSignal = consensusSignal;
         this.metrics = metrics;
         this.isSynced = isSynced;
@@ -61,9 +62,9 @@ public final class WalAgent implements Agent {
         void run(WalAgent agent);
     }
 
-    /** Consensus agent only. */
+    /** Consensus agent only. The core limits the size of the entries that are not yet durable and applied. */
     public void persist(Output.Persist persist) {
-        tasks.put(agent -> agent.append(persist));
+        tasks.add(agent -> agent.append(persist));
     }
 
     /**
@@ -71,7 +72,7 @@ public final class WalAgent implements Agent {
      * {@code compactThroughIndex} may go.
      */
     public void recordSnapshot(SnapshotMeta snapshot, long compactThroughIndex) {
-        tasks.put(agent -> agent.log.recordSnapshot(snapshot, compactThroughIndex));
+        tasks.add(agent -> agent.log.recordSnapshot(snapshot, compactThroughIndex));
     }
 
     /**
@@ -79,7 +80,7 @@ public final class WalAgent implements Agent {
      * this agent.
      */
     public void resetTo(SnapshotMeta snapshot, Runnable onReset) {
-        tasks.put(agent -> {
+        tasks.add(agent -> {
             agent.log.resetTo(snapshot);
             onReset.run();
         });
@@ -111,7 +112,9 @@ public final class WalAgent implements Agent {
 
     private void append(Output.Persist persist) {
         HardState hardState = persist.hardState();
-        long startNs = System.nanoTime();
+        Invariant.check(persist.persistId() > appendedId, "writes reach the log in the order of their ids");
+        Invariant.check(hardState == null || hardState.term() >= term, "the term in the log never decreases");
+        long startNs = metrics.nowNs();
         log.append(hardState, persist.entries());
         metrics.recordAppend(startNs);
         for (Entry entry : persist.entries()) {
@@ -136,9 +139,9 @@ public final class WalAgent implements Agent {
 
     private void commitGroup() {
         if (needsSync && isSynced) {
-            long startNs = System.nanoTime();
+            long startNs = metrics.nowNs();
             log.force();
-            metrics.recordSync(System.nanoTime() - startNs);
+            metrics.recordSync(startNs);
         } else if (needsSync) {
             log.flush(); // what is acknowledged must still survive the end of this process
         }
@@ -147,11 +150,6 @@ public final class WalAgent implements Agent {
             persistedId = appendedId;
             consensusSignal.wake();
         }
-    }
-
-    @Override
-    public long idleNs(long nowNs) {
-        return Long.MAX_VALUE;
     }
 
     @Override

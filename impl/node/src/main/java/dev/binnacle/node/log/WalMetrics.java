@@ -1,6 +1,7 @@
 package dev.binnacle.node.log;
 
 import dev.binnacle.etcd.rpc.MetricFactory;
+import dev.binnacle.node.runtime.Clock;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.concurrent.atomic.LongAdder;
@@ -9,11 +10,13 @@ import java.util.concurrent.atomic.LongAdder;
 public final class WalMetrics {
     private static final double NS_PER_SECOND = 1e9;
 
+    private final Clock clock;
     private final LongAdder writtenBytes = new LongAdder();
     private final Histogram syncDuration;
     private final Histogram appendDuration;
 
-    public WalMetrics(PrometheusRegistry registry) {
+    public WalMetrics(PrometheusRegistry registry, Clock clock) {
+        this.clock = clock;
         MetricFactory factory = new MetricFactory(registry);
         syncDuration = factory.histogram(
                 "etcd_disk_wal_fsync_duration_seconds",
@@ -25,15 +28,20 @@ public final class WalMetrics {
         factory.gauge("etcd_disk_wal_write_bytes_total", "Bytes written to the write-ahead log.", writtenBytes::sum);
     }
 
+    /** The start of a measurement. */
+    long nowNs() {
+        return clock.nowNs();
+    }
+
     void recordAppend(long startNs) {
-        appendDuration.observe(MetricFactory.secondsSince(startNs));
+        appendDuration.observe((nowNs() - startNs) / NS_PER_SECOND);
     }
 
     void recordWrite(int sizeBytes) {
         writtenBytes.add(sizeBytes);
     }
 
-    void recordSync(long durationNs) {
-        syncDuration.observe(durationNs / NS_PER_SECOND);
+    void recordSync(long startNs) {
+        syncDuration.observe((nowNs() - startNs) / NS_PER_SECOND);
     }
 }

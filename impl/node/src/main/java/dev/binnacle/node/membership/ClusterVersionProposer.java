@@ -5,26 +5,21 @@ import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.View;
+import java.time.Duration;
 import java.util.function.Consumer;
 
 /** Sets the version of a new cluster, and of one whose data was taken over from an older etcd. Leader only. */
-public final class ClusterVersionProposer implements StoreObserver {
-    private static final long INTERVAL_NS = 250_000_000L;
+final class ClusterVersionProposer implements StoreObserver {
+    static final Duration RETRY = Duration.ofMillis(250);
 
     private final ConsensusState state;
     private final Consumer<Command> proposer;
-    private long nextNs;
     private long appliedTerm;
     private boolean isSet;
 
-    public ClusterVersionProposer(ConsensusState state, Consumer<Command> proposer) {
+    ClusterVersionProposer(ConsensusState state, Consumer<Command> proposer) {
         this.state = state;
         this.proposer = proposer;
-    }
-
-    @Override
-    public void started(long nowNs) {
-        nextNs = nowNs;
     }
 
     /** A new leader proposes at once: no member is ready before the version is decided. */
@@ -32,21 +27,16 @@ public final class ClusterVersionProposer implements StoreObserver {
     public void published(View view, long newAppliedTerm) {
         if (newAppliedTerm != appliedTerm) {
             appliedTerm = newAppliedTerm;
-            nextNs -= INTERVAL_NS;
+            propose(view);
         }
     }
 
-    @Override
-    public void runPeriodic(long nowNs, View view) {
-        nextNs = nowNs + INTERVAL_NS;
-        isSet = view.clusterVersion().compareTo(EtcdVersion.CLUSTER) >= 0;
+    /** Returns whether it must be called again. */
+    boolean propose(View view) {
+        isSet |= view.clusterVersion().compareTo(EtcdVersion.CLUSTER) >= 0;
         if (!isSet && state.isLeader() && !view.members().isEmpty()) {
             proposer.accept(new Command.SetClusterVersion(EtcdVersion.CLUSTER));
         }
-    }
-
-    @Override
-    public long nextRunNs(long nowNs) {
-        return isSet ? nowNs + NEVER_NS : nextNs;
+        return !isSet;
     }
 }

@@ -7,6 +7,7 @@ import dev.binnacle.store.command.CommandCodec;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.request.CommandReplicator;
 import dev.binnacle.store.request.RequestFailure;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -15,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Replicates the name and client URLs of this member, until it succeeds. */
-public final class MemberPublisher implements StoreObserver {
+final class MemberPublisher implements StoreObserver {
     private static final Logger LOG = LoggerFactory.getLogger(MemberPublisher.class);
-    private static final long RETRY_NS = 250_000_000L;
+    static final Duration RETRY = Duration.ofMillis(250);
 
     private final byte[] command;
     private final CommandReplicator replicator;
@@ -25,30 +26,24 @@ public final class MemberPublisher implements StoreObserver {
     private final CompletableFuture<Boolean> ready = new CompletableFuture<>();
     private volatile boolean isPending;
     private volatile boolean isPublished;
-    private long nextNs;
     private long appliedTerm;
 
-    public MemberPublisher(Command.PublishMember command, CommandReplicator replicator, BooleanSupplier isHealing) {
+    MemberPublisher(Command.PublishMember command, CommandReplicator replicator, BooleanSupplier isHealing) {
         this.command = CommandCodec.encode(command);
         this.replicator = replicator;
         this.isHealing = isHealing;
     }
 
     /** Completes when the cluster knows this member and has decided its version, and the member has all its data. */
-    public CompletionStage<Boolean> ready() {
+    CompletionStage<Boolean> ready() {
         return ready;
-    }
-
-    @Override
-    public void started(long nowNs) {
-        nextNs = nowNs;
     }
 
     /** The snapshot may contain the command, and no response comes for it then. */
     @Override
     public void snapshotInstalled(View view) {
         isPending = false;
-        nextNs -= RETRY_NS;
+        publish();
     }
 
     @Override
@@ -62,13 +57,13 @@ public final class MemberPublisher implements StoreObserver {
         }
     }
 
-    @Override
-    public void runPeriodic(long nowNs, View view) {
-        nextNs = nowNs + RETRY_NS;
+    /** Returns whether it must be called again. */
+    boolean publish() {
         if (!isPending && !isPublished) {
             isPending = true;
             replicator.replicate(command, this::onResult);
         }
+        return !isPublished;
     }
 
     private void onResult(@Nullable StoreResponse response, @Nullable RequestFailure failure) {
@@ -82,10 +77,5 @@ public final class MemberPublisher implements StoreObserver {
             LOG.atWarn().addKeyValue("cause", failure).log("failed to publish local member to cluster through raft");
             isPending = false;
         }
-    }
-
-    @Override
-    public long nextRunNs(long nowNs) {
-        return isPublished ? nowNs + NEVER_NS : nextNs;
     }
 }

@@ -2,44 +2,43 @@ package dev.binnacle.node.membership;
 
 import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.node.consensus.ConsensusState;
-import dev.binnacle.node.runtime.Clock;
+import dev.binnacle.node.runtime.Timers;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.mvcc.View;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reports changes of the members, and stops this member after its removal from the cluster. */
-public final class MembershipMonitor implements StoreObserver {
+final class MembershipMonitor implements StoreObserver {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipMonitor.class);
 
     /** A removed member runs on for this time, so that the others learn that its removal is committed. */
-    private static final long STOP_DELAY_NS = 1_000_000_000L;
+    private static final Duration STOP_DELAY = Duration.ofSeconds(1);
 
-    private static final long LEADER_CHECK_INTERVAL_NS = 250_000_000L;
+    private static final Duration LEADER_CHECK_INTERVAL = Duration.ofMillis(250);
 
     private final long memberId;
     private final ConsensusState state;
-    private final Clock clock;
+    private final Timers timers;
     private final Consumer<List<ClusterMember>> onChange;
     private final Runnable onRemoval;
 
     private List<ClusterMember> members = List.of();
     private boolean isMember;
-    private boolean isRemoved;
-    private long stopNs;
 
     /** @param onRemoval runs when this member may stop; a removed leader first transfers its leadership */
-    public MembershipMonitor(
+    MembershipMonitor(
             long memberId,
             ConsensusState state,
-            Clock clock,
+            Timers timers,
             Consumer<List<ClusterMember>> onChange,
             Runnable onRemoval) {
         this.memberId = memberId;
         this.state = state;
-        this.clock = clock;
+        this.timers = timers;
         this.onChange = onChange;
         this.onRemoval = onRemoval;
     }
@@ -63,23 +62,15 @@ public final class MembershipMonitor implements StoreObserver {
             LOG.info("this member was removed from the cluster and will stop when the last voter knows that");
         } else {
             LOG.info("this member was removed from the cluster and will stop");
-            isRemoved = true;
-            stopNs = clock.nowNs() + STOP_DELAY_NS;
+            timers.after(STOP_DELAY, this::stopUnlessLeader);
         }
     }
 
-    @Override
-    public void runPeriodic(long nowNs, View view) {
+    private void stopUnlessLeader() {
         if (state.isLeader()) {
-            stopNs = nowNs + LEADER_CHECK_INTERVAL_NS;
+            timers.after(LEADER_CHECK_INTERVAL, this::stopUnlessLeader);
         } else {
-            isRemoved = false;
             onRemoval.run();
         }
-    }
-
-    @Override
-    public long nextRunNs(long nowNs) {
-        return isRemoved ? stopNs : nowNs + NEVER_NS;
     }
 }

@@ -1,12 +1,16 @@
 package dev.binnacle.node.membership;
 
 import dev.binnacle.datadir.ClusterIds;
+import dev.binnacle.etcd.rpc.EtcdErrors;
+import dev.binnacle.etcd.rpc.MembershipApi;
 import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.consensus.ConsensusClient;
 import dev.binnacle.node.consensus.ConsensusState;
-import dev.binnacle.node.consensus.LeaderRequests;
+import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.node.peer.PeerNetwork;
+import dev.binnacle.node.peer.PeerRequest;
 import dev.binnacle.node.peer.PeerRpcCodec;
+import dev.binnacle.node.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.store.ClusterMember;
@@ -17,26 +21,31 @@ import dev.binnacle.store.request.MemberAddResult;
 import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.request.ResponseCallback;
 import dev.binnacle.transport.PeerStats;
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ToLongFunction;
 
 /** Adds, removes, updates and promotes members. */
-public final class MembershipRequests {
+final class MembershipRequests implements MembershipApi {
+    /** The id of a learner → the members after its promotion. */
+    static final PeerRequest<Long, ClusterMembers> PROMOTE =
+            new PeerRequest<>(3, PeerRpcCodec.LONG, PeerRpcCodec.CLUSTER_MEMBERS);
+
     /** Shorter than the two seconds that kubeadm gives a call. */
     private static final long PROMOTION_WAIT_NS_MAX = 1_000_000_000L;
 
-    private static final long PROMOTION_CHECK_INTERVAL_MS = 10;
+    private static final Duration PROMOTION_CHECK_INTERVAL = Duration.ofMillis(10);
     private static final int WAITING_PROMOTION_COUNT_MAX = 16;
 
+    private final NodeContext node;
     private final long memberId;
     private final ConsensusState state;
-    private final LeaderRequests leaderRequests;
     private final ConsensusClient consensus;
     private final StoreAgent store;
     private final PeerNetwork peers;
@@ -45,35 +54,43 @@ public final class MembershipRequests {
     private final LongAdder promotions = new LongAdder();
     private final Map<RequestFailure, LongAdder> promotionFailures = new ConcurrentHashMap<>();
 
-    /** @param isStrict whether changes are rejected that could cost the quorum ({@code --strict-reconfig-check}) */
-    public MembershipRequests(
-            ConsensusState state,
-            LeaderRequests leaderRequests,
-            ConsensusClient consensus,
-            StoreAgent store,
-            PeerNetwork peers,
-            boolean isStrict) {
-        this.memberId = consensus.memberId();
-        this.state = state;
-        this.leaderRequests = leaderRequests;
-        this.consensus = consensus;
-        this.store = store;
-        this.peers = peers;
-        this.isStrict = isStrict;
+    MembershipRequests(NodeContext node) {
+        this.node = node;
+        this.memberId = node.memberId();
+        this.state = node.state();
+        this.consensus = node.consensus();
+        this.store = node.store();
+        this.peers = node.peers();
+        this.isStrict = node.config().cluster().checksReconfiguration();
+        peers.serve(PROMOTE, this::promoteAsLeader);
+        node.metrics()
+                .gauge(
+                        "etcd_server_learner_promote_successes",
+                        "Learners that this member promoted as the leader.",
+                        promotions::sum);
+        GaugeWithCallback.builder()
+                .name("etcd_server_learner_promote_failures")
+                .help("Promotions that this member refused as the leader.")
+                .labelNames("Reason")
+                .callback(gauge -> promotionFailures.forEach((failure, count) -> gauge.call(
+                        (double) count.sum(),
+                        String.valueOf(EtcdErrors.of(failure).getDescription()))))
+                .register(node.registry());
     }
 
     private List<ClusterMember> members() {
         return store.view().members();
     }
 
-    public void add(List<String> peerUrls, boolean isLearner, ResponseCallback<MemberAddResult> callback) {
+    @Override
+    public void addMember(List<String> peerUrls, boolean isLearner, ResponseCallback<MemberAddResult> callback) {
         Optional<RequestFailure> risk =
                 isStrict ? ReconfigurationRules.riskOfAdding(members(), isLearner, connectedForMs()) : Optional.empty();
         if (risk.isPresent()) {
             callback.fail(risk.get());
             return;
         }
-        long addedId = ClusterIds.ofAddedMember(peerUrls, store.clock().wallTimeMs() / 1000);
+        long addedId = ClusterIds.ofAddedMember(peerUrls, node.clock().wallTimeMs() / 1000);
         ClusterMember added = new ClusterMember(addedId, "", peerUrls, List.of(), isLearner);
         ConfigurationChange.Kind kind =
                 isLearner ? ConfigurationChange.Kind.ADD_LEARNER : ConfigurationChange.Kind.ADD_VOTER;
@@ -86,7 +103,8 @@ public final class MembershipRequests {
         });
     }
 
-    public void remove(long targetId, ResponseCallback<List<ClusterMember>> callback) {
+    @Override
+    public void removeMember(long targetId, ResponseCallback<List<ClusterMember>> callback) {
         ClusterMember target = ClusterMember.find(members(), targetId);
         if (target == null) {
             callback.fail(RequestFailure.MEMBER_NOT_FOUND);
@@ -101,40 +119,22 @@ public final class MembershipRequests {
         replicate(ConfigurationChange.Kind.REMOVE, targetId, new Command.RemoveMember(targetId), callback);
     }
 
-    public void update(long targetId, List<String> peerUrls, ResponseCallback<List<ClusterMember>> callback) {
+    @Override
+    public void updateMember(long targetId, List<String> peerUrls, ResponseCallback<List<ClusterMember>> callback) {
         replicate(ConfigurationChange.Kind.UPDATE, targetId, new Command.UpdateMember(targetId, peerUrls), callback);
     }
 
     /** The leader decides, because only it knows how much of the log a learner has. */
-    public void promote(long learnerId, ResponseCallback<List<ClusterMember>> callback) {
-        leaderRequests.run(
-                (leadership, attemptCallback) -> {
-                    if (leadership.leaderId() == memberId) {
-                        promoteAsLeader(learnerId, attemptCallback);
-                    } else {
-                        peers.request(
-                                leadership.leaderId(),
-                                PeerRpcCodec.PROMOTE,
-                                PeerRpcCodec.encodeLong(learnerId),
-                                reply ->
-                                        PeerRpcCodec.decodeClusterMembers(reply).members(),
-                                attemptCallback);
-                    }
-                },
-                callback);
+    @Override
+    public void promoteMember(long learnerId, ResponseCallback<List<ClusterMember>> callback) {
+        node.askLeader(
+                PROMOTE,
+                learnerId,
+                this::promoteAsLeader,
+                (cluster, failure) -> callback.accept(cluster == null ? null : cluster.members(), failure));
     }
 
-    /** Learners that this member has promoted as the leader. */
-    public long promotionCount() {
-        return promotions.sum();
-    }
-
-    /** Why this member, as the leader, has refused promotions, and how often. */
-    public Map<RequestFailure, LongAdder> promotionFailures() {
-        return promotionFailures;
-    }
-
-    public void promoteAsLeader(long learnerId, ResponseCallback<List<ClusterMember>> callback) {
+    private void promoteAsLeader(long learnerId, ResponseCallback<ClusterMembers> callback) {
         ResponseCallback<List<ClusterMember>> counted = (members, failure) -> {
             if (failure == null) {
                 promotions.increment();
@@ -143,9 +143,10 @@ public final class MembershipRequests {
                         .computeIfAbsent(failure, each -> new LongAdder())
                         .increment();
             }
-            callback.accept(members, failure);
+            callback.accept(
+                    members == null ? null : new ClusterMembers(node.identity().clusterId(), members), failure);
         };
-        long deadlineNs = store.clock().nowNs() + PROMOTION_WAIT_NS_MAX;
+        long deadlineNs = node.clock().nowNs() + PROMOTION_WAIT_NS_MAX;
         consensus.withCurrentStatus(() -> decidePromotion(learnerId, deadlineNs, counted));
     }
 
@@ -176,7 +177,7 @@ public final class MembershipRequests {
      * new cluster one entry is more than a tenth of the log, so the leader waits for the acknowledgement.
      */
     private void awaitLearner(long learnerId, long deadlineNs, ResponseCallback<List<ClusterMember>> callback) {
-        boolean isOverdue = deadlineNs - store.clock().nowNs() <= 0;
+        boolean isOverdue = deadlineNs - node.clock().nowNs() <= 0;
         if (isOverdue || !peers.isConnected(learnerId) || !waitingPromotions.tryAcquire()) {
             callback.fail(RequestFailure.LEARNER_NOT_READY);
             return;
@@ -185,7 +186,7 @@ public final class MembershipRequests {
             waitingPromotions.release();
             decidePromotion(learnerId, deadlineNs, callback);
         });
-        var unused = peers.eventLoop().schedule(checkAgain, PROMOTION_CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
+        node.timers().after(PROMOTION_CHECK_INTERVAL, checkAgain);
     }
 
     private void replicate(

@@ -41,8 +41,8 @@ public final class PeerClient implements AutoCloseable {
         CompletableFuture<Answers> result = new CompletableFuture<>();
         AtomicInteger remaining = new AtomicInteger(urls.size());
         for (URI url : urls) {
-            var unused = request(url, PeerRpcCodec.MEMBERS, new byte[] {1}, timeout)
-                    .thenApply(PeerRpcCodec::decodeClusterMembers)
+            var unused = request(url, PeerRpcCodec.MEMBERS, true, timeout)
+                    .thenApply(PeerRpcCodec.MEMBERS.reply().decoder())
                     .whenComplete((cluster, failure) -> {
                         if (failure == null && !cluster.members().isEmpty()) {
                             answers.clusters.put(url, cluster);
@@ -65,19 +65,16 @@ public final class PeerClient implements AutoCloseable {
             boolean isKnownToOther,
             Duration timeout,
             ResponseCallback<PeerRpcCodec.NewGeneration> callback) {
-        byte[] body = PeerRpcCodec.encodeIdAndFlag(memberId, isKnownToOther);
-        var unused = request(url, PeerRpcCodec.REPLACE_DATA_DIR, body, timeout)
-                .thenApply(PeerRpcCodec.NewGeneration::decode)
-                .whenComplete((reply, failure) ->
-                        callback.accept(reply, failure == null ? null : PeerNetwork.failureOf(failure)));
+        var request = new PeerRpcCodec.IdAndFlag(memberId, isKnownToOther);
+        PeerRpcCodec.REPLACE_DATA_DIR.complete(request(url, PeerRpcCodec.REPLACE_DATA_DIR, request, timeout), callback);
     }
 
-    private CompletableFuture<byte[]> request(URI url, int method, byte[] body, Duration timeout) {
+    private <Q> CompletableFuture<byte[]> request(URI url, PeerRequest<Q, ?> type, Q request, Duration timeout) {
         if (transport == null) {
             transport = opener.get();
         }
         return transport
-                .requestUrl(url, method, body, timeout)
+                .requestUrl(url, type.method(), type.request().encoder().apply(request), timeout)
                 .whenCompleteAsync((reply, failure) -> {}, worker)
                 .toCompletableFuture();
     }

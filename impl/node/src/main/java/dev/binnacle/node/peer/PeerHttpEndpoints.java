@@ -2,8 +2,10 @@ package dev.binnacle.node.peer;
 
 import dev.binnacle.config.EtcdVersion;
 import dev.binnacle.etcd.rpc.MemberApi;
+import dev.binnacle.store.ClusterMember;
 import dev.binnacle.transport.PeerHttpResponse;
 import java.time.Instant;
+import java.util.List;
 
 /** The HTTP endpoints of the peer port, which tools for etcd read. */
 final class PeerHttpEndpoints {
@@ -12,8 +14,7 @@ final class PeerHttpEndpoints {
     static PeerHttpResponse get(MemberApi member, Instant now, String pathAndQuery) {
         String path = pathAndQuery.split("\\?", 2)[0];
         return switch (path) {
-            case "/members" ->
-                PeerHttpResponse.json(200, PeerRpcCodec.json(member.view().members()));
+            case "/members" -> PeerHttpResponse.json(200, json(member.view().members()));
             case "/version" ->
                 PeerHttpResponse.json(200, EtcdVersion.json(member.view().clusterVersion()));
             case "/raft/probing" -> PeerHttpResponse.text(200, "{\"OK\":true,\"Now\":\"" + now + "\"}\n");
@@ -25,5 +26,47 @@ final class PeerHttpEndpoints {
                                 String.valueOf(!member.view().downgradeTarget().isEmpty()));
             default -> PeerHttpResponse.text(404, "404 page not found\n");
         };
+    }
+
+    /** The response to {@code GET /members} on the peer port. */
+    private static String json(List<ClusterMember> members) {
+        StringBuilder json = new StringBuilder("[");
+        for (ClusterMember member : members) {
+            json.append(json.length() > 1 ? "," : "")
+                    .append("{\"id\":")
+                    .append(Long.toUnsignedString(member.memberId()))
+                    .append(",\"peerURLs\":")
+                    .append(jsonList(member.peerUrls()));
+            if (member.isLearner()) {
+                json.append(",\"isLearner\":true");
+            }
+            if (!member.name().isEmpty()) {
+                json.append(",\"name\":").append(jsonText(member.name()));
+            }
+            if (!member.clientUrls().isEmpty()) {
+                json.append(",\"clientURLs\":").append(jsonList(member.clientUrls()));
+            }
+            json.append('}');
+        }
+        return json.append("]\n").toString();
+    }
+
+    private static String jsonList(List<String> texts) {
+        return "["
+                + String.join(
+                        ",", texts.stream().map(PeerHttpEndpoints::jsonText).toList()) + "]";
+    }
+
+    private static String jsonText(String text) {
+        StringBuilder json = new StringBuilder("\"");
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c == '"' || c == '\\' || c < ' ' || c > '~') {
+                json.append(String.format("\\u%04x", (int) c));
+            } else {
+                json.append(c);
+            }
+        }
+        return json.append('"').toString();
     }
 }

@@ -1,21 +1,21 @@
 package dev.binnacle.node.peer;
 
 import dev.binnacle.etcd.rpc.MetricFactory;
-import dev.binnacle.node.apply.StoreObserver;
-import dev.binnacle.store.mvcc.View;
+import dev.binnacle.node.runtime.Timers;
 import dev.binnacle.transport.PeerStats;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.time.Duration;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /** Metrics of the connections to other members. Samples them once per second, as often as the transport pings. */
-public final class PeerMetrics implements StoreObserver {
-    private static final long INTERVAL_NS = 1_000_000_000L;
+public final class PeerMetrics {
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final double NS_PER_SECOND = 1e9;
 
     private final PrometheusRegistry registry;
@@ -24,7 +24,6 @@ public final class PeerMetrics implements StoreObserver {
     private final Histogram roundTrips;
     private final Counter disconnections;
     private Map<Long, PeerStats> last = Map.of();
-    private long nextNs;
 
     /** @param stats by member id */
     public PeerMetrics(PrometheusRegistry registry, long memberId, Supplier<Map<Long, PeerStats>> stats) {
@@ -41,6 +40,10 @@ public final class PeerMetrics implements StoreObserver {
         registerCounter("etcd_network_peer_sent_failures_total", "To", PeerStats::sendFailures);
         registerCounter("etcd_network_peer_received_failures_total", "From", PeerStats::receiveFailures);
         registerPeers();
+    }
+
+    public void start(Timers timers) {
+        timers.nowAndEvery(INTERVAL, this::sample);
     }
 
     private void registerCounter(String name, String label, ToLongFunction<PeerStats> value) {
@@ -72,14 +75,7 @@ public final class PeerMetrics implements StoreObserver {
                 .register(registry);
     }
 
-    @Override
-    public void started(long nowNs) {
-        nextNs = nowNs;
-    }
-
-    @Override
-    public void runPeriodic(long nowNs, View view) {
-        nextNs = nowNs + INTERVAL_NS;
+    private void sample() {
         Map<Long, PeerStats> current = stats.get();
         current.forEach((id, peer) -> {
             String remoteId = Long.toHexString(id);
@@ -92,10 +88,5 @@ public final class PeerMetrics implements StoreObserver {
             }
         });
         last = current;
-    }
-
-    @Override
-    public long nextRunNs(long nowNs) {
-        return nextNs;
     }
 }

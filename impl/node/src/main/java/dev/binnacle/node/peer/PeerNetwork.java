@@ -1,37 +1,37 @@
 package dev.binnacle.node.peer;
 
+import dev.binnacle.raft.Invariant;
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.ServerIds;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.request.ResponseCallback;
-import dev.binnacle.transport.PeerException;
 import dev.binnacle.transport.PeerStats;
+import dev.binnacle.transport.Responder;
 import dev.binnacle.transport.Transport;
 import java.net.URI;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.Function;
+import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections of this member to the others. It can be used before {@link #start}, because the handler of incoming
- * requests needs the whole member and the member needs the network: until then messages are lost and requests fail, as
- * if no peer was reachable.
+ * The connections of this member to the others, and the requests on them. Features register their requests before
+ * {@link #start}. Until then messages are lost and requests fail, as if no peer was reachable.
  */
 public final class PeerNetwork implements AutoCloseable {
     private static final int PEER_COUNT_MAX = 64;
 
     private final long memberId;
     private final Duration requestTimeout;
+    private final Map<Integer, BiConsumer<byte[], Responder>> handlers = new ConcurrentHashMap<>();
     private volatile @Nullable Transport transport;
     private volatile List<Long> memberIds;
     private final Map<Long, List<URI>> laterMembers = new HashMap<>(); // guarded by this
@@ -61,54 +61,36 @@ public final class PeerNetwork implements AutoCloseable {
         }
     }
 
-    /**
-     * Sends a request to another member.
-     *
-     * @param method one of {@link PeerRpcCodec}
-     */
-    public <T> void request(
-            long peerId, int method, byte[] body, Function<byte[], T> decoder, ResponseCallback<T> callback) {
+    /** Sends a request to another member. */
+    public <Q, R> void request(long peerId, PeerRequest<Q, R> type, Q request, ResponseCallback<R> callback) {
         Transport current = transport;
         if (current == null) {
             callback.fail(RequestFailure.TIMEOUT_CONNECTION_LOST);
             return;
         }
-        current.request(peerId, method, body, requestTimeout).whenComplete((reply, exception) -> {
-            if (exception == null) {
-                callback.succeed(decoder.apply(reply));
-            } else {
-                callback.fail(failureOf(exception));
-            }
-        });
+        type.complete(
+                current.request(peerId, type.method(), type.request().encoder().apply(request), requestTimeout),
+                callback);
     }
 
-    /** Tells a member that proposals of it will not enter the log. If this gets lost, they time out. */
-    public void refuseProposals(long proposerId, List<Long> sequences) {
-        ByteBuffer body = ByteBuffer.allocate(Long.BYTES * sequences.size());
-        sequences.forEach(body::putLong);
-        request(proposerId, PeerRpcCodec.PROPOSALS_REFUSED, body.array(), reply -> reply, (reply, failure) -> {});
+    /** Answers the requests of one kind from other members. Only before {@link #start}. */
+    public <Q, R> void serve(PeerRequest<Q, R> type, PeerRequest.Handler<Q, R> handler) {
+        Invariant.check(transport == null, "peer requests are registered before the port opens");
+        Invariant.check(!handlers.containsKey(type.method()), "only one peer request has the number %d", type.method());
+        handlers.put(type.method(), (body, responder) -> type.serve(body, handler, responder));
     }
 
-    /** Tells a member why its membership change is refused. If this gets lost, the change times out. */
-    public void refuseChange(long proposerId, long sequence, RequestFailure reason) {
-        byte[] name = reason.name().getBytes(StandardCharsets.US_ASCII);
-        byte[] body = ByteBuffer.allocate(Long.BYTES + name.length)
-                .putLong(sequence)
-                .put(name)
-                .array();
-        request(proposerId, PeerRpcCodec.CHANGE_REFUSED, body, reply -> reply, (reply, failure) -> {});
-    }
-
-    static RequestFailure failureOf(Throwable exception) {
-        Throwable cause = exception.getCause() == null ? exception : exception.getCause();
-        if (cause instanceof PeerException peer) {
-            return switch (peer.kind()) {
-                case UNREACHABLE -> RequestFailure.TIMEOUT_CONNECTION_LOST;
-                case TIMEOUT -> RequestFailure.TIMEOUT;
-                case REFUSED -> PeerRequestHandler.parseFailure(String.valueOf(peer.getMessage()));
-            };
+    void onRequest(int method, byte[] body, Responder responder) {
+        BiConsumer<byte[], Responder> handler = handlers.get(method);
+        if (handler == null) {
+            responder.refuse("unknown request " + method);
+            return;
         }
-        return RequestFailure.STOPPED;
+        try {
+            handler.accept(body, responder);
+        } catch (RuntimeException e) {
+            responder.refuse("malformed request " + method + ": " + e.getMessage());
+        }
     }
 
     /** Connects to all of {@code members} but this one, and disconnects from former members. */

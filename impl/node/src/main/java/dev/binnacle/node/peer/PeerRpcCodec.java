@@ -1,50 +1,74 @@
 package dev.binnacle.node.peer;
 
+import dev.binnacle.node.peer.PeerRequest.Codec;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
-import dev.binnacle.store.request.LeaseTimes;
+import dev.binnacle.store.request.RequestFailure;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The requests between members beside Raft's messages, as {@code request → reply}. All numbers are big endian. */
+/**
+ * The encodings that several peer requests share, and the two requests of a member that does not run yet. All numbers
+ * are big endian; the comments give their sizes in bytes.
+ */
 public final class PeerRpcCodec {
-    /** Lease id (8) → granted TTL in seconds (8). */
-    public static final int LEASE_RENEW = 1;
+    /** No bytes; the value is always true. */
+    public static final Codec<Boolean> NOTHING = new Codec<>(value -> new byte[0], bytes -> true);
 
-    /** Lease id (8), wants keys (1) → TTL (8), granted (8), then each key with its length (4). */
-    public static final int LEASE_TIME_TO_LIVE = 2;
+    public static final Codec<Long> LONG = new Codec<>(
+            value -> ByteBuffer.allocate(Long.BYTES).putLong(value).array(),
+            bytes -> ByteBuffer.wrap(bytes).getLong());
 
-    /** Member id (8) → the members. */
-    public static final int PROMOTE = 3;
+    public static final Codec<List<Long>> LONGS = new Codec<>(PeerRpcCodec::encodeLongs, PeerRpcCodec::decodeLongs);
 
-    /**
-     * Nothing → cluster id (8), then each member with its length (4). Needs no member id, so that a new member can send
-     * it. If the request has a body and the cluster was restored, -1 (4) and the history of the cluster (8) follow.
-     */
-    public static final int MEMBERS = 4;
+    /** An id (8) and a flag (1), which earlier releases may leave out. */
+    public static final Codec<IdAndFlag> ID_AND_FLAG = new Codec<>(IdAndFlag::encode, IdAndFlag::decode);
 
-    /** Revision (8) → hash (4), compact revision (8), hash revision (8), current revision (8). */
-    public static final int HASH_KV = 5;
-
-    /** Sequence numbers (8 each) of the receiver's proposals for which the leader has no memory → nothing. */
-    public static final int PROPOSALS_REFUSED = 6;
+    /** The cluster id (8), then each member with its length (4). */
+    public static final Codec<ClusterMembers> CLUSTER_MEMBERS =
+            new Codec<>(PeerRpcCodec::encode, PeerRpcCodec::decodeClusterMembers);
 
     /**
-     * Member id (8) of a member that has lost its data, and 1 if another member knows that it has run (1) → its new
-     * generation (4), then the reply to {@link #MEMBERS}.
+     * Needs no member id, so that a new member can send it. If the request has a body and the cluster was restored, -1 (4)
+     * and the history of the cluster (8) follow the members.
      */
-    public static final int REPLACE_DATA_DIR = 7;
+    public static final PeerRequest<Boolean, ClusterMembers> MEMBERS = new PeerRequest<>(
+            4,
+            new Codec<>(wantsHistory -> wantsHistory ? new byte[] {1} : new byte[0], bytes -> bytes.length > 0),
+            CLUSTER_MEMBERS);
 
-    /** Nothing → 1 if the disk of the member is far from full, else 0 (8). */
-    public static final int HAS_DISK_SPACE = 8;
+    /**
+     * The id of a member that has lost its data, and whether another member knows that it has run → its new generation
+     * (4), then the members.
+     */
+    public static final PeerRequest<IdAndFlag, NewGeneration> REPLACE_DATA_DIR =
+            new PeerRequest<>(7, ID_AND_FLAG, new Codec<>(NewGeneration::encode, NewGeneration::decode));
 
-    /** From the leader: the sequence of a membership change that it refuses, and the name of the failure. */
-    public static final int CHANGE_REFUSED = 9;
+    /** Refuses {@link #REPLACE_DATA_DIR}: another process runs as the member. */
+    public static final RequestFailure ALREADY_RUNNING = RequestFailure.MEMBER_ID_EXISTS;
+
+    /** Refuses {@link #REPLACE_DATA_DIR}: some member runs a release that cannot apply the replacement. */
+    public static final RequestFailure RELEASE_TOO_OLD = RequestFailure.UNHEALTHY_CLUSTER;
 
     private PeerRpcCodec() {}
+
+    /** The id of a lease or a member, with an option. */
+    public record IdAndFlag(long id, boolean flag) {
+        private byte[] encode() {
+            return ByteBuffer.allocate(Long.BYTES + 1)
+                    .putLong(id)
+                    .put((byte) (flag ? 1 : 0))
+                    .array();
+        }
+
+        private static IdAndFlag decode(byte[] body) {
+            ByteBuffer buffer = ByteBuffer.wrap(body);
+            return new IdAndFlag(buffer.getLong(), buffer.hasRemaining() && buffer.get() != 0);
+        }
+    }
 
     /** The reply to {@link #REPLACE_DATA_DIR}. */
     public record NewGeneration(int generation, ClusterMembers cluster) {
@@ -70,7 +94,7 @@ public final class PeerRpcCodec {
         }
     }
 
-    static byte[] encode(ClusterMembers cluster) {
+    private static byte[] encode(ClusterMembers cluster) {
         List<byte[]> encoded = new ArrayList<>();
         int size = Long.BYTES + (cluster.history == 0 ? 0 : Integer.BYTES + Long.BYTES);
         for (ClusterMember member : cluster.members) {
@@ -86,7 +110,7 @@ public final class PeerRpcCodec {
         return buffer.array();
     }
 
-    public static ClusterMembers decodeClusterMembers(byte[] body) {
+    private static ClusterMembers decodeClusterMembers(byte[] body) {
         ByteBuffer buffer = ByteBuffer.wrap(body);
         long clusterId = buffer.getLong();
         List<ClusterMember> members = new ArrayList<>();
@@ -103,84 +127,22 @@ public final class PeerRpcCodec {
         return new ClusterMembers(clusterId, members);
     }
 
-    static byte[] encode(LeaseTimes times) {
-        int size = 2 * Long.BYTES;
-        for (byte[] key : times.keys()) {
-            size += Integer.BYTES + key.length;
-        }
-        ByteBuffer buffer =
-                ByteBuffer.allocate(size).putLong(times.ttlSeconds()).putLong(times.grantedTtlSeconds());
-        times.keys().forEach(key -> buffer.putInt(key.length).put(key));
+    private static byte[] encodeLongs(List<Long> values) {
+        ByteBuffer buffer = ByteBuffer.allocate(Long.BYTES * values.size());
+        values.forEach(buffer::putLong);
         return buffer.array();
     }
 
-    public static LeaseTimes decodeLeaseTimes(byte[] body) {
-        ByteBuffer buffer = ByteBuffer.wrap(body);
-        long ttlSeconds = buffer.getLong();
-        long grantedTtlSeconds = buffer.getLong();
-        List<byte[]> keys = new ArrayList<>();
-        while (buffer.hasRemaining()) {
-            keys.add(readBytes(buffer));
+    private static List<Long> decodeLongs(byte[] body) {
+        List<Long> values = new ArrayList<>();
+        for (ByteBuffer buffer = ByteBuffer.wrap(body); buffer.hasRemaining(); ) {
+            values.add(buffer.getLong());
         }
-        return new LeaseTimes(ttlSeconds, grantedTtlSeconds, keys);
+        return values;
     }
 
-    public static byte[] encodeLong(long value) {
-        return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
-    }
-
-    public static long decodeLong(byte[] body) {
-        return ByteBuffer.wrap(body).getLong();
-    }
-
-    public static byte[] encodeIdAndFlag(long id, boolean flag) {
-        return ByteBuffer.allocate(Long.BYTES + 1)
-                .putLong(id)
-                .put((byte) (flag ? 1 : 0))
-                .array();
-    }
-
-    /** The response to {@code GET /members} on the peer port. */
-    static String json(List<ClusterMember> members) {
-        StringBuilder json = new StringBuilder("[");
-        for (ClusterMember member : members) {
-            json.append(json.length() > 1 ? "," : "")
-                    .append("{\"id\":")
-                    .append(Long.toUnsignedString(member.memberId()))
-                    .append(",\"peerURLs\":")
-                    .append(jsonList(member.peerUrls()));
-            if (member.isLearner()) {
-                json.append(",\"isLearner\":true");
-            }
-            if (!member.name().isEmpty()) {
-                json.append(",\"name\":").append(jsonText(member.name()));
-            }
-            if (!member.clientUrls().isEmpty()) {
-                json.append(",\"clientURLs\":").append(jsonList(member.clientUrls()));
-            }
-            json.append('}');
-        }
-        return json.append("]\n").toString();
-    }
-
-    private static String jsonList(List<String> texts) {
-        return "[" + String.join(",", texts.stream().map(PeerRpcCodec::jsonText).toList()) + "]";
-    }
-
-    private static String jsonText(String text) {
-        StringBuilder json = new StringBuilder("\"");
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '"' || c == '\\' || c < ' ' || c > '~') {
-                json.append(String.format("\\u%04x", (int) c));
-            } else {
-                json.append(c);
-            }
-        }
-        return json.append('"').toString();
-    }
-
-    private static byte[] readBytes(ByteBuffer buffer) {
+    /** Reads a length (4) and so many bytes. */
+    public static byte[] readBytes(ByteBuffer buffer) {
         int length = buffer.getInt();
         if (length < 0 || length > buffer.remaining()) {
             throw new IllegalArgumentException(

@@ -6,7 +6,9 @@ public interface Agent extends AutoCloseable {
     int doWork();
 
     /** How long after {@code nowNs} the thread may sleep if no work arrives. */
-    long idleNs(long nowNs);
+    default long idleNs(long nowNs) {
+        return Long.MAX_VALUE;
+    }
 
     /** Called on the agent's thread when it stops, also after a failure. */
     @Override

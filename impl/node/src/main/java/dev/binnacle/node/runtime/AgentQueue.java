@@ -1,6 +1,5 @@
 package dev.binnacle.node.runtime;
 
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
@@ -12,7 +11,6 @@ import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
  * makes no system call here.
  */
 public final class AgentQueue<T> {
-    private static final long RETRY_DELAY_NS = 10_000;
 
     private final ManyToOneConcurrentArrayQueue<T> queue;
     private final WakeupSignal consumerSignal;
@@ -28,18 +26,6 @@ public final class AgentQueue<T> {
         boolean isAccepted = queue.offer(item);
         consumerSignal.wake();
         return isAccepted;
-    }
-
-    /**
-     * Waits until there is room. Only for items whose number is limited elsewhere: by the receiver's own requests, or
-     * by the limit on pending proposals.
-     */
-    public void put(T item) {
-        while (!queue.offer(item)) {
-            consumerSignal.wake();
-            LockSupport.parkNanos(RETRY_DELAY_NS);
-        }
-        consumerSignal.wake();
     }
 
     /** Consumer only. Returns how many items were handled, at most {@code countMax}. */

@@ -1,7 +1,6 @@
 package dev.binnacle.node.runtime;
 
 import java.lang.invoke.VarHandle;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Lets a thread sleep until there is work for it. The consumer sets the parked flag, checks its queues once more, and
@@ -29,21 +28,13 @@ public final class WakeupSignal {
         }
     }
 
-    /** Called by the consumer, which must check its queues again before {@link #park}. */
+    /** Called by the consumer, which must check its queues again before it sleeps. */
     public void prepareToPark() {
         isParked = true;
     }
 
-    /** Sleeps up to {@code timeoutNs}; returns at once if {@link #wake} was called since {@link #prepareToPark}. */
-    public void park(long timeoutNs) {
-        if (isParked && timeoutNs > 0) {
-            LockSupport.parkNanos(this, timeoutNs);
-        }
-        isParked = false;
-    }
-
     /** False once {@link #wake} was called after {@link #prepareToPark}. */
-    boolean isParked() {
+    public boolean isParked() {
         return isParked;
     }
 

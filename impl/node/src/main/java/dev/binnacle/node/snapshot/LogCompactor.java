@@ -5,6 +5,7 @@ import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.node.consensus.ConsensusInbox;
 import dev.binnacle.node.log.WalAgent;
+import dev.binnacle.node.runtime.Clock;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.Input;
 import dev.binnacle.raft.SnapshotMeta;
@@ -22,15 +23,16 @@ import org.slf4j.LoggerFactory;
 /**
  * Compacts the log each time a number of entries, or of bytes, was applied. It waits until the database has them
  * durably, marks the position in the write-ahead log, and lets the core drop older entries. The database itself is the
- * snapshot (Raft §7); a snapshot file is written only when a follower needs one.
+ * snapshot (Raft §7); it is streamed to a follower that needs one.
  */
-public final class LogCompactor implements StoreObserver {
+final class LogCompactor implements StoreObserver {
     private static final Logger LOG = LoggerFactory.getLogger(LogCompactor.class);
     private static final int KEPT_INTERVAL_COUNT = 16;
     private static final int DEFAULT_INTERVAL_COUNT = 10_000;
     private static final long PAUSE_NS = 5_000_000_000L;
     private static final long FULL_DISK_INTERVAL_BYTES = 4L << 20;
 
+    private final Clock clock;
     private final StoreAgent store;
     private final WalAgent wal;
     private final ConsensusInbox consensus;
@@ -52,7 +54,7 @@ public final class LogCompactor implements StoreObserver {
      * @param retainedAfterIndex the entries after this index are also kept
      * @param hasAmpleDiskSpace if not, the log is compacted more often, and keeps nothing for slow followers
      */
-    public record CompactionPolicy(
+    record CompactionPolicy(
             long intervalCount,
             long intervalSizeBytes,
             long catchUpCount,
@@ -60,15 +62,21 @@ public final class LogCompactor implements StoreObserver {
             BooleanSupplier hasAmpleDiskSpace) {}
 
     /** @param recovered log of this member at its start */
-    public LogCompactor(
-            StoreAgent store, WalAgent wal, ConsensusInbox consensus, RecoveredLog recovered, CompactionPolicy policy) {
+    LogCompactor(
+            Clock clock,
+            StoreAgent store,
+            WalAgent wal,
+            ConsensusInbox consensus,
+            RecoveredLog recovered,
+            CompactionPolicy policy) {
+        this.clock = clock;
         this.store = store;
         this.wal = wal;
         this.consensus = consensus;
         this.lastIndex = recovered.snapshot().index();
         this.lastWrittenBytes =
                 -recovered.entries().stream().mapToLong(Entry::sizeBytes).sum();
-        this.lastNs = store.clock().nowNs() - PAUSE_NS;
+        this.lastNs = clock.nowNs() - PAUSE_NS;
         this.policy = policy;
     }
 
@@ -93,7 +101,7 @@ public final class LogCompactor implements StoreObserver {
             emptiedAtWrittenBytes = needsRoom ? wal.writtenBytes() : emptiedAtWrittenBytes;
             lastIndex = view.appliedIndex();
             lastWrittenBytes = wal.writtenBytes();
-            lastNs = store.clock().nowNs();
+            lastNs = clock.nowNs();
             SnapshotMeta meta = new SnapshotMeta(lastIndex, appliedTerm, MembershipCodec.membershipOf(view.members()));
             CompletionStage<Long> flushed = store.backend().flushAsync();
             flushed.whenComplete((flushedIndex, failure) -> {
@@ -110,7 +118,7 @@ public final class LogCompactor implements StoreObserver {
      * the database must merge again. A lower count is a wish of the operator, and is followed exactly.
      */
     private boolean isTooSoon() {
-        return policy.intervalCount >= DEFAULT_INTERVAL_COUNT && store.clock().nowNs() - lastNs < PAUSE_NS;
+        return policy.intervalCount >= DEFAULT_INTERVAL_COUNT && clock.nowNs() - lastNs < PAUSE_NS;
     }
 
     /** A slow follower finds the entries after this index in the log. */

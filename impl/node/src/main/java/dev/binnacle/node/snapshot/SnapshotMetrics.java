@@ -1,6 +1,7 @@
 package dev.binnacle.node.snapshot;
 
 import dev.binnacle.etcd.rpc.MetricFactory;
+import dev.binnacle.node.runtime.Clock;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
@@ -8,16 +9,18 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Counts and measures the snapshots between members. */
-public final class SnapshotMetrics {
+final class SnapshotMetrics {
     private static final String PREFIX = "etcd_network_snapshot_";
 
+    private final Clock clock;
     private final Transfers sent;
     private final Transfers received;
     private final DistributionDataPoint saved;
     private final DistributionDataPoint synced;
     private final AtomicInteger installing = new AtomicInteger();
 
-    public SnapshotMetrics(PrometheusRegistry registry) {
+    SnapshotMetrics(PrometheusRegistry registry, Clock clock) {
+        this.clock = clock;
         MetricFactory factory = new MetricFactory(registry);
         sent = new Transfers(registry, "send", "To");
         received = new Transfers(registry, "receive", "From");
@@ -31,11 +34,15 @@ public final class SnapshotMetrics {
                 installing::get);
     }
 
-    public Transfers sent() {
+    private double secondsSince(long startNs) {
+        return (clock.nowNs() - startNs) / 1e9;
+    }
+
+    Transfers sent() {
         return sent;
     }
 
-    public Transfers received() {
+    Transfers received() {
         return received;
     }
 
@@ -43,13 +50,13 @@ public final class SnapshotMetrics {
      * @param startNs when the first chunk arrived
      * @param lastChunkNs when the last chunk had arrived
      */
-    public void recordSaved(long startNs, long lastChunkNs) {
-        saved.observe(MetricFactory.secondsSince(startNs));
-        synced.observe(MetricFactory.secondsSince(lastChunkNs));
+    void recordSaved(long startNs, long lastChunkNs) {
+        saved.observe(secondsSince(startNs));
+        synced.observe(secondsSince(lastChunkNs));
     }
 
     /** Runs {@code installation} and shows that it is in progress. */
-    public void install(Runnable installation) {
+    void install(Runnable installation) {
         installing.incrementAndGet();
         try {
             installation.run();
@@ -59,7 +66,7 @@ public final class SnapshotMetrics {
     }
 
     /** The transfers in one direction. */
-    public static final class Transfers {
+    final class Transfers {
         private final Gauge running;
         private final Gauge successes;
         private final Gauge failures;
@@ -88,16 +95,16 @@ public final class SnapshotMetrics {
                     .register(registry);
         }
 
-        public void started(long peerId) {
+        void started(long peerId) {
             running.labelValues(Long.toHexString(peerId)).inc();
         }
 
-        public void ended(long peerId, boolean isComplete, long startNs) {
+        void ended(long peerId, boolean isComplete, long startNs) {
             String peer = Long.toHexString(peerId);
             running.labelValues(peer).dec();
             (isComplete ? successes : failures).labelValues(peer).inc();
             if (isComplete) {
-                durations.labelValues(peer).observe(MetricFactory.secondsSince(startNs));
+                durations.labelValues(peer).observe(secondsSince(startNs));
             }
         }
     }

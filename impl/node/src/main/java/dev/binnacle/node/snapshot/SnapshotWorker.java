@@ -9,8 +9,10 @@ import dev.binnacle.datadir.MembershipCodec;
 import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.consensus.ConsensusInbox;
 import dev.binnacle.node.consensus.ConsensusState;
+import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.node.log.WalAgent;
 import dev.binnacle.node.runtime.Clock;
+import dev.binnacle.node.runtime.Timers;
 import dev.binnacle.node.runtime.Worker;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.HardState;
@@ -19,6 +21,7 @@ import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.Output;
 import dev.binnacle.raft.SnapshotMeta;
 import dev.binnacle.store.storage.StorageBackend;
+import dev.binnacle.wal.log.RecoveredLog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -31,6 +34,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,6 +69,7 @@ public final class SnapshotWorker {
     private final ConsensusState state;
     private final SnapshotMetrics metrics;
     private final Worker executor;
+    private final Timers timers;
 
     // owned by the thread of the executor
     private final Map<Long, OutgoingSnapshot> outgoing = new HashMap<>(); // by follower
@@ -81,22 +86,31 @@ public final class SnapshotWorker {
 
     private final LogRetention retention = new LogRetention(RETENTION_NS);
 
+    /**
+     * Also starts the compaction of the log, which must keep the entries that follow a snapshot in transfer.
+     *
+     * @param recovered log of this member at its start
+     */
     public SnapshotWorker(
-            Worker executor,
-            StoreAgent store,
-            WalAgent wal,
-            ConsensusInbox consensus,
-            ConsensusState state,
-            SnapshotMetrics metrics) {
-        this.clock = store.clock();
+            NodeContext node, Worker executor, RecoveredLog recovered, BooleanSupplier hasAmpleDiskSpace) {
+        this.clock = node.clock();
         this.lastWarningNs = clock.nowNs() - WARNING_INTERVAL_NS;
-        this.store = store;
-        this.wal = wal;
-        this.consensus = consensus;
-        this.state = state;
-        this.metrics = metrics;
+        this.store = node.store();
+        this.wal = node.wal();
+        this.consensus = node.inbox();
+        this.state = node.state();
+        this.metrics = new SnapshotMetrics(node.registry(), clock);
         this.receiver = store.backend().snapshotReceiver();
         this.executor = executor;
+        this.timers = node.timers().on(executor);
+        var flags = node.config().storage().logCompaction();
+        var policy = new LogCompactor.CompactionPolicy(
+                flags.snapshotCount(),
+                node.limits().compactionIntervalBytes(),
+                flags.catchUpCount(),
+                this::retainedAfterIndex,
+                hasAmpleDiskSpace);
+        store.addObserver(new LogCompactor(clock, store, wal, consensus, recovered, policy));
     }
 
     /** The core repeats no request whose result is lost, so results wait in their order while its queue is full. */
@@ -112,7 +126,7 @@ public final class SnapshotWorker {
             unreported.remove();
         }
         if (!unreported.isEmpty()) {
-            executor.schedule(QUEUE_RETRY, this::offerUnreported);
+            timers.after(QUEUE_RETRY, this::offerUnreported);
         }
     }
 
@@ -229,7 +243,7 @@ public final class SnapshotWorker {
      * The log must keep the entries after this index, so that a follower finds them when it has installed the snapshot
      * that it receives. Without that, a follower would need one snapshot after the other under steady load. Any thread.
      */
-    public long retainedAfterIndex() {
+    private long retainedAfterIndex() {
         return retention.retainedAfterIndex(clock.nowNs());
     }
 
@@ -331,7 +345,7 @@ public final class SnapshotWorker {
     private void scheduleCleanUp() {
         if (!isCleanUpScheduled) {
             isCleanUpScheduled = true;
-            executor.schedule(Duration.ofNanos(RETENTION_NS), this::cleanUp);
+            timers.after(Duration.ofNanos(RETENTION_NS), this::cleanUp);
         }
     }
 

@@ -4,8 +4,11 @@ import dev.binnacle.datadir.DiskSpace;
 import dev.binnacle.datadir.MemberFiles;
 import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.consensus.ConsensusState;
+import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.node.peer.PeerNetwork;
+import dev.binnacle.node.peer.PeerRequest;
 import dev.binnacle.node.peer.PeerRpcCodec;
+import dev.binnacle.node.runtime.Clock;
 import dev.binnacle.store.storage.StorageBackend.Size;
 import dev.binnacle.transport.PeerStats;
 import java.util.List;
@@ -14,9 +17,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Measures a running member, and asks the others about their disks while its own is nearly full. */
-public final class MemberGauges implements SpaceLimits.Gauges {
+final class MemberGauges implements SpaceLimits.Gauges {
+    /** Nothing → 1 if the disk of the member is far from full, else 0. */
+    static final PeerRequest<Boolean, Long> HAS_DISK_SPACE =
+            new PeerRequest<>(8, PeerRpcCodec.NOTHING, PeerRpcCodec.LONG);
+
     private static final long ASK_INTERVAL_NS = 100_000_000L;
 
+    private final Clock clock;
     private final StoreAgent store;
     private final MemberFiles files;
     private final PeerNetwork peers;
@@ -24,17 +32,18 @@ public final class MemberGauges implements SpaceLimits.Gauges {
     private final Set<Long> peersWithLowDisk = ConcurrentHashMap.newKeySet();
     private long askedNs;
 
-    public MemberGauges(StoreAgent store, MemberFiles files, PeerNetwork peers, ConsensusState consensus) {
-        this.store = store;
+    MemberGauges(NodeContext node, MemberFiles files) {
+        this.clock = node.clock();
+        this.store = node.store();
         this.files = files;
-        this.peers = peers;
-        this.consensus = consensus;
+        this.peers = node.peers();
+        this.consensus = node.state();
         this.askedNs = nowNs() - ASK_INTERVAL_NS;
     }
 
     @Override
     public long nowNs() {
-        return store.clock().nowNs();
+        return clock.nowNs();
     }
 
     @Override
@@ -68,7 +77,7 @@ public final class MemberGauges implements SpaceLimits.Gauges {
 
     /** Members of earlier releases refuse the request, and count as having space. */
     private void ask(long peerId) {
-        peers.request(peerId, PeerRpcCodec.HAS_DISK_SPACE, new byte[0], PeerRpcCodec::decodeLong, (answer, failure) -> {
+        peers.request(peerId, HAS_DISK_SPACE, true, (answer, failure) -> {
             if (answer != null && answer == 0) {
                 peersWithLowDisk.add(peerId);
             } else {

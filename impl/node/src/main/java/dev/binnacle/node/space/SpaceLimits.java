@@ -1,12 +1,16 @@
 package dev.binnacle.node.space;
 
 import dev.binnacle.datadir.DiskSpace;
+import dev.binnacle.datadir.MemberFiles;
+import dev.binnacle.etcd.rpc.SpaceApi;
 import dev.binnacle.node.apply.StoreObserver;
+import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.storage.StorageBackend.Size;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -21,9 +25,9 @@ import org.slf4j.LoggerFactory;
  * Members with the same flags need no agreement either, because they measure the same contents. Only a heap that is
  * exhausted by the writes of other members' clients raises the replicated alarm.
  */
-public final class SpaceLimits implements StoreObserver {
+public final class SpaceLimits implements SpaceApi, StoreObserver {
     private static final Logger LOG = LoggerFactory.getLogger(SpaceLimits.class);
-    private static final long IDLE_INTERVAL_NS = 1_000_000_000L;
+    private static final Duration IDLE_INTERVAL = Duration.ofSeconds(1);
     private static final long BUSY_DISK_INTERVAL_NS = 20_000_000L;
     private static final long WARNING_INTERVAL_NS = 60_000_000_000L;
     private static final long SMALL_WRITE_BYTES = 2048;
@@ -47,12 +51,11 @@ public final class SpaceLimits implements StoreObserver {
     private Fullness ofHeap = Fullness.ROOMY;
     private boolean endsAlarm; // not one that an operator has raised
     private boolean hasJustStarted;
-    private long nextRunNs;
     private long diskMeasuredNs;
     private long warnedNs;
 
     /** What is measured. Called on the store thread, and {@link #size} on any. */
-    public interface Gauges {
+    interface Gauges {
         long nowNs();
 
         Size size();
@@ -70,22 +73,44 @@ public final class SpaceLimits implements StoreObserver {
      * @param quotaBytes 0 or less for none
      * @param heapBytesMax for {@link Gauges#heapBytes}
      */
-    public SpaceLimits(long memberId, long quotaBytes, long heapBytesMax, Gauges gauges, Consumer<Command> proposer) {
+    SpaceLimits(long memberId, long quotaBytes, long heapBytesMax, Gauges gauges, Consumer<Command> proposer) {
         this.alarm = new Alarm(memberId, Alarm.Kind.NOSPACE);
         this.quotaBytes = quotaBytes > 0 ? quotaBytes : Long.MAX_VALUE;
         this.heapBytesMax = heapBytesMax;
         this.gauges = gauges;
         this.proposer = proposer;
+        this.warnedNs = gauges.nowNs() - WARNING_INTERVAL_NS;
+        this.diskMeasuredNs = gauges.nowNs() - BUSY_DISK_INTERVAL_NS;
+    }
+
+    public static SpaceLimits register(NodeContext node, MemberFiles files) {
+        SpaceLimits limits = new SpaceLimits(
+                node.memberId(),
+                node.config().storage().quotaBytes(),
+                node.limits().indexSizeBytesMax(),
+                new MemberGauges(node, files),
+                node::proposeAsRoot);
+        node.store().addObserver(limits);
+        node.store()
+                .timers()
+                .nowAndEvery(IDLE_INTERVAL, () -> limits.check(node.store().view()));
+        node.peers()
+                .serve(
+                        MemberGauges.HAS_DISK_SPACE,
+                        (nothing, callback) -> callback.succeed(limits.hasAmpleDiskSpace() ? 1L : 0L));
+        return limits;
     }
 
     // ---- any thread
 
     /** Whether a write that adds {@code costBytes} may be proposed. */
+    @Override
     public boolean hasRoomFor(long costBytes) {
         return costBytes == 0 || (!fullness.isAtLeast(Fullness.FULL) && costBytes < quotaBytes);
     }
 
     /** The same for puts that replace values by ones that are not larger. */
+    @Override
     public boolean hasRoomToOverwrite(long costBytes) {
         return !fullness.isAtLeast(costBytes <= SMALL_WRITE_BYTES ? Fullness.EXHAUSTED : Fullness.OVERFULL);
     }
@@ -111,13 +136,6 @@ public final class SpaceLimits implements StoreObserver {
 
     // ---- the store thread
 
-    @Override
-    public void started(long nowNs) {
-        nextRunNs = nowNs;
-        warnedNs = nowNs - WARNING_INTERVAL_NS;
-        diskMeasuredNs = nowNs - BUSY_DISK_INTERVAL_NS;
-    }
-
     /** A member publishes its name at each start, before it serves clients. An alarm from before that is its own. */
     @Override
     public void applied(Command command, StoreResponse response) {
@@ -136,9 +154,9 @@ public final class SpaceLimits implements StoreObserver {
         measure(gauges.nowNs(), view);
     }
 
-    @Override
-    public void runPeriodic(long nowNs, View view) {
-        measure(nowNs, view);
+    /** Measures also while no entries are applied, and raises or ends the replicated alarm. */
+    void check(View view) {
+        measure(gauges.nowNs(), view);
         boolean isRaised = view.alarms().contains(alarm);
         if (ofHeap == Fullness.EXHAUSTED && !isRaised) {
             endsAlarm = true;
@@ -146,12 +164,6 @@ public final class SpaceLimits implements StoreObserver {
         } else if (endsAlarm && isRaised && !ofHeap.isAtLeast(Fullness.OVERFULL)) {
             proposer.accept(new Command.AlarmChange(false, alarm));
         }
-        nextRunNs = nowNs + IDLE_INTERVAL_NS;
-    }
-
-    @Override
-    public long nextRunNs(long nowNs) {
-        return nextRunNs;
     }
 
     private void measure(long nowNs, View view) {

@@ -5,15 +5,21 @@ import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.store.watch.WatchHub;
 import dev.binnacle.store.watch.WatchRequest;
 import dev.binnacle.store.watch.WatchSink;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A watch stream of a client. All its calls run on the store thread, in their order. */
-public final class StoreWatchStream implements WatchStreamHandle {
+/**
+ * A watch stream of a client. All its calls run on the store thread, in their order, and none is refused. While the
+ * queue of the store is full, the client port opens no stream and reads one request of each stream at a time, so a
+ * stream adds only a few tasks beyond the limit.
+ */
+final class StoreWatchStream implements WatchStreamHandle {
     private final StoreAgent store;
+    private final AtomicBoolean isReadinessQueued = new AtomicBoolean();
     private WatchHub.@Nullable Stream stream; // owned by the store thread; null when closed
 
-    public StoreWatchStream(WatchSink sink, StoreAgent store) {
+    StoreWatchStream(WatchSink sink, StoreAgent store) {
         this.store = store;
         store.execute(agent -> stream = agent.hub().open(sink));
     }
@@ -25,7 +31,17 @@ public final class StoreWatchStream implements WatchStreamHandle {
 
     @Override
     public void onSinkReady() {
-        onStoreThread(WatchHub.Stream::onSinkReady);
+        if (isReadinessQueued.compareAndSet(false, true)) {
+            onStoreThread(open -> {
+                isReadinessQueued.set(false);
+                open.onSinkReady();
+            });
+        }
+    }
+
+    @Override
+    public void whenReady(Runnable next) {
+        store.execute(agent -> next.run());
     }
 
     @Override

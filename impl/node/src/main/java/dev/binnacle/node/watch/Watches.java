@@ -1,33 +1,21 @@
 package dev.binnacle.node.watch;
 
-import dev.binnacle.node.apply.StoreObserver;
-import dev.binnacle.store.mvcc.View;
-import dev.binnacle.store.watch.WatchHub;
+import dev.binnacle.etcd.rpc.MemberApi;
+import dev.binnacle.node.apply.StoreAgent;
+import dev.binnacle.node.feature.NodeContext;
+import dev.binnacle.store.watch.WatchSink;
+import java.time.Duration;
 
-/** Sends progress notifications to idle watches that requested them (etcd {@code --watch-progress-notify-interval}). */
-public final class Watches implements StoreObserver {
-    private final WatchHub hub;
-    private final long intervalNs;
-    private long nextNs;
+/** Opens watch streams, and sends progress to idle watches that ask for it ({@code --watch-progress-notify-interval}). */
+public final class Watches {
+    private final StoreAgent store;
 
-    public Watches(WatchHub hub, long intervalNs) {
-        this.hub = hub;
-        this.intervalNs = intervalNs;
+    public Watches(NodeContext node) {
+        this.store = node.store();
+        store.timers().every(Duration.ofMillis(node.config().timing().watchProgressMs()), store.hub()::sendProgress);
     }
 
-    @Override
-    public void started(long nowNs) {
-        nextNs = nowNs + intervalNs;
-    }
-
-    @Override
-    public void runPeriodic(long nowNs, View view) {
-        nextNs = nowNs + intervalNs;
-        hub.sendProgress();
-    }
-
-    @Override
-    public long nextRunNs(long nowNs) {
-        return nextNs;
+    public MemberApi.WatchStreamHandle open(WatchSink sink) {
+        return new StoreWatchStream(sink, store);
     }
 }

@@ -2,7 +2,7 @@ package dev.binnacle.node.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.node.runtime.Clock;
+import dev.binnacle.node.runtime.ManualClock;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.Output;
@@ -22,7 +22,7 @@ class ConsensusStateTest {
                     new RaftStatus.Positions(1, 9, 5, 5),
                     Membership.EMPTY,
                     Map.of()),
-            Clock.SYSTEM,
+            new ManualClock(),
             id -> id);
 
     @Test

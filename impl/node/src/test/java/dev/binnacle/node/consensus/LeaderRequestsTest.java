@@ -2,7 +2,7 @@ package dev.binnacle.node.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.node.runtime.Clock;
+import dev.binnacle.node.runtime.ManualClock;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.Output;
@@ -10,14 +10,16 @@ import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.raft.RoleName;
 import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.request.ResponseCallback;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class LeaderRequestsTest {
-    private static final long BEFORE_DEADLINE_NS = Long.MIN_VALUE / 2;
-    private static final long AFTER_DEADLINE_NS = Long.MAX_VALUE / 2;
+    private static final Duration TIMEOUT = Duration.ofSeconds(7);
+
+    private final ManualClock clock = new ManualClock();
 
     private final ConsensusState state = new ConsensusState(
             new RaftStatus(
@@ -27,9 +29,9 @@ class LeaderRequestsTest {
                     new RaftStatus.Positions(1, 9, 5, 5),
                     Membership.EMPTY,
                     Map.of()),
-            Clock.SYSTEM,
+            clock,
             id -> id);
-    private final LeaderRequests requests = new LeaderRequests(state, new RequestDeadlines(Clock.SYSTEM, 0));
+    private final LeaderRequests requests = new LeaderRequests(state, clock.timers(), TIMEOUT.toNanos(), 16);
     private final List<Long> requestedLeaders = new ArrayList<>();
     private final List<ResponseCallback<String>> attemptCallbacks = new ArrayList<>();
     private final List<Object> results = new ArrayList<>();
@@ -45,7 +47,7 @@ class LeaderRequestsTest {
 
     private void changeLeader(long term, long leaderId) {
         state.setLeadership(new Output.Transition(RoleName.FOLLOWER, RoleName.FOLLOWER, term, leaderId, "test"));
-        requests.onLeaderChange();
+        clock.advance(Duration.ZERO);
     }
 
     @Test
@@ -78,8 +80,8 @@ class LeaderRequestsTest {
         changeLeader(5, 2);
         run();
         attemptCallbacks.get(0).fail(RequestFailure.LEADER_CHANGED);
-        requests.retryAndExpire(BEFORE_DEADLINE_NS);
-        requests.retryAndExpire(BEFORE_DEADLINE_NS);
+        requests.retryFailed();
+        requests.retryFailed();
 
         assertThat(requestedLeaders).containsExactly(2L, 2L);
         assertThat(results).isEmpty();
@@ -97,10 +99,10 @@ class LeaderRequestsTest {
     @Test
     void the_failure_after_the_timeout_says_whether_there_is_a_leader() {
         run();
-        requests.retryAndExpire(AFTER_DEADLINE_NS);
+        clock.advance(TIMEOUT);
         changeLeader(5, 2);
         run();
-        requests.retryAndExpire(AFTER_DEADLINE_NS);
+        clock.advance(TIMEOUT);
 
         assertThat(results).containsExactly(RequestFailure.NO_LEADER, RequestFailure.TIMEOUT);
     }

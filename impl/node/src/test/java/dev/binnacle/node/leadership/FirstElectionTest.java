@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.binnacle.node.consensus.ConsensusInbox;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.consensus.ReadRequest;
-import dev.binnacle.node.runtime.Clock;
+import dev.binnacle.node.runtime.ManualClock;
 import dev.binnacle.node.runtime.WakeupSignal;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.HardState;
@@ -13,10 +13,7 @@ import dev.binnacle.raft.Input;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.raft.RoleName;
-import dev.binnacle.store.mvcc.KeySpace;
-import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.request.RequestFailure;
-import dev.binnacle.store.storage.MemoryBackend;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,15 +32,12 @@ class FirstElectionTest {
                         new RaftStatus.Positions(1, 3, 3, 3),
                         new Membership(List.of(1L, 2L, 3L), List.of()),
                         Map.of()),
-                Clock.SYSTEM,
+                new ManualClock(),
                 id -> id);
-        FirstElection election =
-                new FirstElection(inbox, state, () -> connectedCount, new FirstElection.TickCounts(40, 16));
+        FirstElection election = new FirstElection(inbox, state, () -> connectedCount, 40, 16);
         TickCounter counter = new TickCounter();
 
-        election.runPeriodic(
-                election.nextRunNs(0),
-                KeySpace.open(new MemoryBackend(), StoreConfig.DEFAULT).view());
+        assertThat(election.check(0)).as("must be checked again").isEqualTo(tickCount == 0);
         inbox.drain(counter, 100);
 
         assertThat(counter.count).isEqualTo(tickCount);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
 import dev.binnacle.node.runtime.Clock;
+import dev.binnacle.node.runtime.ManualClock;
 import dev.binnacle.raft.RoleName;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreError;
@@ -25,7 +26,7 @@ class LeaderLeasesTest {
     private static final long AFTER_EXPIRY_NS = Long.MAX_VALUE / 2;
 
     private final LeaderLeases leases =
-            new LeaderLeases(Clock.withLeaseTime(() -> 0), 1_000, path -> path.accept(true), (term, revoke) -> {});
+            new LeaderLeases(new ManualClock(), 1_000, path -> path.accept(true), (term, revoke) -> {});
 
     private static LeadershipStatus leaderIn(long term) {
         return new LeadershipStatus(RoleName.LEADER, term, 1, 0);
@@ -72,12 +73,28 @@ class LeaderLeasesTest {
                 new Class<?>[] {View.class},
                 (proxy, method, arguments) -> List.of(new View.LeaseInfo(7, 2, 0, List.of())));
         AtomicLong clockNs = new AtomicLong();
-        LeaderLeases expiredLeases = new LeaderLeases(
-                Clock.withLeaseTime(clockNs::get), 1_000, path -> path.accept(true), (term, revoke) -> terms.add(term));
+        Clock clock = new Clock() {
+            @Override
+            public long nowNs() {
+                return 0;
+            }
+
+            @Override
+            public long leaseTimeNs() {
+                return clockNs.get();
+            }
+
+            @Override
+            public long wallTimeMs() {
+                return 0;
+            }
+        };
+        LeaderLeases expiredLeases =
+                new LeaderLeases(clock, 1_000, path -> path.accept(true), (term, revoke) -> terms.add(term));
 
         lead(expiredLeases, 5, oneLease);
         clockNs.set(AFTER_EXPIRY_NS);
-        expiredLeases.runPeriodic(0, oneLease);
+        expiredLeases.scan();
 
         assertThat(terms).containsExactly(5L);
     }

@@ -9,7 +9,8 @@ import dev.binnacle.node.apply.SlowApplyMonitor;
 import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
 import dev.binnacle.node.consensus.PendingProposals;
-import dev.binnacle.node.runtime.Clock;
+import dev.binnacle.node.runtime.ManualClock;
+import dev.binnacle.node.runtime.TaskQueue;
 import dev.binnacle.node.runtime.WakeupSignal;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
@@ -30,7 +31,7 @@ class LeasesOfNewLeaderTest {
     private static final long TTL_SECONDS = 60;
 
     private final LeaderLeases leases =
-            new LeaderLeases(Clock.withLeaseTime(() -> 0), 1_000, path -> path.accept(true), (term, revoke) -> {});
+            new LeaderLeases(new ManualClock(), 1_000, path -> path.accept(true), (term, revoke) -> {});
     private StoreAgent store;
 
     @BeforeEach
@@ -39,9 +40,9 @@ class LeasesOfNewLeaderTest {
                 RocksBackend.open(directory, BackendConfig.DEFAULT),
                 new StoreConfig(1),
                 new PendingProposals(MEMBER, 0, 1 << 16, 1 << 20),
-                new WakeupSignal(),
+                new TaskQueue<>(16, new WakeupSignal()),
                 new SlowApplyMonitor(new PrometheusRegistry(), 1_000),
-                Clock.SYSTEM);
+                new ManualClock().timers());
         store.addObserver(leases);
     }
 

@@ -37,9 +37,9 @@ class MemberPublisherTest {
     void an_attempt_that_is_refused_at_once_is_repeated_later() {
         MemberPublisher publisher = publisher(true);
 
-        publisher.runPeriodic(0, view);
+        publisher.publish();
         assertThat(attempts).hasSize(1);
-        publisher.runPeriodic(1, view);
+        publisher.publish();
         assertThat(attempts).hasSize(2);
         assertThat(publisher.ready().toCompletableFuture()).isNotDone();
     }
@@ -47,12 +47,12 @@ class MemberPublisherTest {
     @Test
     void one_attempt_at_a_time_is_made_until_one_succeeds() {
         MemberPublisher publisher = publisher(false);
-        publisher.runPeriodic(0, view);
-        publisher.runPeriodic(1, view);
+        publisher.publish();
+        publisher.publish();
         assertThat(attempts).hasSize(1);
 
         attempts.get(0).succeed(new StoreResponse(1, new Result.Done()));
-        publisher.runPeriodic(2, view);
+        publisher.publish();
         assertThat(attempts).hasSize(1);
     }
 
@@ -60,7 +60,7 @@ class MemberPublisherTest {
     void a_member_is_ready_only_when_the_cluster_version_is_decided() {
         MemberPublisher publisher = publisher(false);
         KeySpace keySpace = KeySpace.open(new MemoryBackend(), StoreConfig.DEFAULT);
-        publisher.runPeriodic(0, view);
+        publisher.publish();
         attempts.get(0).succeed(new StoreResponse(1, new Result.Done()));
 
         publisher.published(keySpace.view(), 1);
@@ -75,12 +75,10 @@ class MemberPublisherTest {
     @Test
     void a_snapshot_makes_a_pending_attempt_be_repeated() {
         MemberPublisher publisher = publisher(false);
-        publisher.runPeriodic(0, view);
+        publisher.publish();
 
         publisher.snapshotInstalled(view);
 
-        assertThat(publisher.nextRunNs(0)).isZero();
-        publisher.runPeriodic(0, view);
         assertThat(attempts).hasSize(2);
     }
 }

@@ -23,7 +23,7 @@ class EventLoopAgentRunnerTest {
     private final AtomicInteger closeCount = new AtomicInteger();
 
     private EventLoopAgentRunner start(Duration idleTime) {
-        var runner = new EventLoopAgentRunner(loop, Clock.SYSTEM, signal, failure::complete, new Agent() {
+        var runner = new EventLoopAgentRunner(loop, new ManualClock(), signal, failure::complete, new Agent() {
             @Override
             public int doWork() {
                 return tasks.drain(Runnable::run, 1);
@@ -55,7 +55,7 @@ class EventLoopAgentRunnerTest {
         Semaphore handled = new Semaphore(0);
 
         for (int item = 0; item < 10_000; item++) {
-            tasks.put(handled::release);
+            tasks.offer(handled::release);
             handled.acquire();
         }
 
@@ -81,14 +81,14 @@ class EventLoopAgentRunnerTest {
     }
 
     private void addWorkForever() {
-        tasks.put(this::addWorkForever);
+        tasks.offer(this::addWorkForever);
     }
 
     @Test
     void a_failed_agent_is_reported_and_closed_once() throws Exception {
         EventLoopAgentRunner runner = start(Duration.ofDays(1));
 
-        tasks.put(() -> {
+        tasks.offer(() -> {
             throw new AssertionError("broken invariant");
         });
 

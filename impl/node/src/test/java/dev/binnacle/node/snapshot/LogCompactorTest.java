@@ -10,7 +10,8 @@ import dev.binnacle.node.consensus.ConsensusInbox;
 import dev.binnacle.node.consensus.PendingProposals;
 import dev.binnacle.node.log.WalAgent;
 import dev.binnacle.node.log.WalMetrics;
-import dev.binnacle.node.runtime.Clock;
+import dev.binnacle.node.runtime.ManualClock;
+import dev.binnacle.node.runtime.TaskQueue;
 import dev.binnacle.node.runtime.WakeupSignal;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
@@ -46,15 +47,20 @@ class LogCompactorTest {
                     backend,
                     new StoreConfig(1),
                     new PendingProposals(1, 0, 16, 1 << 20),
-                    signal,
+                    new TaskQueue<>(16, signal),
                     new SlowApplyMonitor(registry, 1_000),
-                    Clock.SYSTEM);
-            WalAgent wal =
-                    new WalAgent(log, log.recovered().hardState(), signal, signal, new WalMetrics(registry), true);
+                    new ManualClock().timers());
+            WalAgent wal = new WalAgent(
+                    log,
+                    log.recovered().hardState(),
+                    signal,
+                    signal,
+                    new WalMetrics(registry, new ManualClock()),
+                    true);
             var policy = new LogCompactor.CompactionPolicy(
                     10_000, Long.MAX_VALUE, 5_000, () -> Long.MAX_VALUE, () -> hasRoom);
-            LogCompactor compactor =
-                    new LogCompactor(store, wal, new ConsensusInbox(16, signal), log.recovered(), policy);
+            LogCompactor compactor = new LogCompactor(
+                    new ManualClock(), store, wal, new ConsensusInbox(16, signal), log.recovered(), policy);
             for (int index = 1; index <= ENTRY_COUNT; index++) {
                 List<Entry> entries = List.of(new Entry(index, 1, EntryKind.NOOP, new byte[0]));
                 log.append(null, entries);

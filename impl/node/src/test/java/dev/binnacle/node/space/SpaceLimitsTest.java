@@ -59,9 +59,7 @@ class SpaceLimitsTest {
     }
 
     private SpaceLimits started(long quotaBytes) {
-        SpaceLimits created = new SpaceLimits(ALARM.memberId(), quotaBytes, HEAP, gauges, this::apply);
-        created.started(0);
-        return created;
+        return new SpaceLimits(ALARM.memberId(), quotaBytes, HEAP, gauges, this::apply);
     }
 
     private void apply(Command command) {
@@ -76,7 +74,7 @@ class SpaceLimitsTest {
     /** After a second: whether a new key, a large overwrite and a small overwrite are accepted. */
     private List<Boolean> accepted() {
         gauges.nowNs += 1_000_000_000L;
-        limits.runPeriodic(gauges.nowNs, store.view());
+        limits.check(store.view());
         assertThat(limits.hasRoomFor(0)).as("deletes always pass").isTrue();
         return List.of(limits.hasRoomFor(300), limits.hasRoomToOverwrite(5_000), limits.hasRoomToOverwrite(300));
     }

@@ -1,32 +1,24 @@
 package dev.binnacle.server.jvm;
 
-import dev.binnacle.node.apply.StoreObserver;
-import dev.binnacle.store.mvcc.View;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Warns while the heap is nearly full after collections: the process ends when it is full. */
-public final class HeapMonitor implements StoreObserver {
+public final class HeapMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(HeapMonitor.class);
-    private static final long INTERVAL_NS = 60_000_000_000L;
+    public static final Duration INTERVAL = Duration.ofMinutes(1);
     private static final int WARNING_PERCENT = 85;
     private static final int BYTES_PER_MB = 1 << 20;
 
-    private long nextNs;
+    private HeapMonitor() {}
 
-    @Override
-    public void started(long nowNs) {
-        nextNs = nowNs + INTERVAL_NS;
-    }
-
-    @Override
-    public void runPeriodic(long nowNs, View view) {
-        nextNs = nowNs + INTERVAL_NS;
+    public static void check() {
         for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
             // Only the pool of old objects supports this threshold.
             if (pool.getType() == MemoryType.HEAP
@@ -48,10 +40,5 @@ public final class HeapMonitor implements StoreObserver {
         return afterCollection != null
                 && afterCollection.getMax() > 0
                 && afterCollection.getUsed() * 100 / afterCollection.getMax() >= WARNING_PERCENT;
-    }
-
-    @Override
-    public long nextRunNs(long nowNs) {
-        return nextNs;
     }
 }

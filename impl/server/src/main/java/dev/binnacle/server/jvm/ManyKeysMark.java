@@ -1,13 +1,11 @@
 package dev.binnacle.server.jvm;
 
-import dev.binnacle.node.apply.StoreObserver;
-import dev.binnacle.store.KeyRange;
-import dev.binnacle.store.Result;
-import dev.binnacle.store.command.RangeQuery;
+import dev.binnacle.node.apply.StoreMetrics;
 import dev.binnacle.store.mvcc.View;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,20 +13,12 @@ import org.slf4j.LoggerFactory;
  * Leaves a file in the data dir while the store has so many keys that full collections of the serial
  * collector would take long. The launcher then starts the member with another collector.
  */
-public final class ManyKeysMark implements StoreObserver {
+public final class ManyKeysMark {
     private static final Logger LOG = LoggerFactory.getLogger(ManyKeysMark.class);
-    private static final long INTERVAL_NS = 5_000_000_000L;
-    private static final RangeQuery COUNT = new RangeQuery(
-            KeyRange.all(),
-            0,
-            0,
-            RangeQuery.Sort.BY_KEY,
-            RangeQuery.RevisionBounds.NONE,
-            RangeQuery.Projection.COUNT_ONLY);
+    public static final Duration INTERVAL = Duration.ofSeconds(5);
 
     private final Path file;
     private final long keyCountMin;
-    private long nextNs;
 
     /**
      * @param file which the launcher looks for
@@ -39,15 +29,8 @@ public final class ManyKeysMark implements StoreObserver {
         this.keyCountMin = keyCountMin;
     }
 
-    @Override
-    public void started(long nowNs) {
-        nextNs = nowNs;
-    }
-
-    @Override
-    public void runPeriodic(long nowNs, View view) {
-        nextNs = nowNs + INTERVAL_NS;
-        long keyCount = view.range(COUNT).result() instanceof Result.Range range ? range.count() : 0;
+    public void update(View view) {
+        long keyCount = StoreMetrics.keyCount(view);
         try {
             if (keyCount >= keyCountMin && !Files.exists(file)) {
                 Files.createFile(file);
@@ -58,10 +41,5 @@ public final class ManyKeysMark implements StoreObserver {
         } catch (IOException e) {
             LOG.warn("cannot change {}: {}; the next start may choose another garbage collector", file, e.toString());
         }
-    }
-
-    @Override
-    public long nextRunNs(long nowNs) {
-        return nextNs;
     }
 }

@@ -2,10 +2,6 @@ package dev.binnacle.server.jvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.store.mvcc.KeySpace;
-import dev.binnacle.store.mvcc.StoreConfig;
-import dev.binnacle.store.mvcc.View;
-import dev.binnacle.store.storage.MemoryBackend;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,7 +11,6 @@ class HeapGrowthLimitTest {
 
     @Test
     void a_collection_starts_whenever_the_heap_has_doubled_since_the_last() {
-        View view = KeySpace.open(new MemoryBackend(), StoreConfig.DEFAULT).view();
         List<Long> collectedAt = new ArrayList<>();
         HeapGrowthLimit limit = new HeapGrowthLimit(() -> heapBytes, () -> {
             collectedAt.add(heapBytes);
@@ -24,7 +19,7 @@ class HeapGrowthLimitTest {
 
         for (int step = 0; step < 9; step++) {
             heapBytes += 50;
-            limit.runPeriodic(step, view);
+            limit.check();
         }
 
         assertThat(collectedAt).containsExactly(200L, 300L, 300L);

@@ -29,15 +29,15 @@ class ManyKeysMarkTest {
         ManyKeysMark mark = new ManyKeysMark(directory.resolve("many-keys"), 2);
         Path file = directory.resolve("many-keys");
         put("a");
-        mark.runPeriodic(0, store.view());
+        mark.update(store.view());
         assertThat(file).doesNotExist();
 
         put("b");
-        mark.runPeriodic(0, store.view());
+        mark.update(store.view());
         assertThat(file).exists();
 
         apply(new TxnOp.DeleteRange(KeyRange.all(), false));
-        mark.runPeriodic(0, store.view());
+        mark.update(store.view());
         assertThat(file).doesNotExist();
     }
 }

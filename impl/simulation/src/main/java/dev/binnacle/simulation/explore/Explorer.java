@@ -93,10 +93,7 @@ public final class Explorer {
             return null;
         } catch (RuntimeException | AssertionError broken) {
             String message = String.valueOf(broken.getMessage());
-            boolean isNamed = broken instanceof InvariantViolation;
-            String property = isNamed
-                    ? message.substring(0, message.indexOf(':'))
-                    : broken.getClass().getSimpleName();
+            String property = InvariantViolation.propertyOf(broken);
             List<String> steps = new ArrayList<>(steps(next));
             steps.add(message);
             return new ExplorationResult(seen.size(), generatedCount, next.depth(), false, property, steps);

@@ -4,7 +4,17 @@ package dev.binnacle.simulation.invariant;
 public final class InvariantViolation extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    private final String property;
+
     public InvariantViolation(String property, String detail) {
         super(property + ": " + detail);
+        this.property = property;
+    }
+
+    /** The name of the violated property, or the type of any other exception. */
+    public static String propertyOf(Throwable failure) {
+        return failure instanceof InvariantViolation violation
+                ? violation.property
+                : failure.getClass().getSimpleName();
     }
 }

@@ -113,8 +113,7 @@ final class MemberFlags {
     }
 
     MemoryLimits memoryLimits() {
-        return MemoryLimits.ofHeap(HEAP_BYTES)
-                .withQueues(new MemoryLimits.QueueLimits(queuedCountMax, pendingSizeBytesMax));
+        return MemoryLimits.ofHeap(HEAP_BYTES).withQueues(queuedCountMax, pendingSizeBytesMax);
     }
 
     /** No flag makes batches, windows and the spread of timeouts as small as the rare cases of Raft need them. */

@@ -8,8 +8,8 @@ import dev.binnacle.datadir.MemberFiles;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.node.MemberEnvironment;
 import dev.binnacle.node.Network;
-import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.node.consensus.agent.CoreFactory;
+import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.node.peer.RejectingHandler;
 import dev.binnacle.node.runtime.Agent;
 import dev.binnacle.node.runtime.AgentRunner;
@@ -24,7 +24,6 @@ import dev.binnacle.transport.Transport;
 import dev.binnacle.wal.format.WalIdentity;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -227,7 +226,7 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
     }
 
     @Override
-    public List<StoreObserver> newMonitors() {
-        return List.of(machine.context().state().newObserver(this, files.server()));
+    public void addMonitors(NodeContext node) {
+        node.store().addObserver(machine.context().state().newObserver(this, files.server()));
     }
 }

@@ -233,7 +233,7 @@ enum CodeMutant {
     LEASES_EXPIRE_WHILE_NOT_SERVED(
             "node/leases/LeaderLeases", "OVERDUE_NS = 200_000_000L;", "OVERDUE_NS = 200_000_000_000L;"),
     LEASES_EXPIRE_WHILE_ALL_DISKS_HANG(
-            "node/leases/Leases", "if (condition.isDiskHanging()) {", "if (condition == null) {"),
+            "node/leases/Leases", "if (node.condition().isDiskHanging()) {", "if (node == null) {"),
     LEASE_OF_NEW_GRANT_NEVER_RENEWED(
             "node/leases/LeaderLeases",
             "long ttlSeconds = clock.renew(nowMs(), leaseId);",
@@ -257,7 +257,7 @@ enum CodeMutant {
             "store.backend().flushAsync();",
             "java.util.concurrent.CompletableFuture.completedFuture(0L);"),
     WATCHES_MISS_A_SNAPSHOT("node/apply/StoreAgent", "        hub.snapshotInstalled(view);\n", ""),
-    LEARNER_LIMIT_OF_EACH_MEMBER("node/Node", "  Integer.MAX_VALUE,", "  config.cluster().learnersMax(),"),
+    LEARNER_LIMIT_OF_EACH_MEMBER("node/NodeAssembly", "  Integer.MAX_VALUE,", "  config.cluster().learnersMax(),"),
     REFUSED_PROPOSAL_STAYS_QUEUED(
             "node/consensus/ConsensusClient",
             "sequence != PendingProposals.FULL && !inbox.offerProposal(payload(sequence, command))",
@@ -292,12 +292,12 @@ enum CodeMutant {
                     + " if (head == null || !context.source().continueAfter(head.point())) {"),
     UNCOMMITTED_ENTRY_BACKED_UP(
             "node/Node",
-            "return new MemberBackup(journal, store, consensus, standing);",
-            "store.addObserver(new dev.binnacle.node.apply.StoreObserver() {"
+            "this.consensusAgent = new ConsensusAgent(",
+            "context.store().addObserver(new dev.binnacle.node.apply.StoreObserver() {"
                     + " public void published(dev.binnacle.store.mvcc.View view, long term) {"
-                    + " journal.add(new dev.binnacle.backup.format.Point("
-                    + " consensusState.raftStatus().positions().lastIndex(), view.revision(), clock.wallTimeMs())); }});"
-                    + " return new MemberBackup(journal, store, consensus, standing);"),
+                    + " if (journal != null) journal.add(new dev.binnacle.backup.format.Point("
+                    + " context.state().raftStatus().positions().lastIndex(), view.revision(), context.clock().wallTimeMs())); }});"
+                    + " this.consensusAgent = new ConsensusAgent("),
     NEEDED_BASE_DELETED(
             "backup/ship/Retention",
             ".takeWhile(base -> base.point().timeMs() <= oldestTimeMs)",

@@ -132,6 +132,31 @@ final class DeterminismRules {
                 (JavaAccess<?> found) -> access.test(found.getTargetOwner().getName(), found.getName()));
     }
 
+    /** Waits for a queue, a future or another thread. */
+    static DescribedPredicate<JavaAccess<?>> blocks() {
+        return access(
+                "waits for another thread",
+                (owner, name) -> (owner + "." + name)
+                        .matches(
+                                "java\\.util\\.concurrent\\.(.*Blocking.*\\.(put|take)\\w*|\\w*Future\\.(get|join)|.*\\.(await|acquire|park)\\w*)"
+                                        + "|java\\.lang\\.(Object\\.wait|Thread\\.(join|yield|onSpinWait))"));
+    }
+
+    static DescribedPredicate<JavaAccess<?>> accessesFiles() {
+        return access(
+                "accesses files",
+                (owner, name) ->
+                        owner.matches("java\\.nio\\.(file\\.Files|channels\\..*)|java\\.io\\.(RandomAccess)?File\\w*"));
+    }
+
+    /** As {@link #startsThreads}, but allows an asynchronous step that names its executor. */
+    static DescribedPredicate<JavaAccess<?>> createsThreads() {
+        return startsThreads()
+                .and(DescribedPredicate.<JavaAccess<?>>describe(
+                        "without an executor",
+                        access -> !access.getTarget().getFullName().endsWith("java.util.concurrent.Executor)")));
+    }
+
     static DescribedPredicate<JavaAccess<?>> startsThreads() {
         return access(
                 "starts threads",

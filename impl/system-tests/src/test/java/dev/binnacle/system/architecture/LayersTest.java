@@ -96,6 +96,7 @@ class LayersTest {
                         Layer.STORE,
                         Layer.WAL_FORMAT,
                         Layer.WAL_LOG,
+                        Layer.NODE,
                         Layer.SIMULATION)
                 .check(MAIN);
     }
@@ -108,6 +109,7 @@ class LayersTest {
                         Layer.STORE,
                         Layer.WAL_FORMAT,
                         Layer.WAL_LOG,
+                        Layer.NODE,
                         Layer.SIMULATION)
                 .check(MAIN);
     }
@@ -123,6 +125,20 @@ class LayersTest {
     @Test
     void the_simulation_starts_no_thread() {
         DeterminismRules.mustNotAccess(DeterminismRules.startsThreads(), Layer.SIMULATION)
+                .check(MAIN);
+    }
+
+    /** Its queues refuse work or take it at once, so that a stalled disk or store stops no other thread. */
+    @Test
+    void no_thread_of_a_member_waits() {
+        DeterminismRules.mustNotAccess(DeterminismRules.sleeps().or(DeterminismRules.blocks()), Layer.NODE)
+                .check(MAIN);
+    }
+
+    @Test
+    void a_member_gets_its_threads_and_files_from_its_environment() {
+        DeterminismRules.mustNotAccess(
+                        DeterminismRules.createsThreads().or(DeterminismRules.accessesFiles()), Layer.NODE)
                 .check(MAIN);
     }
 

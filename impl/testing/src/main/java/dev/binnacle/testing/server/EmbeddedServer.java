@@ -5,7 +5,7 @@ import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.StartException;
 import dev.binnacle.node.Member;
 import dev.binnacle.node.Termination;
-import dev.binnacle.node.runtime.Clock;
+import dev.binnacle.server.SystemClock;
 import dev.binnacle.server.SystemEnvironment;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +46,7 @@ final class EmbeddedServer extends RunningServer {
         Member member;
         try {
             member = Member.start(
-                    config, new SystemEnvironment(config, Clock.withLeaseTime(leaseClockNs)), new Member.Listener() {});
+                    config, new SystemEnvironment(config, new SystemClock(leaseClockNs)), new Member.Listener() {});
         } catch (StartException e) {
             LOG.error("cannot start: {}", e.getMessage());
             return ExitCodes.FAILURE;

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * then announce it, which halves the messages of a write. Nothing is held back from a follower that waits for a
  * proposal or a read of its own. For Raft this is a network that delays or loses a message. Consensus thread only.
  */
-public final class CommitIndexCoalescer implements Consumer<Message> {
+final class CommitIndexCoalescer implements Consumer<Message> {
     /** Watches and serializable reads on a follower see a write later by at most this time. */
-    public static final long DELAY_NS = 2_000_000;
+    static final long DELAY_NS = 2_000_000;
 
     private final Consumer<Message> transport;
     private final LongSupplier clockNs;
@@ -29,7 +29,7 @@ public final class CommitIndexCoalescer implements Consumer<Message> {
     private boolean isFlushScheduled;
 
     /** @param afterDelay runs a task on the consensus thread after {@link #DELAY_NS} */
-    public CommitIndexCoalescer(Consumer<Message> transport, LongSupplier clockNs, Executor afterDelay) {
+    CommitIndexCoalescer(Consumer<Message> transport, LongSupplier clockNs, Executor afterDelay) {
         this.transport = transport;
         this.clockNs = clockNs;
         this.afterDelay = afterDelay;

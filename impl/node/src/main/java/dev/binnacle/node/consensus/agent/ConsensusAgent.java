@@ -2,13 +2,21 @@ package dev.binnacle.node.consensus.agent;
 
 import dev.binnacle.node.consensus.ConsensusInbox;
 import dev.binnacle.node.consensus.ConsensusState;
+import dev.binnacle.node.consensus.PendingProposals;
+import dev.binnacle.node.consensus.RaftTiming;
 import dev.binnacle.node.consensus.ReadRequest;
+import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.node.runtime.Agent;
+import dev.binnacle.node.runtime.WaitingList;
+import dev.binnacle.node.snapshot.SnapshotWorker;
 import dev.binnacle.raft.ConfigurationChange;
+import dev.binnacle.raft.Consensus;
 import dev.binnacle.raft.Input;
 import dev.binnacle.raft.Message;
 import dev.binnacle.store.request.RequestFailure;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Turns the items of its inbox into inputs of the core, and time into ticks. */
 public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
@@ -22,18 +30,34 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
     private final TickTimer timer;
 
     public ConsensusAgent(
-            CoreDriver core,
-            RequestQueues requests,
-            ConsensusInbox inbox,
-            ConsensusState state,
-            DiskStallDetector stalls,
-            TickTimer timer) {
-        this.stalls = stalls;
-        this.timer = timer;
-        this.core = core;
-        this.requests = requests;
-        this.inbox = inbox;
-        this.state = state;
+            NodeContext node, Consensus raft, PendingProposals pendingProposals, SnapshotWorker snapshots) {
+        RaftTiming timing = new RaftTiming(node.config().timing());
+        this.inbox = node.inbox();
+        this.state = node.state();
+        this.requests = new RequestQueues(node, pendingProposals);
+        this.stalls = new DiskStallDetector(state, timing.electionTicks(), node.condition()::setDiskHanging);
+        this.timer = new TickTimer(node.clock(), timing.tickNs());
+        Consumer<Message> transport = requests.keepingRequests(node.peers()::isConnected, transportOf(node));
+        OutputDispatcher outputs =
+                new OutputDispatcher(node.wal(), node.store(), snapshots, transport, state, requests);
+        this.core = new CoreDriver(
+                raft, outputs, state, node.wal(), node.store(), node.limits().unappliedSizeBytesMax());
+        RequestTimeouts timeouts =
+                new RequestTimeouts(pendingProposals, state, node.peers()::isIsolated, node.requestTimeoutNs());
+        node.store().addObserver(timeouts);
+        node.timers().every(WaitingList.CHECK_INTERVAL, () -> {
+            timeouts.expire(node.clock().nowNs());
+            node.leaderRequests().retryFailed();
+        });
+    }
+
+    /** The delay of a commit index is too short and too frequent for a timer on another thread. */
+    private static Consumer<Message> transportOf(NodeContext node) {
+        CommitIndexCoalescer coalescer = new CommitIndexCoalescer(node.peers()::send, node.clock()::nowNs, task -> {
+            var unused = node.peers().eventLoop().schedule(task, CommitIndexCoalescer.DELAY_NS, TimeUnit.NANOSECONDS);
+        });
+        return new HeartbeatMonitor(
+                node.metrics(), node.config().timing().heartbeatMs(), node.clock()::nowNs, coalescer);
     }
 
     @Override

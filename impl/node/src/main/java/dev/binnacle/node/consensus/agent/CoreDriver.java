@@ -10,7 +10,7 @@ import dev.binnacle.raft.Output;
 import java.util.function.Consumer;
 
 /** Steps the core, passes its outputs on, and publishes its status. Consensus thread only. */
-public final class CoreDriver {
+final class CoreDriver {
     private final Consensus core;
     private final Consumer<Output> outputs;
     private final ConsensusState state;
@@ -23,7 +23,7 @@ public final class CoreDriver {
     private long appliedIndex;
 
     /** @param unappliedSizeBytesMax size of committed entries with which the state machine counts as behind */
-    public CoreDriver(
+    CoreDriver(
             Consensus core,
             Output.Handler outputHandler,
             ConsensusState state,

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * Notices from the consensus thread that the disk of this member is much slower than those of the others, or hangs. It
  * counts ticks, so that a pause of the whole process is not taken for that.
  */
-public final class DiskStallDetector {
+final class DiskStallDetector {
     private static final Logger LOG = LoggerFactory.getLogger(DiskStallDetector.class);
 
     /** A log that confirms nothing for so many election timeouts hangs. */
@@ -46,7 +46,7 @@ public final class DiskStallDetector {
     }
 
     /** @param onHang receives true when the log hangs, and false when it goes on */
-    public DiskStallDetector(ConsensusState state, int electionTicks, Consumer<Boolean> onHang) {
+    DiskStallDetector(ConsensusState state, int electionTicks, Consumer<Boolean> onHang) {
         this.state = state;
         this.electionTicks = electionTicks;
         this.onHang = onHang;

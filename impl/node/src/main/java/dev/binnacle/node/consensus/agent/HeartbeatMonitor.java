@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * Reports when this member, as the leader, sends nothing to a follower for more than two heartbeat intervals: the
  * member is overloaded, and the follower may start an election. Passes all messages on. Consensus thread only.
  */
-public final class HeartbeatMonitor implements Consumer<Message> {
+final class HeartbeatMonitor implements Consumer<Message> {
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatMonitor.class);
 
     private final Consumer<Message> next;
@@ -26,7 +26,7 @@ public final class HeartbeatMonitor implements Consumer<Message> {
     private long term;
 
     /** @param clockNs such as {@link System#nanoTime} */
-    public HeartbeatMonitor(MetricFactory factory, long heartbeatMs, LongSupplier clockNs, Consumer<Message> next) {
+    HeartbeatMonitor(MetricFactory factory, long heartbeatMs, LongSupplier clockNs, Consumer<Message> next) {
         this.next = next;
         this.heartbeatMs = heartbeatMs;
         this.clockNs = clockNs;

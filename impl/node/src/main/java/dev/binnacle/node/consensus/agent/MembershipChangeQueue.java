@@ -1,14 +1,17 @@
 package dev.binnacle.node.consensus.agent;
 
 import dev.binnacle.datadir.ProposalHeader;
-import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
 import dev.binnacle.node.consensus.PendingProposals;
-import dev.binnacle.node.consensus.RequestDeadlines;
+import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.node.membership.ReconfigurationRules;
+import dev.binnacle.node.peer.PeerRequest;
+import dev.binnacle.node.peer.PeerRpcCodec;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.store.request.RequestFailure;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -19,34 +22,53 @@ import org.jspecify.annotations.Nullable;
  * so that the state machine never rejects a change that is in the log. Consensus thread only.
  */
 final class MembershipChangeQueue {
+    /** From the leader, which refuses a forwarded change. If it gets lost, the change times out. */
+    private static final PeerRequest<Refusal, Boolean> CHANGE_REFUSED =
+            new PeerRequest<>(9, new PeerRequest.Codec<>(Refusal::encode, Refusal::decode), PeerRpcCodec.NOTHING);
+
     private final Deque<ChangeRequest> requests = new ArrayDeque<>();
     private final ConsensusState state;
-    private final StoreAgent store;
+
     private final PendingProposals pendingProposals;
     private final ReconfigurationRules rules;
-    private final RequestQueues.ChangeRefusalSender refusals;
-    private final RequestDeadlines deadlines;
+
+    private final NodeContext node;
     private long lastChangeIndex;
 
     private record ChangeRequest(ConfigurationChange change, long deadlineNs) {}
 
-    MembershipChangeQueue(
-            ConsensusState state,
-            StoreAgent store,
-            PendingProposals pendingProposals,
-            ReconfigurationRules rules,
-            RequestQueues.ChangeRefusalSender refusals,
-            RequestDeadlines deadlines) {
-        this.refusals = refusals;
-        this.state = state;
-        this.store = store;
+    /** The sequence number of a change (8), then the name of the failure. */
+    private record Refusal(long sequence, RequestFailure failure) {
+        byte[] encode() {
+            byte[] name = failure.name().getBytes(StandardCharsets.US_ASCII);
+            return ByteBuffer.allocate(Long.BYTES + name.length)
+                    .putLong(sequence)
+                    .put(name)
+                    .array();
+        }
+
+        static Refusal decode(byte[] body) {
+            ByteBuffer buffer = ByteBuffer.wrap(body);
+            return new Refusal(
+                    buffer.getLong(),
+                    PeerRequest.decodeFailure(
+                            StandardCharsets.US_ASCII.decode(buffer).toString()));
+        }
+    }
+
+    MembershipChangeQueue(NodeContext node, PendingProposals pendingProposals) {
+        this.node = node;
+        this.state = node.state();
         this.pendingProposals = pendingProposals;
-        this.rules = rules;
-        this.deadlines = deadlines;
+        this.rules = new ReconfigurationRules(node.config().cluster().learnersMax());
+        node.peers().serve(CHANGE_REFUSED, (refusal, callback) -> {
+            node.inbox().offerChangeRefusal(refusal.sequence, refusal.failure);
+            callback.succeed(true);
+        });
     }
 
     void add(ConfigurationChange change) {
-        requests.add(new ChangeRequest(change, deadlines.nextNs()));
+        requests.add(new ChangeRequest(change, node.nextDeadlineNs()));
     }
 
     /** Adds a change that the core rejected for now, unless its client has got a timeout. */
@@ -62,7 +84,7 @@ final class MembershipChangeQueue {
         if (proposerId == pendingProposals.memberId()) {
             failOwn(sequence, failure);
         } else if (proposerId != ProposalHeader.NO_PROPOSER) {
-            refusals.send(proposerId, sequence, failure);
+            node.peers().request(proposerId, CHANGE_REFUSED, new Refusal(sequence, failure), (reply, lost) -> {});
         }
     }
 
@@ -107,7 +129,8 @@ final class MembershipChangeQueue {
     }
 
     private boolean isRejected(ConfigurationChange change) {
-        Optional<RequestFailure> rejection = rules.rejectionOf(change, store.view());
+        Optional<RequestFailure> rejection =
+                rules.rejectionOf(change, node.store().view());
         rejection.ifPresent(failure -> fail(change, failure));
         return rejection.isPresent();
     }

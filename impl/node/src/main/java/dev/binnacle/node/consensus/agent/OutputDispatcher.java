@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Passes each output of the core to the agent that executes it. Nothing here waits. Consensus thread only. */
-public final class OutputDispatcher implements Output.Handler {
+final class OutputDispatcher implements Output.Handler {
     private static final Logger LOG = LoggerFactory.getLogger(OutputDispatcher.class);
 
     private final WalAgent wal;
@@ -27,7 +27,7 @@ public final class OutputDispatcher implements Output.Handler {
     private final ConsensusState state;
     private final RequestQueues requests;
 
-    public OutputDispatcher(
+    OutputDispatcher(
             WalAgent wal,
             StoreAgent store,
             SnapshotWorker snapshotWorker,

@@ -1,57 +1,54 @@
 package dev.binnacle.node.consensus.agent;
 
-import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.consensus.PendingProposals;
-import dev.binnacle.node.consensus.RequestDeadlines;
-import dev.binnacle.node.membership.ReconfigurationRules;
+import dev.binnacle.node.feature.NodeContext;
+import dev.binnacle.node.peer.PeerRequest;
+import dev.binnacle.node.peer.PeerRpcCodec;
+import dev.binnacle.node.runtime.Clock;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.Input;
 import dev.binnacle.raft.Message;
-import dev.binnacle.store.request.RequestFailure;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
 /** The requests that wait for the core. Consensus thread only. */
-public final class RequestQueues {
+final class RequestQueues {
+    /** Sequence numbers (8 each) of the receiver's proposals for which the leader has no memory → nothing. */
+    private static final PeerRequest<List<Long>, Boolean> PROPOSALS_REFUSED =
+            new PeerRequest<>(6, PeerRpcCodec.LONGS, PeerRpcCodec.NOTHING);
+
     private final ConsensusState state;
-    private final RequestDeadlines deadlines;
+    private final Clock clock;
     private final ProposalQueue proposals;
     private final ReadQueue reads = new ReadQueue();
     private final MembershipChangeQueue changes;
 
     /** Tells another member that the proposals that it has forwarded will not enter the log. */
-    public interface RefusalSender {
+    interface RefusalSender {
         void send(long proposerId, List<Long> sequences);
     }
 
-    /** Tells another member why the membership change that it has forwarded is refused. */
-    public interface ChangeRefusalSender {
-        void send(long proposerId, long sequence, RequestFailure failure);
-    }
-
-    /** How the leader answers the forwarded requests that it refuses. */
-    public record Refusals(RefusalSender ofProposals, ChangeRefusalSender ofChanges) {}
-
-    public RequestQueues(
-            ConsensusState state,
-            StoreAgent store,
-            PendingProposals pendingProposals,
-            ReconfigurationRules rules,
-            Refusals refusals,
-            RequestDeadlines deadlines) {
-        this.deadlines = deadlines;
-        this.state = state;
-        this.proposals = new ProposalQueue(pendingProposals, refusals.ofProposals, deadlines.timeoutNs());
-        this.changes = new MembershipChangeQueue(state, store, pendingProposals, rules, refusals.ofChanges, deadlines);
+    RequestQueues(NodeContext node, PendingProposals pendingProposals) {
+        this.clock = node.clock();
+        this.state = node.state();
+        // If a refusal gets lost, its proposals time out.
+        RefusalSender refusals = (proposerId, sequences) ->
+                node.peers().request(proposerId, PROPOSALS_REFUSED, sequences, (reply, failure) -> {});
+        this.proposals = new ProposalQueue(pendingProposals, refusals, node.requestTimeoutNs());
+        this.changes = new MembershipChangeQueue(node, pendingProposals);
+        node.peers().serve(PROPOSALS_REFUSED, (sequences, callback) -> {
+            sequences.forEach(node.inbox()::offerRefusal);
+            callback.succeed(true);
+        });
     }
 
     /**
      * Returns a sender that keeps requests for the leader while there is no connection to it. The transport would drop
      * them, and nothing sends them again. A member can hear a leader before its own connection to it is established.
      */
-    public Consumer<Message> keepingRequests(LongPredicate isConnected, Consumer<Message> transport) {
+    Consumer<Message> keepingRequests(LongPredicate isConnected, Consumer<Message> transport) {
         return message -> {
             if (message instanceof Message.ForwardedProposals forwarded && !isConnected.test(message.to())) {
                 proposals.awaitLeader(forwarded.payloads());
@@ -77,7 +74,7 @@ public final class RequestQueues {
 
     /** Passes to the core all proposals as one batch, one round for all reads, and one membership change. */
     void flush(CoreDriver core) {
-        long nowNs = deadlines.nowNs();
+        long nowNs = clock.nowNs();
         List<byte[]> batch = proposals.removeBatch(state.leadership().term());
         if (!batch.isEmpty()) {
             core.step(new Input.Proposed(batch));
@@ -95,6 +92,6 @@ public final class RequestQueues {
     /** Requests that waited for a leader are passed to the core with the next {@link #flush}. */
     void onLeaderKnown() {
         proposals.retry();
-        reads.onLeaderKnown(deadlines.nowNs());
+        reads.onLeaderKnown(clock.nowNs());
     }
 }

@@ -3,16 +3,13 @@ package dev.binnacle.node.consensus.agent;
 import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
-import dev.binnacle.node.consensus.LeaderRequests;
 import dev.binnacle.node.consensus.PendingProposals;
-import dev.binnacle.node.consensus.TransferWaiters;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.request.RequestFailure;
 import java.util.function.BooleanSupplier;
 
-/** Fails requests whose deadline has passed. */
-public final class RequestTimeouts implements StoreObserver {
-    private static final long INTERVAL_NS = 250_000_000L;
+/** Fails the proposals whose deadline has passed, or whose leader is gone. */
+final class RequestTimeouts implements StoreObserver {
 
     /**
      * How long a proposal may take from an old leader to the new one. An old leader that transferred its leadership
@@ -21,13 +18,10 @@ public final class RequestTimeouts implements StoreObserver {
     private static final long FORWARDING_NS_MAX = 1_000_000_000L;
 
     private final PendingProposals pendingProposals;
-    private final TransferWaiters transferWaiters;
-    private final LeaderRequests leaderRequests;
     private final ConsensusState state;
     private final BooleanSupplier isIsolated;
     private final long requestTimeoutNs;
-    private long nextNs;
-    private long appliedTerm;
+    private volatile long appliedTerm; // written by the store thread
     private long observedTerm;
     private long failOlderTermsNs = Long.MAX_VALUE;
 
@@ -35,16 +29,13 @@ public final class RequestTimeouts implements StoreObserver {
      * @param isIsolated whether this member has peers and no connection to any of them
      * @param requestTimeoutNs time from the start of a request to its deadline
      */
-    public RequestTimeouts(
+    RequestTimeouts(
             PendingProposals pendingProposals,
-            TransferWaiters transferWaiters,
-            LeaderRequests leaderRequests,
             ConsensusState state,
             BooleanSupplier isIsolated,
             long requestTimeoutNs) {
         this.pendingProposals = pendingProposals;
-        this.transferWaiters = transferWaiters;
-        this.leaderRequests = leaderRequests;
+
         this.state = state;
         this.isIsolated = isIsolated;
         this.requestTimeoutNs = requestTimeoutNs;
@@ -55,14 +46,8 @@ public final class RequestTimeouts implements StoreObserver {
         appliedTerm = newAppliedTerm;
     }
 
-    @Override
-    public void started(long nowNs) {
-        nextNs = nowNs;
-    }
-
-    @Override
-    public void runPeriodic(long nowNs, View view) {
-        nextNs = nowNs + INTERVAL_NS;
+    /** Called by a timer that does not depend on the store thread. */
+    void expire(long nowNs) {
         if (appliedTerm != observedTerm) {
             observedTerm = appliedTerm;
             failOlderTermsNs = nowNs + FORWARDING_NS_MAX;
@@ -71,8 +56,6 @@ public final class RequestTimeouts implements StoreObserver {
             pendingProposals.failOlderTerms(observedTerm, RequestFailure.TIMEOUT_LEADER_LOST);
         }
         pendingProposals.expire(nowNs, this::failureOf);
-        transferWaiters.expire(nowNs);
-        leaderRequests.retryAndExpire(nowNs);
     }
 
     /** As in etcd, which distinguishes these cases. */
@@ -89,10 +72,5 @@ public final class RequestTimeouts implements StoreObserver {
         }
         boolean hasLeaderChanged = leadership.sinceNs() - (deadlineNs - requestTimeoutNs) > 0;
         return hasLeaderChanged ? RequestFailure.TIMEOUT_LEADER_LOST : RequestFailure.TIMEOUT;
-    }
-
-    @Override
-    public long nextRunNs(long nowNs) {
-        return nextNs;
     }
 }

@@ -3,12 +3,12 @@ package dev.binnacle.node.consensus.agent;
 import dev.binnacle.node.runtime.Clock;
 
 /** Turns the time of a clock into ticks of the core. Consensus thread only. */
-public final class TickTimer {
+final class TickTimer {
     private final Clock clock;
     private final long tickNs;
     private long nextTickNs;
 
-    public TickTimer(Clock clock, long tickNs) {
+    TickTimer(Clock clock, long tickNs) {
         this.clock = clock;
         this.tickNs = tickNs;
         this.nextTickNs = clock.nowNs() + tickNs;

@@ -3,11 +3,8 @@ package dev.binnacle.node.consensus.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.node.consensus.ConsensusState;
-import dev.binnacle.node.consensus.LeaderRequests;
 import dev.binnacle.node.consensus.PendingProposals;
-import dev.binnacle.node.consensus.RequestDeadlines;
-import dev.binnacle.node.consensus.TransferWaiters;
-import dev.binnacle.node.runtime.Clock;
+import dev.binnacle.node.runtime.ManualClock;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.Output;
@@ -35,17 +32,11 @@ class RequestTimeoutsTest {
                     new RaftStatus.Positions(1, 9, 5, 5),
                     Membership.EMPTY,
                     Map.of()),
-            Clock.SYSTEM,
+            new ManualClock(),
             id -> id);
     private final PendingProposals proposals = new PendingProposals(1, 0, 1 << 16, 1L << 20);
     private boolean isIsolated;
-    private final RequestTimeouts timeouts = new RequestTimeouts(
-            proposals,
-            new TransferWaiters(),
-            new LeaderRequests(state, new RequestDeadlines(Clock.SYSTEM, TIMEOUT_NS)),
-            state,
-            () -> isIsolated,
-            TIMEOUT_NS);
+    private final RequestTimeouts timeouts = new RequestTimeouts(proposals, state, () -> isIsolated, TIMEOUT_NS);
 
     private long elect() {
         state.setLeadership(new Output.Transition(RoleName.FOLLOWER, RoleName.FOLLOWER, 5, 2, "heard of a leader"));
@@ -82,11 +73,11 @@ class RequestTimeoutsTest {
         proposals.setTerm(sequence, 4);
         timeouts.published(view, 5);
 
-        timeouts.runPeriodic(0, view);
-        timeouts.runPeriodic(SECOND_NS - 1, view);
+        timeouts.expire(0);
+        timeouts.expire(SECOND_NS - 1);
         assertThat(failures).isEmpty();
 
-        timeouts.runPeriodic(SECOND_NS, view);
+        timeouts.expire(SECOND_NS);
         assertThat(failures).containsExactly(RequestFailure.TIMEOUT_LEADER_LOST);
     }
 

@@ -1,29 +1,27 @@
-package dev.binnacle.node;
+package dev.binnacle.node.consensus;
 
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.node.leadership.FirstElection;
 import dev.binnacle.raft.RaftConfig;
 import java.util.concurrent.TimeUnit;
 
 /** The timeouts of the flags in ticks of the core. */
-record RaftTiming(MemberConfig.TimingSettings flags) {
+public record RaftTiming(MemberConfig.TimingSettings flags) {
     private static final int TICKS_PER_HEARTBEAT = 2;
 
-    long tickNs() {
+    public long tickNs() {
         return TimeUnit.MILLISECONDS.toNanos(flags.heartbeatMs()) / TICKS_PER_HEARTBEAT;
     }
 
-    int electionTicks() {
+    public int electionTicks() {
         return Math.max(TICKS_PER_HEARTBEAT + 1, (int) (TimeUnit.MILLISECONDS.toNanos(flags.electionMs()) / tickNs()));
     }
 
-    RaftConfig.Timing ofCore() {
+    public RaftConfig.Timing ofCore() {
         return new RaftConfig.Timing(TICKS_PER_HEARTBEAT, electionTicks(), Math.max(1, electionTicks() / 2));
     }
 
-    FirstElection.TickCounts ofFirstElection() {
-        boolean advances = flags.elections().advancesFirst();
-        return new FirstElection.TickCounts(
-                2 * electionTicks(), advances ? electionTicks() - 2 * TICKS_PER_HEARTBEAT : 0);
+    /** The ticks of the first election timeout that a member of a cluster passes at once. */
+    public int advancedTicks() {
+        return flags.elections().advancesFirst() ? electionTicks() - 2 * TICKS_PER_HEARTBEAT : 0;
     }
 }

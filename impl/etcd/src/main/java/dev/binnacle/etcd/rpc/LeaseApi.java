@@ -1,0 +1,20 @@
+package dev.binnacle.etcd.rpc;
+
+import dev.binnacle.store.request.LeaseTimes;
+import dev.binnacle.store.request.ResponseCallback;
+import java.util.List;
+
+/** The requests about leases that are not replicated. The rules of {@link MemberApi} apply. */
+public interface LeaseApi {
+    /**
+     * Renews a lease. The result is the granted TTL in seconds, or 0 for an unknown or expired lease. Followers forward
+     * the request to the leader.
+     */
+    void leaseKeepAlive(long leaseId, ResponseCallback<Long> callback);
+
+    /** Reads the remaining time of a lease from the leader. */
+    void leaseTimeToLive(long leaseId, boolean wantsKeys, ResponseCallback<LeaseTimes> callback);
+
+    /** The ids of all leases of this member; on the leader, those that end first come first. */
+    void leaseIds(ResponseCallback<List<Long>> callback);
+}
