@@ -67,13 +67,7 @@ final class NodeAssembly {
                 .backup()
                 .map(setup -> new ChangeJournal(setup.policy().journalBytesMax()))
                 .orElse(null);
-        WalAgent wal = new WalAgent(
-                storage.wal(),
-                storage.recovered().hardState(),
-                walSignal,
-                consensusSignal,
-                new WalMetrics(registry, clock),
-                config.storage().backend().isSynced());
+        WalAgent wal = walAgentOf(storage, config, new WalMetrics(registry, clock));
         StoreAgent store = new StoreAgent(
                 backendOf(storage, journal),
                 storeConfig(config, limits),
@@ -112,6 +106,16 @@ final class NodeAssembly {
                 leaderRequests,
                 peers,
                 condition);
+    }
+
+    private WalAgent walAgentOf(MemberStorage storage, MemberConfig config, WalMetrics metrics) {
+        return new WalAgent(
+                storage.wal(),
+                storage.recovered().hardState(),
+                walSignal,
+                consensusSignal,
+                metrics,
+                config.storage().backend().isSynced());
     }
 
     private static DurableBackend backendOf(MemberStorage storage, @Nullable ChangeJournal journal) {
