@@ -59,8 +59,8 @@ public interface MemberApi {
         void request(WatchRequest request);
 
         /**
-         * Runs {@code next} when the store has handled the earlier requests. While the store is overloaded, a stream reads
-         * no further request before that.
+         * Runs {@code next} when the store has handled the earlier requests. While the store is overloaded, a stream
+         * reads no further request before that.
          */
         default void whenReady(Runnable next) {
             next.run();

@@ -32,8 +32,8 @@ public final class PeerRpcCodec {
             new Codec<>(PeerRpcCodec::encode, PeerRpcCodec::decodeClusterMembers);
 
     /**
-     * Needs no member id, so that a new member can send it. If the request has a body and the cluster was restored, -1 (4)
-     * and the history of the cluster (8) follow the members.
+     * Needs no member id, so that a new member can send it. If the request has a body and the cluster was restored, -1
+     * (4) and the history of the cluster (8) follow the members.
      */
     public static final PeerRequest<Boolean, ClusterMembers> MEMBERS = new PeerRequest<>(
             4,

@@ -6,7 +6,9 @@ import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.store.watch.WatchSink;
 import java.time.Duration;
 
-/** Opens watch streams, and sends progress to idle watches that ask for it ({@code --watch-progress-notify-interval}). */
+/**
+ * Opens watch streams, and sends progress to idle watches that ask for it ({@code --watch-progress-notify-interval}).
+ */
 public final class Watches {
     private final StoreAgent store;
 
