@@ -1,4 +1,5 @@
-# Builds the packages for a tag such as v1.2.0, and publishes them with checksums and a list of their parts.
+# For a tag such as v1.2.0: builds the packages for both architectures and the jars of the two libraries, and publishes
+# them with checksums and a list of their parts. docs/development.md has the steps of a release.
 name: release
 
 on:
@@ -6,11 +7,17 @@ on:
     tags: ['v*']
 
 permissions:
-  contents: write
+  contents: read
 
 jobs:
-  release:
-    runs-on: ubuntu-24.04
+  build:
+    strategy:
+      matrix:
+        # Each architecture builds on its own processor, because the AOT cache is made by running a member.
+        include:
+          - { architecture: amd64, runner: ubuntu-24.04 }
+          - { architecture: arm64, runner: ubuntu-24.04-arm }
+    runs-on: ${{ matrix.runner }}
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
@@ -19,15 +26,45 @@ jobs:
       - uses: actions/setup-go@v5
         with: { go-version: stable, cache: false }
       - name: version of the tag
-        run: ./mvnw -B -q versions:set -DnewVersion="${GITHUB_REF_NAME#v}" -DgenerateBackupPoms=false
-      - run: ./mvnw -B install -Plint,release
+        # The suite `packages` compares the names of the files with those in these two pages.
+        run: |
+          version=${GITHUB_REF_NAME#v}
+          former=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' pom.xml)
+          ./mvnw -B -q versions:set -DnewVersion="$version" -DgenerateBackupPoms=false
+          sed -i -e "s/$former/$version/g" -e "s/${former/-SNAPSHOT/\~snapshot}/$version/g" docs/installation.md docs/kubernetes.md
+          mkdir "$RUNNER_TEMP/release"
+      - name: tests, the jars of the libraries, and the list of parts (SBOM)
+        if: matrix.architecture == 'amd64'
+        run: |
+          version=${GITHUB_REF_NAME#v}
+          ./mvnw -B install -Plint,release
+          for library in binnacle-testing binnacle-linearizability-checker; do
+            cp ~/.m2/repository/dev/binnacle/"$library/$version/$library-$version"{.pom,.jar,-sources.jar,-javadoc.jar} "$RUNNER_TEMP/release"
+          done
+          cp pom.xml "$RUNNER_TEMP/release/binnacle-parent-$version.pom"
+          ./mvnw -B -q -pl impl/distribution cyclonedx:makeBom -DoutputDirectory="$RUNNER_TEMP/release" -DoutputName=binnacle-sbom
       - run: impl/distribution/build-packages
       - run: sudo -E env "PATH=$PATH" impl/system-tests/run packages
-      - name: list of parts (SBOM)
-        run: ./mvnw -B -q -pl impl/distribution cyclonedx:makeBom -DoutputDirectory=target/packages -DoutputName=binnacle-sbom
+      - run: cp impl/distribution/target/packages/* "$RUNNER_TEMP/release"
+      - name: one archive without a runtime serves both architectures
+        if: matrix.architecture != 'amd64'
+        run: rm "$RUNNER_TEMP"/release/*-no-runtime.tar.gz
+      - uses: actions/upload-artifact@v4
+        with: { name: 'release-${{ matrix.architecture }}', path: '${{ runner.temp }}/release', if-no-files-found: error }
+
+  publish:
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with: { pattern: 'release-*', path: release, merge-multiple: true }
       - name: checksums
-        run: cd impl/distribution/target/packages && sha256sum -- * >SHA256SUMS
+        run: cd release && sha256sum -- * >SHA256SUMS
       - name: publish
         env:
           GH_TOKEN: ${{ github.token }}
-        run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes impl/distribution/target/packages/*
+          GH_REPO: ${{ github.repository }}
+        run: gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes release/*

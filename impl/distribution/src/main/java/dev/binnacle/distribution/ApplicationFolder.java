@@ -1,6 +1,7 @@
 package dev.binnacle.distribution;
 
 import dev.binnacle.local.Directories;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -13,7 +14,6 @@ import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -50,6 +50,7 @@ record ApplicationFolder(Path root, Path packageFiles, PackageInfo info) {
                 LibraryJars.keepNativeLibraries(packaged, List.of(Architecture.values()));
             }
         }
+        application.writeNotices();
         application.writeClassPathJar();
         application.setFileTimes();
         return application;
@@ -60,20 +61,32 @@ record ApplicationFolder(Path root, Path packageFiles, PackageInfo info) {
         return PLATFORMS_OF_OTHERS.stream().noneMatch(name::contains);
     }
 
+    /** Maven starts this program with the libraries of the packages on its class path. */
+    private void writeNotices() throws IOException {
+        List<Path> classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .map(Path::of)
+                .toList();
+        Path notices = root.resolve(LibraryNotices.FILE_NAME);
+        Files.writeString(notices, LibraryNotices.of(jarNames(), classPath));
+        Files.setPosixFilePermissions(notices, PosixFilePermissions.fromString("rw-r--r--"));
+    }
+
+    private List<String> jarNames() throws IOException {
+        try (Stream<Path> files = Files.list(root.resolve("lib"))) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(".jar"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
     /** One jar that names the others: the class path is then the same in every folder, as the AOT cache requires. */
     private void writeClassPathJar() throws IOException {
         Manifest manifest = new Manifest();
         Attributes attributes = manifest.getMainAttributes();
         attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
         attributes.put(Attributes.Name.IMPLEMENTATION_VERSION, info.version());
-        try (Stream<Path> jars = Files.list(root.resolve("lib"))) {
-            attributes.put(
-                    Attributes.Name.CLASS_PATH,
-                    jars.map(jar -> jar.getFileName().toString())
-                            .filter(name -> name.endsWith(".jar"))
-                            .sorted()
-                            .collect(Collectors.joining(" ")));
-        }
+        attributes.put(Attributes.Name.CLASS_PATH, String.join(" ", jarNames()));
         try (OutputStream file = Files.newOutputStream(root.resolve("lib").resolve(CLASS_PATH_JAR));
                 ZipOutputStream jar = new ZipOutputStream(file)) {
             ZipEntry entry = new ZipEntry(JarFile.MANIFEST_NAME);

@@ -91,6 +91,10 @@ final class DebianPackage {
                 files.resolve("completion/binnacle"),
                 TarWriter.READABLE);
         tar.addFile("./usr/share/doc/binnacle/copyright", application.resolve("LICENSE"), TarWriter.READABLE);
+        tar.addFile(
+                "./usr/share/doc/binnacle/" + LibraryNotices.FILE_NAME,
+                application.resolve(LibraryNotices.FILE_NAME),
+                TarWriter.READABLE);
     }
 
     private static long sizeBytes(Path folder) throws IOException {

@@ -1,0 +1,75 @@
+package dev.binnacle.distribution;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/** The text that names each bundled library with its licenses, and repeats the license and notice files in its jar. */
+final class LibraryNotices {
+    static final String FILE_NAME = "THIRD-PARTY-NOTICES";
+
+    private static final String OWN_PREFIX = "binnacle-";
+    private static final Pattern NOTICE_FILE = Pattern.compile("(?i)(.*[/-])?(licen[sc]e|notice|copying)[^/]*");
+    private static final String INTRODUCTION = """
+            Binnacle contains the libraries below. Each jar is listed with its Maven coordinates, under which its
+            authors publish it, and with the licenses that they declare for it. The license and notice files inside
+            the jars follow the list. A package with a Java runtime has the notices of the runtime in runtime/legal.
+
+            The packages change some jars: signatures and native libraries for other platforms are removed.
+            """;
+
+    private LibraryNotices() {}
+
+    /**
+     * @param jarNames the files that the packages contain; Binnacle's own jars are left out of the text
+     * @param classPath has these jars at their places in the local Maven repository
+     * @throws IOException if the origin or the license of a jar is unknown
+     */
+    static String of(List<String> jarNames, List<Path> classPath) throws IOException {
+        StringBuilder text = new StringBuilder(INTRODUCTION);
+        Map<String, Set<String>> jarsByNotice = new LinkedHashMap<>();
+        for (String name : new TreeSet<>(jarNames)) {
+            if (name.startsWith(OWN_PREFIX)) {
+                continue;
+            }
+            Path jar = classPath.stream()
+                    .filter(entry -> entry.endsWith(name))
+                    .findFirst()
+                    .orElseThrow(() -> new IOException(name + " is not on the class path, so its license is unknown"));
+            LibraryPom pom = LibraryPom.of(jar);
+            text.append(
+                    "\n%s\n    %s\n    %s\n".formatted(name, pom.coordinates(), String.join("\n    ", pom.licenses())));
+            collectNotices(jar, name, jarsByNotice);
+        }
+        jarsByNotice.forEach((notice, jars) ->
+                text.append("\n%s\nFrom %s\n\n%s\n".formatted("=".repeat(80), String.join("\n     ", jars), notice)));
+        return text.toString();
+    }
+
+    private static void collectNotices(Path jar, String name, Map<String, Set<String>> jarsByNotice)
+            throws IOException {
+        try (ZipFile content = new ZipFile(jar.toFile())) {
+            for (ZipEntry entry : Collections.list(content.entries())) {
+                if (NOTICE_FILE.matcher(entry.getName()).matches()
+                        && !entry.getName().endsWith(".class")) {
+                    try (InputStream file = content.getInputStream(entry)) {
+                        String notice = new String(file.readAllBytes(), StandardCharsets.UTF_8);
+                        jarsByNotice
+                                .computeIfAbsent(notice.replace("\r", "").strip(), unused -> new TreeSet<>())
+                                .add(name);
+                    }
+                }
+            }
+        }
+    }
+}
