@@ -504,6 +504,8 @@
               <include>**/*Scenarios.java</include>
             </includes>
             <trimStackTrace>false</trimStackTrace>
+            <!-- Tests provoke warnings on purpose. Their output is in target/surefire-reports/*-output.txt. -->
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <properties>
               <configurationParameters>
                 jqwik.database = target/jqwik-database

@@ -36,6 +36,9 @@ jobs:
       - name: verdict
         if: always()
         run: tail -n 1 run.log >> "$GITHUB_STEP_SUMMARY"
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with: { name: test-reports, path: '**/target/surefire-reports', if-no-files-found: ignore }
 
   jdk-25:
     runs-on: ubuntu-24.04
@@ -46,6 +49,9 @@ jobs:
         with: { distribution: temurin, java-version: '25', cache: maven }
       - run: ./mvnw -B verify -Plint
       - run: ./mvnw -B verify -Pslow
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with: { name: test-reports-jdk-25, path: '**/target/surefire-reports', if-no-files-found: ignore }
 
   campaign:
     runs-on: ubuntu-24.04

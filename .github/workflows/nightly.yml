@@ -31,6 +31,7 @@ jobs:
           path: |
             target/campaigns
             target/mutants
+            **/target/surefire-reports
           if-no-files-found: ignore
 
   simulation:

@@ -78,7 +78,7 @@ final class CampaignOptions {
             names = "--backend",
             paramLabel = "NAME",
             converter = BackendConverter.class,
-            description = "auto (default), testcontainers, netns, proxy or simulation (only the core)")
+            description = "auto (default), testcontainers, netns, proxy or simulation (no processes)")
     private String backend = "auto";
 
     @Option(names = "--out", paramLabel = "DIR", description = "directory for the runs (default: target/campaigns)")

@@ -48,8 +48,9 @@ class ConfigurationPageTest {
             page.append("\n## ").append(group).append("\n\n| flag | default | meaning |\n|---|---|---|\n");
             flags.forEach(flag -> page.append(row(code("--" + flag.name()), code(flag.defaultValue()), meaning(flag))));
         });
-        page.append("\n## Feature gates\n\nOn by default are those of stage beta.")
-                .append(" `AllAlpha` and `AllBeta` switch all of a stage.\n\n")
+        page.append("\n## Feature gates\n\n`--feature-gates` turns these features on or off.")
+                .append(" Beta features are on by default.")
+                .append(" The names `AllAlpha` and `AllBeta` stand for all features of a stage.\n\n")
                 .append("| name | stage | meaning |\n|---|---|---|\n");
         for (Gate gate : Gate.values()) {
             String meaning = gate.reasonForNoEffect()
@@ -62,7 +63,8 @@ class ConfigurationPageTest {
         page.append("\n## Accepted without effect\n\n| flag, or key of a file | reason |\n|---|---|\n");
         flags(Flag::hasNoEffect).forEach(flag -> page.append(row(code("--" + flag.name()), flag.help())));
         YamlSource.KEYS_WITHOUT_EFFECT.forEach((key, reason) -> page.append(row(code(key), reason)));
-        page.append("\n## Old names\n\nOf etcd 3.5 and 3.6.\n\n| flag | today |\n|---|---|\n");
+        page.append("\n## Old names\n\nThese flags of etcd 3.5 and 3.6 are still accepted.\n\n")
+                .append("| old flag | current flag |\n|---|---|\n");
         flags(Flag::isAlias).forEach(flag -> page.append(row(code("--" + flag.name()), code("--" + flag.group()))));
         return page.toString();
     }

@@ -28,10 +28,12 @@ public final class PropertySeeds implements AroundPropertyHook {
         context.attributes().setSeed(seed);
         context.attributes().setAfterFailure(AfterFailureMode.RANDOM_SEED); // ignores what earlier runs have stored
         PropertyExecutionResult result = property.execute();
-        if (result.status() == PropertyExecutionResult.Status.FAILED) {
-            System.err.println(context.extendedLabel() + " failed; repeat it with -D" + SETTING + "=" + seed);
+        if (result.status() != PropertyExecutionResult.Status.FAILED) {
+            return result;
         }
-        return result;
+        // The seed is part of the failure, because the build writes the output of tests to files.
+        Throwable cause = result.throwable().orElse(null);
+        return result.mapToFailed(new AssertionError("repeat it with -D" + SETTING + "=" + seed + "; " + cause, cause));
     }
 
     private static String seedOf(String setting) {
