@@ -27,7 +27,7 @@ public final class ConnectionOptions {
     @Option(
             names = "--cacert",
             paramLabel = "<file>",
-            description = "Authorities that the member's certificate is from.")
+            description = "Certificate authorities to trust for the member's certificate.")
     private @Nullable String cacert;
 
     @Option(names = "--cert", paramLabel = "<file>", description = "Certificate of the client.")
@@ -61,7 +61,10 @@ public final class ConnectionOptions {
             description = "Accept any certificate of the member.")
     private @Nullable String insecureSkipTlsVerify;
 
-    @Option(names = "--dial-timeout", paramLabel = "<duration>", description = "Limit for connecting (default: 2s).")
+    @Option(
+            names = "--dial-timeout",
+            paramLabel = "<duration>",
+            description = "Time limit for connecting (default: 2s).")
     private @Nullable String dialTimeout;
 
     /** @param environment the variables of the process */

@@ -73,7 +73,7 @@ public final class InspectCommand extends Subcommand {
 
     /** What is printed. */
     static final class View {
-        @Option(names = "--get", paramLabel = "KEY", description = "An object as YAML, or all in a folder.")
+        @Option(names = "--get", paramLabel = "KEY", description = "An object as YAML, or all objects in a folder.")
         private @Nullable String get;
 
         @Option(
@@ -103,13 +103,13 @@ public final class InspectCommand extends Subcommand {
         @Option(
                 names = "--compare",
                 paramLabel = "SOURCE",
-                description = "The differences to another source; the exit code is 1 if there are any.")
+                description = "The differences from another source; the exit code is 1 if there are any.")
         private @Nullable String compare;
 
         @Option(
                 names = "--page",
                 paramLabel = "FILE",
-                description = "Write a page with tree, map, change rate, search.")
+                description = "Write an HTML page on which you can browse and search the keys.")
         private @Nullable Path page;
 
         @Option(
@@ -121,7 +121,7 @@ public final class InspectCommand extends Subcommand {
 
     /** What the views show. */
     static final class Filters {
-        @Option(names = "--prefix", paramLabel = "PREFIX", description = "Only keys that start with it.")
+        @Option(names = "--prefix", paramLabel = "PREFIX", description = "Only the keys that start with this prefix.")
         private String prefix = "";
 
         @Option(
