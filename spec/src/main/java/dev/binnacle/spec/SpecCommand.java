@@ -179,9 +179,6 @@ public final class SpecCommand extends Subcommand {
         } else if (name.isEmpty() || name.equals("models") || name.equals("code")) {
             isProved = name.equals("code") || proveModels();
             isProved &= name.equals("models") || print(code.proveAll(this::writeScript));
-            if (!name.equals("models") && !code.unprovedParts().isEmpty()) {
-                out().println("spec: code: NOT PROVED: " + String.join(", ", code.unprovedParts()));
-            }
         } else {
             return explain(name);
         }

@@ -1,10 +1,12 @@
 package dev.binnacle.spec.bytecode;
 
+import static dev.binnacle.spec.smt.Exprs.TRUE;
 import static dev.binnacle.spec.smt.Exprs.and;
 import static dev.binnacle.spec.smt.Exprs.implies;
 
 import dev.binnacle.spec.smt.Expr;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +18,7 @@ public final class Conditions {
     public enum Kind {
         ASSUMPTION,
         GOAL,
-        /** The formula must be possible. If it is not, the goals after it are true for no reason. */
+        /** The path must be possible. If it is not, the goals after it are true for no reason. */
         REACHED
     }
 
@@ -33,14 +35,27 @@ public final class Conditions {
     }
 
     private final List<Condition> all = new ArrayList<>();
-    private final Map<Expr, List<Condition>> byFormula = new HashMap<>();
+    private final Map<Expr, List<Integer>> byFormula = new HashMap<>();
 
     public List<Condition> all() {
         return all;
     }
 
+    /** The conditions that say something about the state of this one. Others seldom help to prove it. */
+    public List<Condition> premisesOf(Condition condition) {
+        return condition.state().premises.stream().mapToObj(all::get).toList();
+    }
+
     public void assume(State state, Expr formula) {
         add(Kind.ASSUMPTION, "", formula, state, null);
+    }
+
+    /** Assumes a formula about the present state. Conditions with this name about earlier states are now outdated. */
+    public void renew(State state, Expr formula, String name) {
+        BitSet current = new BitSet();
+        state.premises.stream().filter(i -> !all.get(i).name().equals(name)).forEach(current::set);
+        state.premises = current;
+        add(Kind.ASSUMPTION, name, formula, state, null);
     }
 
     public void prove(State state, Expr formula, String name, @Nullable Frame frame) {
@@ -48,26 +63,31 @@ public final class Conditions {
     }
 
     public void reach(State state, String name) {
-        all.add(new Condition(Kind.REACHED, name, and(state.path()), state.copy(), List.of()));
+        all.add(new Condition(Kind.REACHED, name, TRUE, state.copy(), List.of()));
     }
 
     private void add(Kind kind, String name, Expr formula, State state, @Nullable Frame frame) {
-        boolean isKnown = formula.isTrue()
-                || state.isImpossible()
-                || byFormula.getOrDefault(formula, List.of()).stream()
-                        .anyMatch(earlier -> state.path.containsAll(earlier.state().path));
-        if (!isKnown) {
-            var condition = new Condition(kind, name, formula, state.copy(), frame == null ? List.of() : frame.trace());
-            all.add(condition);
-            byFormula.computeIfAbsent(formula, any -> new ArrayList<>()).add(condition);
+        if (formula.isTrue() || state.isImpossible()) {
+            return;
         }
+        List<Integer> same = byFormula.computeIfAbsent(formula, any -> new ArrayList<>());
+        int position = same.stream()
+                .filter(earlier -> state.path.containsAll(all.get(earlier).state().path))
+                .findFirst()
+                .orElse(all.size());
+        if (position == all.size()) {
+            all.add(new Condition(kind, name, formula, state.copy(), frame == null ? List.of() : frame.trace()));
+            same.add(position);
+        }
+        state.premises = (BitSet) state.premises.clone();
+        state.premises.set(position);
     }
 
     /** Forgets all conditions but the first ones. */
     void keepFirst(int count) {
         while (all.size() > count) {
             Condition last = all.remove(all.size() - 1);
-            List<Condition> same = byFormula.get(last.formula());
+            List<Integer> same = byFormula.get(last.formula());
             if (same != null && last.kind() != Kind.REACHED) {
                 same.remove(same.size() - 1);
             }

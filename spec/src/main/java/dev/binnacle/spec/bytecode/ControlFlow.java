@@ -191,7 +191,7 @@ final class ControlFlow {
         while (true) {
             State start = withUnknown(before, locations, variables);
             frame.position = head;
-            invariant.assume(start.copy());
+            invariant.assume(start);
             State body = start.copy();
             invariant.beginRound(body);
             NavigableMap<Integer, State> exits = run(head, body, placeOfNextRound(head), true);

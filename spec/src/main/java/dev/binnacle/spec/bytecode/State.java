@@ -8,6 +8,7 @@ import static dev.binnacle.spec.smt.Exprs.or;
 
 import dev.binnacle.spec.smt.Expr;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,6 +25,9 @@ public final class State {
     final List<Expr> path = new ArrayList<>();
     private final Heap heap;
 
+    /** The positions of the conditions that a path to here has passed, without outdated ones. The set never changes. */
+    BitSet premises = new BitSet();
+
     public State(Heap heap) {
         this.heap = heap;
     }
@@ -34,6 +38,7 @@ public final class State {
         copy.variables.putAll(variables);
         copy.stack.addAll(stack);
         copy.path.addAll(path);
+        copy.premises = premises;
         return copy;
     }
 
@@ -67,6 +72,7 @@ public final class State {
     /** Continues with the memory of a state that started as a copy of this one. */
     public void takeMemoryOf(State later) {
         memory.putAll(later.memory);
+        premises = later.premises;
     }
 
     /** The locations that a later state may have changed, without those that were created since. */
@@ -94,6 +100,8 @@ public final class State {
         if (!isEither.isTrue()) {
             merged.path.add(isEither);
         }
+        merged.premises.or(premises);
+        merged.premises.or(other.premises);
         merged.memory.putAll(other.memory);
         merged.memory.putAll(memory);
         merged.memory.replaceAll((location, any) -> mergeTables(isThis, location, other));

@@ -93,13 +93,6 @@ public final class CodeProof {
         return List.copyOf(plans.keySet());
     }
 
-    /** The parts that {@link #proveAll} leaves out. */
-    public List<String> unprovedParts() {
-        return specification.partsOf("not-proved").stream()
-                .map(SExpression::word)
-                .toList();
-    }
-
     private synchronized Part part(String name) {
         Part part = parts.get(name);
         if (part == null) {
@@ -117,17 +110,10 @@ public final class CodeProof {
 
     /** Proves all parts, and that each action is reached. {@code scripts} gets the SMT-LIB of each part by its name. */
     public Report proveAll(BiConsumer<String, String> scripts) {
-        Report report = prove(
-                partNames().stream()
-                        .filter(name -> !unprovedParts().contains(name))
-                        .toList(),
-                scripts);
+        Report report = prove(partNames(), scripts);
         List<String> failures = new ArrayList<>(report.failures());
         for (String action : specification.model().actions().keySet()) {
-            if (unprovedParts().isEmpty()
-                    && report.isProved()
-                    && !report.reached().contains(action)
-                    && !action.equals(ACTION_WITHOUT_CODE)) {
+            if (report.isProved() && !report.reached().contains(action) && !action.equals(ACTION_WITHOUT_CODE)) {
                 failures.add("VACUOUS: no step takes the action " + action);
             }
         }

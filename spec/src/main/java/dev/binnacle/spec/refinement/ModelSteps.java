@@ -110,7 +110,8 @@ final class ModelSteps {
             formula = implication.conclusion();
         }
         Expr conclusion = instance.formulas.of(formula, instance.scope);
-        conditions.assume(outer.state(), instance.forEach(implies(and(premises), conclusion), List.of()));
+        conditions.renew(
+                outer.state(), instance.forEach(implies(and(premises), conclusion), List.of()), statement.toString());
     }
 
     /** The guards must hold, and the clauses {@code set} must have the effect that the action has. */

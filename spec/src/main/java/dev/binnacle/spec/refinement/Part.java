@@ -1,6 +1,7 @@
 package dev.binnacle.spec.refinement;
 
 import static dev.binnacle.spec.smt.Exprs.TRUE;
+import static dev.binnacle.spec.smt.Exprs.and;
 import static dev.binnacle.spec.smt.Exprs.not;
 
 import dev.binnacle.spec.bytecode.Annotations;
@@ -18,6 +19,7 @@ import dev.binnacle.spec.bytecode.UnknownCodeException;
 import dev.binnacle.spec.bytecode.Value;
 import dev.binnacle.spec.logic.SExpression;
 import dev.binnacle.spec.smt.Expr;
+import dev.binnacle.spec.smt.Question;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -60,6 +62,16 @@ final class Part implements Annotations {
         return executor.conditions().all();
     }
 
+    /** Whether a formula can be true at the place of a condition. */
+    Question question(Expr formula, Conditions.Condition place) {
+        return new Question(
+                formula,
+                and(place.state().path()),
+                executor.conditions().premisesOf(place).stream()
+                        .map(Conditions.Condition::formula)
+                        .toList());
+    }
+
     Set<Location> changes() {
         return changes;
     }
@@ -100,10 +112,10 @@ final class Part implements Annotations {
         if (contract.head().equals("start")) {
             statements.assumeFactsOfModel(state);
             statements.run(Specification.clause(contract, "first"), scope);
-            frame = new Frame(method, List.copyOf(inputs.values()), state, null);
         } else {
             statements.assumeClauses(contract, "requires", scope);
         }
+        frame = new Frame(method, List.copyOf(inputs.values()), state, null);
         Value result = executor.execute(frame, state);
         changes = frame.entry().changedIn(state);
         finish(contract, Scope.of(inputs, state, frame).with("result", result));

@@ -3,9 +3,7 @@ package dev.binnacle.spec.refinement;
 import static dev.binnacle.spec.smt.Exprs.not;
 
 import dev.binnacle.spec.bytecode.Conditions;
-import dev.binnacle.spec.smt.Cases;
 import dev.binnacle.spec.smt.Expr;
-import dev.binnacle.spec.smt.Exprs;
 import dev.binnacle.spec.smt.Solver;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -36,17 +34,13 @@ final class PartCheck {
     CodeProof.Report run(boolean isStart) {
         List<Conditions.Condition> all = part.conditions();
         List<String> failures = new ArrayList<>();
-        int provedThrough = -1;
         for (int i = 0; i < all.size() && failures.isEmpty(); i++) {
             Conditions.Condition condition = all.get(i);
             if (condition.kind() == Conditions.Kind.REACHED) {
                 checkReached(condition, isStart).ifPresent(failures::add);
                 continue;
             }
-            if (isGoal(condition) && !(i > 0 && isGoal(all.get(i - 1)))) {
-                provedThrough = i - 1 + proveTogether(all.subList(i, all.size()));
-            }
-            if (isGoal(condition) && i > provedThrough) {
+            if (isGoal(condition)) {
                 checkGoal(condition).ifPresent(failures::add);
             }
             solver.assume(condition.onPath());
@@ -59,17 +53,6 @@ final class PartCheck {
         return condition.kind() == Conditions.Kind.GOAL;
     }
 
-    /** One question for the goals at the start of a list takes less time. Returns how many it has proved. */
-    private int proveTogether(List<Conditions.Condition> conditions) {
-        List<Expr> goals = conditions.stream()
-                .takeWhile(PartCheck::isGoal)
-                .map(Conditions.Condition::onPath)
-                .toList();
-        boolean isProved = Cases.of(not(Exprs.and(goals))).stream()
-                .allMatch(each -> solver.ask(each, List::of).verdict() == Solver.Verdict.IMPOSSIBLE);
-        return isProved ? goals.size() : 0;
-    }
-
     private Optional<String> checkReached(Conditions.Condition condition, boolean isStart) {
         String what = condition.name();
         if (what.startsWith(CREATION)) {
@@ -79,7 +62,7 @@ final class PartCheck {
         } else if (reached.contains(what)) {
             return Optional.empty();
         }
-        boolean isPossible = solver.isPossible(condition.formula());
+        boolean isPossible = solver.isPossible(part.question(condition.formula(), condition));
         if (what.equals(CodeProof.END)) {
             return isPossible ? Optional.empty() : Optional.of("VACUOUS: no path of " + name + " reaches its end");
         } else if (isPossible) {
@@ -90,7 +73,7 @@ final class PartCheck {
 
     private Optional<String> checkGoal(Conditions.Condition goal) {
         Map<String, Expr> shown = new LinkedHashMap<>();
-        Solver.Answer answer = solver.ask(not(goal.onPath()), () -> {
+        Solver.Answer answer = solver.ask(part.question(not(goal.formula()), goal), () -> {
             shown.putAll(part.describe(goal.state()));
             return List.copyOf(shown.values());
         });

@@ -42,8 +42,7 @@ final class Specification {
             "function",
             "loop",
             "start",
-            "claim",
-            "not-proved");
+            "claim");
 
     private final Program program;
     private final ProofModel model;

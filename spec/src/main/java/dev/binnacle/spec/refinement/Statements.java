@@ -10,6 +10,7 @@ import dev.binnacle.spec.smt.Expr;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /** Executes the statements of {@code core.proof}, and assumes and proves its invariant. */
 final class Statements {
@@ -93,12 +94,19 @@ final class Statements {
     }
 
     void prove(List<SExpression> formulas, Scope scope) {
+        forEachNamed(
+                formulas,
+                (name, formula) ->
+                        conditions.prove(scope.state(), evaluator.formula(formula, scope), name, scope.frame()));
+    }
+
+    private static void forEachNamed(List<SExpression> formulas, BiConsumer<String, SExpression> action) {
         String meaning = "";
         for (SExpression formula : formulas) {
             if (formula.isQuoted()) {
                 meaning = formula.word() + " ";
             } else {
-                conditions.prove(scope.state(), evaluator.formula(formula, scope), meaning + formula, scope.frame());
+                action.accept(meaning + formula, formula);
             }
         }
     }
@@ -128,7 +136,10 @@ final class Statements {
 
     void assumeClauses(SExpression declaration, String clause, Scope scope) {
         assumeFactsOfModel(scope.state());
-        assume(invariant(Specification.clause(declaration, "keeps")), scope.withNames(Map.of()));
+        Scope ofFields = scope.withNames(Map.of());
+        forEachNamed(
+                invariant(Specification.clause(declaration, "keeps")),
+                (name, formula) -> conditions.renew(scope.state(), evaluator.formula(formula, ofFields), name));
         assume(Specification.clause(declaration, clause), scope);
     }
 }

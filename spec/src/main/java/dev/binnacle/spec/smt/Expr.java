@@ -46,12 +46,15 @@ public final class Expr {
     private final Shape shape;
     private final long fingerprint;
     private final long freeVariables;
+    private final boolean hasQuantifier;
 
     private Expr(Shape shape) {
         this.shape = shape;
         long hash = shape.kind().ordinal() + 31L * Objects.hashCode(shape.symbol());
         long free = shape.kind() == Kind.VARIABLE ? 1L << shape.numbers().get(0) : 0;
+        boolean isQuantified = shape.kind() == Kind.FOR_ALL;
         for (Expr part : shape.parts()) {
+            isQuantified |= part.hasQuantifier;
             hash = mix(hash, part.fingerprint);
             free |= part.freeVariables;
         }
@@ -59,6 +62,7 @@ public final class Expr {
             hash = mix(hash, number);
         }
         this.fingerprint = hash;
+        this.hasQuantifier = isQuantified;
         this.freeVariables = shape.kind() == Kind.FOR_ALL ? free & ~part(0).freeVariables : free;
     }
 
@@ -110,6 +114,10 @@ public final class Expr {
 
     boolean mentions(Expr variable) {
         return (freeVariables & variable.freeVariables) != 0;
+    }
+
+    boolean hasQuantifier() {
+        return hasQuantifier;
     }
 
     /** Whether it has no variable of a quantifier outside itself. */

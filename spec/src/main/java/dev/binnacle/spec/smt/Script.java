@@ -8,58 +8,44 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Writes premises and questions as SMT-LIB without quantifiers. Each method returns the next part of the text. */
-public final class Script {
+/** Writes formulas as SMT-LIB without quantifiers. Each method returns the next part of the text. */
+final class Script {
     /** The first command of a script. */
-    public static final String LOGIC = "(set-logic QF_UFLIA)\n";
+    static final String LOGIC = "(set-logic QF_UFLIA)\n";
 
-    /** Ends a question. */
-    public static final String END_OF_QUESTION = "(pop 1)\n";
-
-    private final Instances premises = new Instances();
     private final Map<Expr, String> names = new HashMap<>();
     private final Set<Symbol> declared = new HashSet<>();
+    private final Set<Expr> inPremises = new HashSet<>();
     private final StringBuilder text = new StringBuilder();
 
-    // What the solver forgets at the end of the current question.
-    private final List<Expr> namedInQuestion = new ArrayList<>();
-    private final List<Symbol> declaredInQuestion = new ArrayList<>();
+    /** Names these expressions. That must happen before they are used, and outside a question. */
+    String define(List<Expr> expressions) {
+        expressions.forEach(this::nameOf);
+        return takeText();
+    }
 
     /** A premise of all later questions. */
-    public String assume(Expr formula) {
-        forgetQuestion();
-        premises.add(formula).forEach(this::writeAssertion);
-        namedInQuestion.clear();
-        declaredInQuestion.clear();
+    String assume(Expr formula) {
+        writeRanges(formula, inPremises);
+        writeAssertion(formula);
         return takeText();
     }
 
-    /** Asks whether the formula can be true. {@link #END_OF_QUESTION} must follow before anything else is asserted. */
-    public String ask(Expr formula) {
-        forgetQuestion();
+    /** Asks whether all formulas can be true. The caller ends the question with {@code pop}. */
+    String ask(List<Expr> formulas) {
         text.append("(push 1)\n");
-        premises.copy().add(formula).forEach(this::writeAssertion);
+        Set<Expr> visited = new HashSet<>();
+        for (Expr formula : formulas) {
+            writeRanges(formula, visited);
+            writeAssertion(formula);
+        }
         text.append("(check-sat)\n");
         return takeText();
     }
 
-    /** Makes the solver choose values for these expressions in the current question. */
-    public String askAgainFor(List<Expr> shown) {
-        shown.forEach(this::nameOf);
-        text.append("(check-sat)\n");
-        return takeText();
-    }
-
-    /** Asks for the value of an expression that {@link #askAgainFor} had. */
-    public String valueOf(Expr expr) {
+    /** Asks for the value of an expression in the example that the solver has found. */
+    String valueOf(Expr expr) {
         return "(get-value (" + nameOf(expr) + "))\n";
-    }
-
-    private void forgetQuestion() {
-        namedInQuestion.forEach(names::remove);
-        declaredInQuestion.forEach(declared::remove);
-        namedInQuestion.clear();
-        declaredInQuestion.clear();
     }
 
     private String takeText() {
@@ -87,17 +73,22 @@ public final class Script {
         String definition = expr.kind() == Kind.FOR_ALL ? "" : definitionOf(expr);
         name = "e" + names.size();
         names.put(expr, name);
-        namedInQuestion.add(expr);
         String sort = expr.isFormula() ? " () Bool" : " () Int";
         if (definition.isEmpty()) {
             text.append("(declare-fun " + name + sort + ")\n");
         } else {
             text.append("(define-fun " + name + sort + " " + definition + ")\n");
         }
-        if (expr.kind() == Kind.APPLY) {
-            writeRange(name, expr.symbol());
-        }
         return name;
+    }
+
+    private void writeRanges(Expr expr, Set<Expr> visited) {
+        if (expr.kind() != Kind.FOR_ALL && !inPremises.contains(expr) && visited.add(expr)) {
+            expr.parts().forEach(part -> writeRanges(part, visited));
+            if (expr.kind() == Kind.APPLY) {
+                writeRange(nameOf(expr), expr.symbol());
+            }
+        }
     }
 
     private void writeRange(String name, Symbol symbol) {
@@ -137,7 +128,6 @@ public final class Script {
     private String declare(Symbol symbol, int argumentCount) {
         String name = "|_" + symbol.name() + "|";
         if (declared.add(symbol)) {
-            declaredInQuestion.add(symbol);
             text.append("(declare-fun " + name + " ("
                             + "Int ".repeat(argumentCount).strip() + ") ")
                     .append(symbol.isFormula() ? "Bool)\n" : "Int)\n");

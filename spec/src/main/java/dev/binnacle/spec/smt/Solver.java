@@ -2,15 +2,24 @@ package dev.binnacle.spec.smt;
 
 import com.microsoft.z3.Context;
 import com.microsoft.z3.Native;
+import dev.binnacle.spec.smt.Instances.Depths;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Z3, with premises that grow. It gets the same text that a second solver can check. */
 public final class Solver implements AutoCloseable {
-    /** In units of the solver's work, so that results do not depend on the machine. */
-    private static final int WORK_MAX = 400_000_000;
+    /** For one answer, in units of the solver's work, so that results do not depend on the machine. */
+    private static final int WORK_MAX = 200_000_000;
+
+    /** Most questions need few instances, and each needless one slows the solver down. So it gets more step by step. */
+    private static final List<Depths> DEPTHS =
+            List.of(new Depths(1, 0, 0), new Depths(2, 1, 0), new Depths(2, 2, 1), new Depths(3, 3, 2));
+
+    private static final String END_OF_QUESTION = "(pop 1)\n";
 
     /** Whether a formula can be true together with the premises. */
     public enum Verdict {
@@ -28,47 +37,69 @@ public final class Solver implements AutoCloseable {
 
     private final Context context = new Context();
     private final Script script = new Script();
+    private final Map<List<Expr>, Expr> bodies = new HashMap<>();
     private final Consumer<String> transcript;
 
     /** {@code transcript} gets the premises, and the questions whose answer is "impossible". */
     public Solver(Consumer<String> transcript) {
         this.transcript = transcript;
-        // The older solver for arithmetic takes half the time for these questions.
-        evaluate("(set-option :rlimit " + WORK_MAX + ")" + "(set-option :smt.arith.solver 2)" + Script.LOGIC);
+        // It decides only what matters on the present path, and uses its older and here faster solver for arithmetic.
+        evaluate("(set-option :auto_config false)(set-option :smt.case_split 3)(set-option :smt.arith.solver 2)");
         transcript.accept(Script.LOGIC);
     }
 
     public void assume(Expr formula) {
-        String text = script.assume(formula);
-        transcript.accept(text);
-        evaluate(text);
+        record(script.define(List.of(formula)));
+        record(script.assume(formula));
     }
 
-    public Answer ask(Expr formula, Supplier<List<Expr>> shown) {
-        String question = script.ask(formula);
-        Verdict verdict = switch (evaluate(question)) {
+    /** A formula is possible if it is so with the most instances. */
+    public Answer ask(Question question, Supplier<List<Expr>> shown) {
+        Verdict verdict = Verdict.UNKNOWN;
+        List<Expr> formulas = List.of();
+        for (Depths depths : DEPTHS) {
+            List<Expr> more = formulasOf(question, depths);
+            if (more.size() == formulas.size() && verdict == Verdict.POSSIBLE) {
+                continue;
+            }
+            formulas = more;
+            String text = script.ask(formulas);
+            verdict = check(text);
+            evaluate(END_OF_QUESTION);
+            if (verdict == Verdict.IMPOSSIBLE) {
+                transcript.accept(text + END_OF_QUESTION);
+                break;
+            }
+        }
+        return new Answer(verdict, verdict == Verdict.POSSIBLE ? valuesOf(formulas, shown.get()) : List.of());
+    }
+
+    /** This is no part of the transcript. */
+    public boolean isPossible(Question question) {
+        Verdict verdict = check(script.ask(formulasOf(question, DEPTHS.get(DEPTHS.size() - 2))));
+        evaluate(END_OF_QUESTION);
+        return verdict == Verdict.POSSIBLE;
+    }
+
+    private List<Expr> formulasOf(Question question, Depths depths) {
+        List<Expr> formulas = new ArrayList<>(List.of(question.formula(), question.path()));
+        formulas.addAll(Instances.lemmasFor(question, depths, bodies));
+        record(script.define(formulas));
+        return formulas;
+    }
+
+    private Verdict check(String question) {
+        return switch (evaluate("(set-option :rlimit " + WORK_MAX + ")" + question + "(set-option :rlimit 0)")) {
             case "sat" -> Verdict.POSSIBLE;
             case "unsat" -> Verdict.IMPOSSIBLE;
             default -> Verdict.UNKNOWN;
         };
-        List<String> values = verdict == Verdict.POSSIBLE ? valuesOf(shown.get()) : List.of();
-        evaluate(Script.END_OF_QUESTION);
-        if (verdict == Verdict.IMPOSSIBLE) {
-            transcript.accept(question + Script.END_OF_QUESTION);
-        }
-        return new Answer(verdict, values);
     }
 
-    /** This is no part of the transcript. */
-    public boolean isPossible(Expr formula) {
-        String answer = evaluate(script.ask(formula));
-        evaluate(Script.END_OF_QUESTION);
-        return answer.equals("sat");
-    }
-
-    private List<String> valuesOf(List<Expr> shown) {
+    private List<String> valuesOf(List<Expr> formulas, List<Expr> shown) {
         List<String> values = new ArrayList<>();
-        if (!shown.isEmpty() && evaluate(script.askAgainFor(shown)).equals("sat")) {
+        record(script.define(shown));
+        if (evaluate(script.ask(formulas)).equals("sat")) {
             for (Expr expr : shown) {
                 // The answer is ((name value)), and a negative number is (- 1).
                 String[] words = evaluate(script.valueOf(expr))
@@ -78,7 +109,13 @@ public final class Solver implements AutoCloseable {
                 values.add(words[words.length - 1]);
             }
         }
+        evaluate(END_OF_QUESTION);
         return values;
+    }
+
+    private void record(String commands) {
+        transcript.accept(commands);
+        evaluate(commands);
     }
 
     private String evaluate(String commands) {
