@@ -181,15 +181,15 @@ final class CampaignRun {
                 results.add(
                         new BackupCheck(readHistory().history()).check(backupUrl.get(), new Random(scenario.seed())));
             }
+            if (!scenario.restored().isEmpty()) {
+                results.add(checkRestore(cluster, runClock));
+            }
             var failures =
                     new MemberFailureChecks(faultRecords, environment.system().promisesHealing());
             results.add(failures.logs(config.logs()));
             results.add(checkExits(cluster, initialMembers, failures));
             results.add(RunChecks.harness(harnessErrors));
-            List<String> members = new ArrayList<>(initialMembers);
-            cluster.allNamesEver().stream()
-                    .filter(each -> !members.contains(each))
-                    .forEach(members::add);
+            List<String> members = cluster.allNamesEver();
             new RunFileWriter(
                             directory, new RunFileWriter.RunHeader(id, title, started, scenario, environment, members))
                     .write(
@@ -199,6 +199,18 @@ final class CampaignRun {
             return new RunResult(
                     directory, results, faultRecords, statistics.total().ok());
         }
+    }
+
+    private ValidatorResult checkRestore(CampaignCluster cluster, RunClock runClock) {
+        String reason = environment.missingCapabilities().get(Capability.MISHAPS);
+        return reason != null
+                ? ValidatorResult.of("restore", RunVerdict.NOT_APPLICABLE, "The restore was skipped: " + reason, 0)
+                : new RestorePhase(
+                                cluster,
+                                runClock,
+                                environment.checkout().resolve("binnacle"),
+                                new Random(scenario.seed()))
+                        .run(scenario.restored());
     }
 
     /** Only of the initial members: a joining member gives up if a fault keeps it from reaching the others. */

@@ -47,7 +47,7 @@ public final class MemberFailureChecks {
                 .map(FaultRecord::affected)
                 .filter(affected -> affected.targets().contains(member))
                 .map(FaultRecord.AffectedTargets::fault)
-                .anyMatch(promisesHealing ? FaultKinds::failsWrites : FaultKinds::affectsDisk);
+                .anyMatch(promisesHealing ? FaultKinds::failsCalls : FaultKinds::affectsDisk);
     }
 
     /** Searches the file {@code MEMBER.log} of each member for failures. */

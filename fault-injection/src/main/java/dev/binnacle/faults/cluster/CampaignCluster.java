@@ -6,6 +6,7 @@ import dev.binnacle.faults.client.MemberClient;
 import dev.binnacle.faults.host.HostCapabilities;
 import dev.binnacle.faults.network.Link;
 import dev.binnacle.faults.network.LinkImpairment;
+import dev.binnacle.local.Directories;
 import dev.binnacle.local.ManagedProcess;
 import dev.binnacle.local.MemberSpec;
 import dev.binnacle.local.Shell;
@@ -238,6 +239,24 @@ public final class CampaignCluster implements AutoCloseable {
             boolean hasFirstMembers = lastMemberNumber == config.memberCount() && members.size() == lastMemberNumber;
             launch(member, keepsFlags && hasFirstMembers ? "new" : "existing");
         }
+    }
+
+    /**
+     * Kills the member, deletes its data dir, and starts it with the flags of a new cluster of the current members.
+     *
+     * @param restoreCommand creates the new data dir; if it is empty, the member starts without data
+     */
+    public void startAnew(String member, List<String> restoreCommand) throws IOException {
+        kill(member);
+        volume(member).freeSpace();
+        Directories.delete(volume(member).dataDirectory());
+        if (!restoreCommand.isEmpty()) {
+            List<String> command = new ArrayList<>(restoreCommand);
+            command.addAll(specOf(member)
+                    .identityFlags(members.stream().map(this::specOf).toList()));
+            Shell.run(command);
+        }
+        launch(member, "new");
     }
 
     /** Changes the command or the flags of one member from its next start on. */

@@ -59,6 +59,7 @@ public record SystemUnderTest(
         Map<Capability, String> missing = new EnumMap<>(Capability.class);
         missing.put(Capability.CLOCKS, "libfaketime has no effect on programs written in Go");
         missing.put(Capability.HEAP, "programs written in Go have no hard limit for their heap");
+        missing.put(Capability.MISHAPS, "etcd does not promise to recover from these faults");
         Path file = binary.toRealPath();
         return new SystemUnderTest(
                 "etcd", firstVersion(versionOutput), List.of(file.toString()), List.of(file), extraFlags, missing);

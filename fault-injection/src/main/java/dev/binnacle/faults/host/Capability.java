@@ -20,6 +20,8 @@ public enum Capability {
     POWER_CUT("lose data that was not synced"),
     /** The files of a stopped member can be changed. */
     FILES("wipe, truncate and flip bits in files"),
+    /** The system promises to recover by itself from these. */
+    MISHAPS("unmount volumes, make calls fail, restore only some members"),
     CLOCKS("change a member's clock"),
     HEAP("limit a member's heap"),
     /** Members can be added and removed through the API. */

@@ -4,8 +4,9 @@ import java.util.Set;
 
 /** What faults have in common, by the first word of their names. The checks and the generator of scenarios use it. */
 public final class FaultKinds {
-    private static final Set<String> DAMAGING = Set.of("wipe", "flip-bit", "truncate");
-    private static final Set<String> FAILING_WRITES = Set.of("fill-disk", "fail-disk", "power-cut");
+    private static final Set<String> DAMAGING = Set.of("wipe", "flip-bit", "truncate", "unmount");
+    private static final Set<String> FAILING_CALLS =
+            Set.of("fill-disk", "fail-disk", "power-cut", "unreadable", "limit-files");
     private static final Set<String> DELAYING_WRITES = Set.of("freeze-disk", "slow-disk");
     private static final Set<String> SILENCING = Set.of("kill", "pause", "disconnect");
     private static final Set<String> CHANGING_MEMBERSHIP = Set.of("grow", "learner", "shrink", "replace");
@@ -17,7 +18,7 @@ public final class FaultKinds {
         return !name.equals(BackupTargetFault.NAME);
     }
 
-    /** Whether the fault destroys data that the disk had confirmed. */
+    /** Whether the fault destroys or hides data that the disk had confirmed. */
     public static boolean damagesFiles(String name) {
         return DAMAGING.contains(firstWord(name));
     }
@@ -27,9 +28,9 @@ public final class FaultKinds {
         return name.startsWith("flip-bit database") || name.startsWith("truncate database");
     }
 
-    /** Whether the fault makes writes to the disk return errors. */
-    public static boolean failsWrites(String name) {
-        return FAILING_WRITES.contains(firstWord(name));
+    /** Whether the fault makes calls of the file system return errors. */
+    public static boolean failsCalls(String name) {
+        return FAILING_CALLS.contains(firstWord(name));
     }
 
     public static boolean delaysWrites(String name) {
@@ -37,7 +38,7 @@ public final class FaultKinds {
     }
 
     public static boolean affectsDisk(String name) {
-        return damagesFiles(name) || failsWrites(name) || delaysWrites(name);
+        return damagesFiles(name) || failsCalls(name) || delaysWrites(name);
     }
 
     /** Whether the fault leaves the other members, and the links between them, as they are. */

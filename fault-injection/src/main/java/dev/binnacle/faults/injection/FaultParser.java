@@ -2,6 +2,7 @@ package dev.binnacle.faults.injection;
 
 import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.injection.FileDamage.FileKind;
+import dev.binnacle.faults.injection.FileDamage.Part;
 import dev.binnacle.faults.network.Link;
 import dev.binnacle.faults.network.LinkImpairment;
 import java.util.ArrayDeque;
@@ -16,6 +17,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Parses the faults of a scenario. */
 public final class FaultParser {
@@ -30,6 +32,7 @@ public final class FaultParser {
             clock +60s|-1h|x2 TARGET         fill-disk TARGET               freeze-disk TARGET
             slow-disk TARGET                 fail-disk TARGET               power-cut TARGET
             flip-bit [FILES] TARGET          truncate FILES TARGET          wipe data-dir|log|database TARGET
+            unreadable FILES TARGET          limit-files TARGET             unmount data-dir|log|database TARGET
             transfer                         defragment TARGET
             compact                          grow                           learner
             replace TARGET                   shrink TARGET                  shrink concurrently TARGET
@@ -89,7 +92,13 @@ public final class FaultParser {
             case "fill-disk", "freeze-disk", "slow-disk", "fail-disk", "power-cut" ->
                 diskFault(kind, parseTarget(remaining));
             case "flip-bit", "truncate" -> parseFileDamage(kind, remaining);
-            case "wipe" -> parseWipe(remaining);
+            case "wipe" -> {
+                Part part = parsePart(kind, remaining);
+                yield new DamageFault("wipe " + part, files -> files.wipe(part), parseTarget(remaining));
+            }
+            case "unmount" -> MishapFaults.unmount(parsePart(kind, remaining), parseTarget(remaining));
+            case "unreadable" -> new UnreadableFileFault(parseFileKind(remaining), parseTarget(remaining));
+            case "limit-files" -> MishapFaults.limitFiles(parseTarget(remaining));
             case "transfer" -> AdminOperations.transfer();
             case "defragment" -> AdminOperations.defragment(parseTarget(remaining));
             case BackupTargetFault.NAME -> new BackupTargetFault();
@@ -178,28 +187,30 @@ public final class FaultParser {
         if (isFlip && remaining.size() <= 1 && !FILE_KINDS.containsKey(String.valueOf(remaining.peek()))) {
             return new DamageFault(kind, FileDamage::flipRecentBitOfLog, parseTarget(remaining));
         }
+        FileKind files = parseFileKind(remaining);
+        return new DamageFault(
+                kind + " " + files,
+                damage -> isFlip ? damage.flipBit(files) : damage.truncate(files),
+                parseTarget(remaining));
+    }
+
+    private static FileKind parseFileKind(Deque<String> remaining) {
         String word = nextWord(remaining, "the kind of files: log, database or metadata");
         FileKind files = FILE_KINDS.get(word);
         if (files == null) {
             throw new IllegalArgumentException(
                     "unknown kind of files '" + word + "'; expected log, database or metadata");
         }
-        return new DamageFault(
-                kind + " " + word,
-                damage -> isFlip ? damage.flipBit(files) : damage.truncate(files),
-                parseTarget(remaining));
+        return files;
     }
 
-    private static Fault parseWipe(Deque<String> remaining) {
-        String word = nextWord(remaining, "what to wipe: data-dir, log or database");
-        DamageFault.Damage damage = switch (word) {
-            case "data-dir" -> FileDamage::wipeDataDirectory;
-            case "log" -> FileDamage::wipeLog;
-            case "database" -> FileDamage::wipeDatabase;
-            default ->
-                throw new IllegalArgumentException("cannot wipe '" + word + "'; expected data-dir, log or database");
-        };
-        return new DamageFault("wipe " + word, damage, parseTarget(remaining));
+    private static Part parsePart(String kind, Deque<String> remaining) {
+        String word = nextWord(remaining, "what to " + kind + ": data-dir, log or database");
+        return Stream.of(Part.values())
+                .filter(part -> part.toString().equals(word))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "cannot " + kind + " '" + word + "'; expected data-dir, log or database"));
     }
 
     private static LinkImpairment parseDelay(String text) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,7 +34,24 @@ final class FileDamage {
         LOG,
         DATABASE,
         /** All others, such as those with the identity of the member. */
-        METADATA
+        METADATA;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** The directories that an operator may put on a volume of their own. */
+    enum Part {
+        DATA_DIR,
+        LOG,
+        DATABASE;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
     }
 
     private final Path dataDirectory;
@@ -44,19 +62,21 @@ final class FileDamage {
         this.random = random;
     }
 
-    String wipeDataDirectory() throws IOException {
-        return wipe(dataDirectory);
+    static Path directoryOf(Part part, Path dataDirectory) {
+        return switch (part) {
+            case DATA_DIR -> dataDirectory;
+            case LOG -> dataDirectory.resolve(LOG_DIRECTORY);
+            case DATABASE ->
+                DATABASE_DIRECTORIES.stream()
+                        .map(dataDirectory::resolve)
+                        .filter(Files::isDirectory)
+                        .findFirst()
+                        .orElse(dataDirectory.resolve(DATABASE_DIRECTORIES.get(0)));
+        };
     }
 
-    String wipeLog() throws IOException {
-        return wipe(dataDirectory.resolve(LOG_DIRECTORY));
-    }
-
-    String wipeDatabase() throws IOException {
-        return wipe(databaseDirectory());
-    }
-
-    private String wipe(Path directory) throws IOException {
+    String wipe(Part part) throws IOException {
+        Path directory = directoryOf(part, dataDirectory);
         if (!Files.isDirectory(directory)) {
             throw new IOException("there is no " + directory);
         }
@@ -100,7 +120,7 @@ final class FileDamage {
         return "kept " + length + " of " + end + " bytes of " + dataDirectory.relativize(file);
     }
 
-    private Path anyFileOf(FileKind kind) throws IOException {
+    Path anyFileOf(FileKind kind) throws IOException {
         List<Path> files = filesOf(kind);
         return files.get(random.nextInt(files.size()));
     }
@@ -124,19 +144,11 @@ final class FileDamage {
     }
 
     private FileKind kindOf(Path file) {
-        if (file.startsWith(databaseDirectory())) {
+        if (file.startsWith(directoryOf(Part.DATABASE, dataDirectory))) {
             return FileKind.DATABASE;
         }
         boolean isNumbered = String.valueOf(file.getFileName()).matches("\\d{8}.*");
         return isNumbered && file.startsWith(dataDirectory.resolve(LOG_DIRECTORY)) ? FileKind.LOG : FileKind.METADATA;
-    }
-
-    private Path databaseDirectory() {
-        return DATABASE_DIRECTORIES.stream()
-                .map(dataDirectory::resolve)
-                .filter(Files::isDirectory)
-                .findFirst()
-                .orElse(dataDirectory.resolve(DATABASE_DIRECTORIES.get(0)));
     }
 
     /** Returns the length without the preallocated zeros at the end. */

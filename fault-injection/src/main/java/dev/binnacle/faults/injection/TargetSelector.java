@@ -9,12 +9,12 @@ import java.util.function.Predicate;
  * Selects members by an expression: {@code minority}, {@code majority}, {@code all}, or a list of {@code leader},
  * {@code follower}, {@code one} and names, such as {@code n1,n3} or {@code leader,follower}.
  */
-record TargetSelector(String expression) {
+public record TargetSelector(String expression) {
     static final List<String> KEYWORDS = List.of("leader", "follower", "one", "minority", "majority", "all");
 
     private static final String SINGLE = "(leader|follower|one|n[1-9][0-9]*)";
 
-    TargetSelector {
+    public TargetSelector {
         if (!KEYWORDS.contains(expression) && !expression.matches(SINGLE + "(," + SINGLE + ")*")) {
             throw new IllegalArgumentException("unknown target '" + expression + "'; expected "
                     + String.join(", ", KEYWORDS) + ", names such as n1, or a list such as leader,n1");
@@ -29,7 +29,7 @@ record TargetSelector(String expression) {
     }
 
     /** @param members in the order of selection where the expression leaves a choice */
-    List<String> select(List<String> members, String leader) {
+    public List<String> select(List<String> members, String leader) {
         return switch (expression) {
             case "minority" -> members.subList(0, Math.max(1, (members.size() - 1) / 2));
             case "majority" -> members.subList(0, members.size() / 2 + 1);

@@ -14,6 +14,7 @@ import java.util.List;
  * @param stepsPerSecond of all clients together
  * @param workloads their names
  * @param faults in the order of their start
+ * @param restored the target that is restored from a snapshot after all other checks; empty for no restore
  */
 public record CampaignScenario(
         long seed,
@@ -21,7 +22,19 @@ public record CampaignScenario(
         long durationNs,
         int stepsPerSecond,
         List<String> workloads,
-        List<ScheduledFault> faults) {
+        List<ScheduledFault> faults,
+        String restored) {
+    /** A scenario without a restore. */
+    public CampaignScenario(
+            long seed,
+            int memberCount,
+            long durationNs,
+            int stepsPerSecond,
+            List<String> workloads,
+            List<ScheduledFault> faults) {
+        this(seed, memberCount, durationNs, stepsPerSecond, workloads, faults, "");
+    }
+
     public CampaignScenario {
         if (memberCount < 1 || memberCount > 7 || stepsPerSecond < 1 || durationNs < 1) {
             throw new IllegalArgumentException(
@@ -34,7 +47,11 @@ public record CampaignScenario(
     }
 
     public CampaignScenario withFaults(List<ScheduledFault> newFaults) {
-        return new CampaignScenario(seed, memberCount, durationNs, stepsPerSecond, workloads, newFaults);
+        return new CampaignScenario(seed, memberCount, durationNs, stepsPerSecond, workloads, newFaults, restored);
+    }
+
+    CampaignScenario withRestored(String target) {
+        return new CampaignScenario(seed, memberCount, durationNs, stepsPerSecond, workloads, faults, target);
     }
 
     @Override
@@ -46,6 +63,9 @@ public record CampaignScenario(
         text.append("rate ").append(stepsPerSecond).append('\n');
         text.append("workloads ").append(String.join(" ", workloads)).append('\n');
         faults.forEach(fault -> text.append(fault).append('\n'));
+        if (!restored.isEmpty()) {
+            text.append("restore ").append(restored).append('\n');
+        }
         return text.toString();
     }
 }

@@ -2,6 +2,7 @@ package dev.binnacle.faults.nemesis;
 
 import dev.binnacle.faults.injection.FaultParser;
 import dev.binnacle.faults.injection.ScenarioDuration;
+import dev.binnacle.faults.injection.TargetSelector;
 import dev.binnacle.faults.workload.Workloads;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Random;
  * at 5s partition bridge for 8s     # a fault at a fixed time
  * at 9s pause leader for 2s..6s     # a random duration
  * every 3s..8s one of kill minority for 0s..3s | partition block-inbound one for 4s | transfer
+ * restore majority                  # from a snapshot, after all other checks
  * </pre>
  *
  * Random values are drawn from the seed while parsing. The parsed scenario is therefore fixed, except for the targets.
@@ -31,6 +33,7 @@ public final class ScenarioParser {
     private long durationNs;
     private int stepsPerSecond;
     private List<String> workloads;
+    private String restored = "";
     private Random random;
 
     private ScenarioParser(CampaignScenario defaults) {
@@ -83,9 +86,10 @@ public final class ScenarioParser {
                 faults.add(scheduledFault(
                         ScenarioDuration.parseNs(arguments.get(0)), arguments.subList(1, arguments.size())));
             case "every" -> addRepeatedLine(arguments);
+            case "restore" -> restored = new TargetSelector(singleWord(arguments)).expression();
             default ->
                 throw new IllegalArgumentException("unknown keyword '" + words.get(0)
-                        + "'; expected seed, nodes, run, rate, workloads, at or every");
+                        + "'; expected seed, nodes, run, rate, workloads, at, every or restore");
         }
         scenario(); // reports values out of range with their line
     }
@@ -101,7 +105,7 @@ public final class ScenarioParser {
     }
 
     private CampaignScenario scenario() {
-        return new CampaignScenario(seed, memberCount, durationNs, stepsPerSecond, workloads, faults);
+        return new CampaignScenario(seed, memberCount, durationNs, stepsPerSecond, workloads, faults, restored);
     }
 
     /** Draws faults until the end of the run. */

@@ -51,6 +51,10 @@ public final class SwarmScenarioGenerator {
             onLeaderOrFollower("wipe data-dir", "wipe log", "wipe database"),
             onLeaderOrFollower("flip-bit log", "flip-bit database", "flip-bit metadata"),
             onLeaderOrFollower("truncate log", "truncate database", "truncate metadata"),
+            List.of("unmount log leader", "unmount log follower", "unmount log majority", "unmount log all"),
+            onLeaderOrFollower("unmount data-dir", "unmount database"),
+            List.of("unreadable log majority", "unreadable database majority", "unreadable metadata majority"),
+            List.of("limit-files majority", "limit-files all"),
             List.of("fill-disk one"),
             List.of("fail-disk one"),
             List.of("small-disk all", "small-disk leader"),
@@ -59,6 +63,9 @@ public final class SwarmScenarioGenerator {
             List.of("other-flags one"),
             List.of("kill-during-grants leader", "kill-during-grants all"),
             List.of("clock +60s one", "clock -1h leader", "clock x2 leader", "clock +250ms one"));
+
+    private static final List<String> RESTORED = List.of("one", "majority", "all");
+    private static final int RUNS_PER_RESTORE = 4;
 
     private static final Set<String> INSTANTANEOUS = Set.of(
             "transfer",
@@ -82,6 +89,9 @@ public final class SwarmScenarioGenerator {
 
     /** A hanging or slow disk lasts at least this long, which is more than the others may wait and a lease lives. */
     private static final long DISK_DELAY_NS = 4 * SECOND_NS;
+
+    /** Faults that a member meets during its start. They last as long as a hanging disk, so that it gets that far. */
+    private static final Set<String> STARTING = Set.of("unmount", "unreadable");
 
     /** With fewer members, the others are no majority without a damaged one. */
     private static final int MEMBERS_FOR_DAMAGE_MIN = 3;
@@ -112,7 +122,10 @@ public final class SwarmScenarioGenerator {
                 faultGroups.subList(0, faultGroups.isEmpty() ? 0 : 1 + random.nextInt((faultGroups.size() + 1) / 2));
         CampaignScenario scenario =
                 defaults.workloads().isEmpty() ? drawWorkloads(defaults, workloads, random) : defaults;
-        return scenario.withFaults(drawFaults(enabled, scenario.durationNs(), random));
+        CampaignScenario faulty = scenario.withFaults(drawFaults(enabled, scenario.durationNs(), random));
+        return available.contains(Capability.MISHAPS) && random.nextInt(RUNS_PER_RESTORE) == 0
+                ? faulty.withRestored(RESTORED.get(random.nextInt(RESTORED.size())))
+                : faulty;
     }
 
     /** Always includes the register workload, which finds most bugs, and about half of the others. */
@@ -146,13 +159,15 @@ public final class SwarmScenarioGenerator {
                 atNs += SECOND_NS / 2;
                 continue;
             }
-            boolean isDamage = FaultKinds.damagesFiles(fault);
+            boolean isDamage = FaultKinds.damagesFiles(fault) || fault.startsWith("unreadable");
             long writingNs = WRITING.contains(words.get(0)) ? WRITING_NS : 0;
             atNs = writingNs > 0 || isDamage ? Math.max(atNs, healedNs(faults)) : atNs;
             if (atNs >= endNs) {
                 break;
             }
-            long leastNs = FaultKinds.delaysWrites(fault) ? DISK_DELAY_NS : SECOND_NS / 5 + writingNs;
+            long leastNs = FaultKinds.delaysWrites(fault) || STARTING.contains(words.get(0))
+                    ? DISK_DELAY_NS
+                    : SECOND_NS / 5 + writingNs;
             long durationNs =
                     truncateToMs(Math.min(endNs - atNs, leastNs + (long) (random.nextDouble() * durationNsMax)));
             faults.add(new ScheduledFault(

@@ -89,7 +89,7 @@ class FileDamageTest {
 
     @Test
     void wiping_the_log_leaves_the_database() throws IOException {
-        freshFiles(new Random(1)).wipeLog();
+        freshFiles(new Random(1)).wipe(FileDamage.Part.LOG);
 
         assertThat(changedFiles()).hasSize(3).allMatch(name -> name.startsWith("member/wal/"));
     }

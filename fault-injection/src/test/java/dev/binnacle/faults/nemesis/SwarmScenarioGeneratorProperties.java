@@ -69,6 +69,7 @@ class SwarmScenarioGeneratorProperties {
         for (long seed = 0; seed < 300; seed++) {
             CampaignScenario scenario = draw(seed, ALL);
             workloads.addAll(scenario.workloads());
+            faults.add("restore " + scenario.restored());
             scenario.faults().forEach(scheduled -> faults.add(scheduled.words().get(0)));
         }
 
@@ -78,7 +79,16 @@ class SwarmScenarioGeneratorProperties {
                         "kill", "pause", "partition", "loss", "reset", "delay", "bandwidth", "duplicate", "disconnect")
                 .contains("starve", "transfer", "compact", "rolling-restart", "grow", "shrink", "replace", "power-cut")
                 .contains("freeze-disk", "slow-disk", "fill-disk", "fail-disk", "clock", "reorder", "corrupt")
-                .contains("wipe", "flip-bit", "truncate")
+                .contains(
+                        "wipe",
+                        "flip-bit",
+                        "truncate",
+                        "unmount",
+                        "unreadable",
+                        "limit-files",
+                        "restore one",
+                        "restore majority",
+                        "restore all")
                 .contains("small-disk", "small-heap", "suspend-clients", "other-flags", "kill-during-grants");
     }
 

@@ -1,0 +1,95 @@
+package dev.binnacle.faults.injection;
+
+import dev.binnacle.faults.cluster.CampaignCluster;
+import dev.binnacle.faults.host.Capability;
+import dev.binnacle.faults.injection.FileDamage.FileKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Kills members, and starts them while every access to one of their files fails. The file is replaced by a link to
+ * itself, because permissions do not stop root. Healing puts the file back and leaves the processes running.
+ */
+final class UnreadableFileFault implements Fault {
+    private final FileKind kind;
+    private final TargetSelector target;
+    private final Map<String, Path> files = new TreeMap<>(); // by member
+
+    UnreadableFileFault(FileKind kind, TargetSelector target) {
+        this.kind = kind;
+        this.target = target;
+    }
+
+    @Override
+    public String name() {
+        return "unreadable " + kind;
+    }
+
+    @Override
+    public Set<Capability> requiredCapabilities() {
+        return MishapFaults.REQUIRED;
+    }
+
+    @Override
+    public List<String> inject(FaultContext context) throws IOException {
+        CampaignCluster cluster = context.cluster();
+        List<String> running =
+                target.select(context).stream().filter(cluster::isRunning).toList();
+        if (running.isEmpty()) {
+            throw new IOException("the target is not running");
+        }
+        running.forEach(cluster::kill);
+        try {
+            for (String member : running) {
+                Path file = new FileDamage(cluster.volume(member).dataDirectory(), context.random()).anyFileOf(kind);
+                Files.move(file, hidden(cluster, member));
+                files.put(member, file);
+                Files.createSymbolicLink(file, file);
+            }
+        } catch (IOException e) {
+            heal(context);
+            throw e;
+        } finally {
+            for (String member : running) {
+                cluster.restart(member);
+            }
+        }
+        return running;
+    }
+
+    private static Path hidden(CampaignCluster cluster, String member) {
+        return cluster.volume(member).directory().resolve("unreadable");
+    }
+
+    @Override
+    public Verification verifyInjected(FaultContext context) {
+        return Verification.verified("links to themselves: " + files);
+    }
+
+    @Override
+    public void heal(FaultContext context) throws IOException {
+        CampaignCluster cluster = context.cluster();
+        for (Map.Entry<String, Path> file : files.entrySet()) {
+            Path hidden = hidden(cluster, file.getKey());
+            // A member may delete a leftover without reading it.
+            if (Files.isSymbolicLink(file.getValue())) {
+                Files.move(hidden, file.getValue(), StandardCopyOption.ATOMIC_MOVE);
+            }
+            Files.deleteIfExists(hidden);
+            if (cluster.members().contains(file.getKey())) {
+                cluster.restart(file.getKey());
+            }
+        }
+    }
+
+    @Override
+    public Verification verifyHealed(FaultContext context) {
+        return Verification.of(files.values().stream().noneMatch(Files::isSymbolicLink), "the links are gone");
+    }
+}
