@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -26,22 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("exhaustive")
 class FailedCallTest {
     private static final int ENTRY_COUNT = 20;
-
-    /** The question mark lets strace accept a call that this architecture does not have. */
-    private static final List<String> CALLS = List.of(
-            "openat",
-            "?access,faccessat",
-            "newfstatat",
-            "statx",
-            "getdents64",
-            "read",
-            "pread64",
-            "write",
-            "fsync",
-            "fdatasync",
-            "?rename,renameat",
-            "?mkdir,mkdirat",
-            "?unlink,unlinkat");
 
     @TempDir
     Path directory;
@@ -62,11 +45,6 @@ class FailedCallTest {
         void run(Path database, Faults faults) throws IOException;
     }
 
-    static List<String> errors() {
-        return List.of(System.getProperty("binnacle.errors", "EACCES,EMFILE,ENOMEM,EIO,ENOSPC,EDQUOT,ESTALE,EROFS")
-                .split(","));
-    }
-
     @BeforeEach
     void write_a_database() {
         original = directory.resolve("kv");
@@ -82,7 +60,7 @@ class FailedCallTest {
     }
 
     @ParameterizedTest
-    @MethodSource("errors")
+    @MethodSource("dev.binnacle.backend.Strace#errors")
     void an_opening(String error) throws IOException {
         failEachCall(error, (database, faults) -> {
             faults.during(() -> RocksBackend.open(database, commitOnFlush()).close());
@@ -94,7 +72,7 @@ class FailedCallTest {
     }
 
     @ParameterizedTest
-    @MethodSource("errors")
+    @MethodSource("dev.binnacle.backend.Strace#errors")
     void a_check_of_the_files_and_the_sending_of_a_snapshot(String error) throws IOException {
         failEachCall(error, (database, faults) -> {
             Database open = new Database(database, commitOnFlush(), DurableFiles.DISK);
@@ -114,7 +92,7 @@ class FailedCallTest {
     }
 
     @ParameterizedTest
-    @MethodSource("errors")
+    @MethodSource("dev.binnacle.backend.Strace#errors")
     void the_installation_of_a_snapshot(String error) throws IOException {
         try (RocksBackend leader = RocksBackend.open(directory.resolve("leader"), commitOnFlush())) {
             apply(leader, 1, 2 * ENTRY_COUNT);
@@ -160,7 +138,7 @@ class FailedCallTest {
     private void failEachCall(String error, Scenario scenario) throws IOException {
         scenario.run(copy(), Operation::run); // loads the classes
         int failedCount = 0;
-        for (String call : CALLS) {
+        for (String call : Strace.CALLS) {
             for (int number = 1; hasFailed(scenario, call, error, String.valueOf(number)); number++) {
                 failedCount++;
             }

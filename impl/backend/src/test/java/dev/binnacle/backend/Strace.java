@@ -14,18 +14,40 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** Makes system calls of this process fail, also those of RocksDB. Needs strace, and the right to trace a parent. */
-final class Strace {
+public final class Strace {
+    /** The calls on files. The question mark lets strace accept a call that this architecture does not have. */
+    public static final List<String> CALLS = List.of(
+            "openat",
+            "?access,faccessat",
+            "newfstatat",
+            "statx",
+            "getdents64",
+            "read",
+            "pread64",
+            "write",
+            "fsync",
+            "fdatasync",
+            "?rename,renameat",
+            "?mkdir,mkdirat",
+            "?unlink,unlinkat");
+
     /** The threads on which RocksDB flushes and merges. */
     private static final String BACKGROUND = "rocksdb:";
 
     private Strace() {}
+
+    /** The usual errors; the system property {@code binnacle.errors} selects others. */
+    public static List<String> errors() {
+        return List.of(System.getProperty("binnacle.errors", "EACCES,EMFILE,ENOMEM,EIO,ENOSPC,EDQUOT,ESTALE,EROFS")
+                .split(","));
+    }
 
     /**
      * Runs {@code action} on this thread, and returns whether a call has failed.
      *
      * @param when which calls with this name fail on this thread, and on each of RocksDB's, as in "3" or "1+"
      */
-    static boolean inject(String call, String error, String when, Runnable action) throws IOException {
+    public static boolean inject(String call, String error, String when, Runnable action) throws IOException {
         Path trace = Files.createTempFile("strace", ".txt");
         List<String> threads = backgroundThreads();
         threads.add(String.valueOf(
