@@ -5,6 +5,7 @@ import dev.binnacle.faults.checks.HistoryCheck;
 import dev.binnacle.faults.checks.LeaseCheck;
 import dev.binnacle.faults.checks.MemberFailureChecks;
 import dev.binnacle.faults.checks.MinorityFaultChecks;
+import dev.binnacle.faults.checks.OperatorFilesCheck;
 import dev.binnacle.faults.checks.RunChecks;
 import dev.binnacle.faults.cluster.CampaignCluster;
 import dev.binnacle.faults.cluster.CampaignClusterConfig;
@@ -154,12 +155,7 @@ final class CampaignRun {
             throws IOException {
         ClusterBackend backend = environment.open(reservation, scenario.seed());
         Map<Capability, String> missing = environment.missingCapabilities();
-        CampaignClusterConfig config = new CampaignClusterConfig(
-                scenario.memberCount(),
-                SNAPSHOT_COUNT,
-                needs(Capability.DISKS) && !missing.containsKey(Capability.DISKS),
-                needs(Capability.CLOCKS) && !missing.containsKey(Capability.CLOCKS),
-                directory.resolve("logs"));
+        CampaignClusterConfig config = clusterConfig(missing);
         Optional<String> backupUrl = prepareBackup(reservation.directory());
         SystemUnderTest system = environment
                 .system()
@@ -170,6 +166,10 @@ final class CampaignRun {
             cluster.start();
             ClusterStartup.awaitServing(cluster);
             List<String> initialMembers = cluster.members();
+            OperatorFilesCheck operatorFiles = new OperatorFilesCheck();
+            if (system.promisesHealing()) {
+                operatorFiles.leaveFiles(cluster);
+            }
             Instant started = Instant.now();
             RunClock runClock = new RunClock();
             clock = runClock;
@@ -180,6 +180,9 @@ final class CampaignRun {
             if (backupUrl.isPresent()) {
                 results.add(
                         new BackupCheck(readHistory().history()).check(backupUrl.get(), new Random(scenario.seed())));
+            }
+            if (system.promisesHealing()) {
+                results.add(operatorFiles.check(faultRecords));
             }
             if (!scenario.restored().isEmpty()) {
                 results.add(checkRestore(cluster, runClock));
@@ -199,6 +202,15 @@ final class CampaignRun {
             return new RunResult(
                     directory, results, faultRecords, statistics.total().ok());
         }
+    }
+
+    private CampaignClusterConfig clusterConfig(Map<Capability, String> missing) {
+        return new CampaignClusterConfig(
+                scenario.memberCount(),
+                SNAPSHOT_COUNT,
+                needs(Capability.DISKS) && !missing.containsKey(Capability.DISKS),
+                needs(Capability.CLOCKS) && !missing.containsKey(Capability.CLOCKS),
+                directory.resolve("logs"));
     }
 
     private ValidatorResult checkRestore(CampaignCluster cluster, RunClock runClock) {

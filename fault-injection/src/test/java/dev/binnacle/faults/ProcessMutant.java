@@ -340,6 +340,21 @@ enum ProcessMutant {
                     "failure instanceof DatabaseDamagedException damaged",
                     "failure instanceof DatabaseDamagedException damaged && failure.getMessage() == null"),
             new DetectionScenario(3, "run 10s", "workloads register", "at 7s truncate database follower for 200ms")),
+    FILES_OF_OTHERS_SET_ASIDE(
+            "healing moves every file in the directory of the log",
+            new SourceEdit("datadir/disk/SetAsideFiles", "DataDir::isOfLog)", "file -> file.toFile().isFile())"),
+            new DetectionScenario(3, "run 8s", "workloads register", "at 3s truncate log follower for 200ms")),
+    WAITING_MEMBER_DOES_NOT_LOOK(
+            "a member that waits does not notice that its log is back",
+            new SourceEdit("node/Member", "        keepLooking(loss, lostId, files, reopenNs);\n", ""),
+            new DetectionScenario(4, "run 14s", "workloads register", "at 3s unmount log majority for 10s")),
+    HISTORIES_NOT_COMPARED(
+            "a restored member forms a cluster with members that began empty",
+            new SourceEdit(
+                    "node/healing/PeerAdmission",
+                    "if (peer.history() != record.history()) {",
+                    "if (peer.history() == 2) {"),
+            new DetectionScenario(10, "run 4s", "workloads register", "restore one")),
     WRONG_CHECKSUM_TAKEN_FOR_A_DISK_ERROR(
             "a block of the database with a wrong checksum ends the member",
             new SourceEdit(

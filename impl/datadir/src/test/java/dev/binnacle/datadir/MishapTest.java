@@ -10,6 +10,7 @@ import dev.binnacle.config.StartException;
 import dev.binnacle.datadir.StartRules.Action;
 import dev.binnacle.datadir.disk.DiskFiles;
 import dev.binnacle.datadir.migration.DirectoryTree;
+import dev.binnacle.datadir.migration.EtcdDataDir;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -160,6 +161,27 @@ class MishapTest {
         assertThat(folder.resolve("m/member/wal").toFile().list())
                 .containsExactlyInAnyOrder("monday.db", "0-0.wal", "set-aside");
         assertThat(folder.resolve("m/member/kv").toFile().list()).containsExactly("copy.db");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"member/wal/binnacle", "member/wal", "member/kv", "member/snap"})
+    void a_member_that_was_moved_from_etcd_never_returns_to_etcds_data_after_the_loss_of(String part) throws Exception {
+        EtcdDataDir.unpack("etcd-3.7", Files.createDirectory(folder.resolve("m")));
+        MemberStorage moved = opener("m").open().orElseThrow();
+        moved.close();
+        DirectoryTree.delete(folder.resolve("m").resolve(part));
+
+        if (part.endsWith("snap")) {
+            opener("m").open().orElseThrow().close();
+        } else {
+            StorageOpener opener = opener("m");
+            assertThatThrownBy(opener::open).isInstanceOf(DataLostException.class);
+            heal(opener, 1);
+        }
+
+        Findings found = opener("m").look();
+        assertThat(found.action(false)).isEqualTo(Action.OPEN);
+        assertThat(found.id() == moved.dataDir().id()).isEqualTo(part.endsWith("snap"));
     }
 
     @Tag("slow")

@@ -162,7 +162,7 @@ class HealingScenarios {
     }
 
     @Test
-    void members_that_start_empty_receive_the_data_of_a_restored_one() throws IOException {
+    void members_that_start_empty_receive_the_data_of_a_restored_one_which_can_heal_later() throws IOException {
         try (TestCluster cluster = new TestCluster(directory, 3).start()) {
             Path backup = directory.resolve("backup.db");
             cluster.client(0).put("key", "value");
@@ -181,6 +181,12 @@ class HealingScenarios {
             for (int member : cluster.members()) {
                 assertIsWhole(cluster, member, Poll.await("an id", () -> cluster.memberId(member)), 1);
             }
+
+            long restoredId = cluster.memberId(0);
+            cluster.kill(0);
+            DirectoryTree.delete(cluster.dataDir(0).resolve("member/wal"));
+            cluster.restart(0);
+            assertIsWhole(cluster, 0, restoredId, 1);
         }
     }
 
