@@ -29,8 +29,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * The last phase of some runs. An operator restores a snapshot on some members and empties some of the others, in a
- * random order, while the former cluster runs. Then the operator restores those of the others that do not serve the
- * snapshot, but touches no restored member again. In the end all members must have exactly the state of the snapshot.
+ * random order, while the former cluster runs. Then the operator restores those of the others that have another
+ * history, but touches no restored member again. In the end all members must have exactly the state of the snapshot.
  */
 final class RestorePhase {
     private static final String NAME = "restore";
@@ -96,14 +96,30 @@ final class RestorePhase {
             clock.waitMs(random.nextBoolean() ? 0 : random.nextInt(PAUSE_MS_MAX));
         }
         members.removeAll(restored);
+        await(RecoveryPhase.RECOVERY_MS_MAX, () -> cluster.status(restored.get(0)) != null);
         await(
                 PATIENCE_MS,
                 () -> members.stream().allMatch(member -> problemOf(member).isEmpty()));
         members.removeIf(member -> problemOf(member).isEmpty());
         members.forEach(this::writeToOtherHistory);
         for (String member : members) {
-            startAnew(member, true);
+            cluster.kill(member);
+            if (historyOf(member).equals(historyOf(restored.get(0)))) {
+                cluster.restart(member, true); // it has joined, and was only slow
+            } else {
+                startAnew(member, true);
+            }
         }
+    }
+
+    /** The line of the member's record that names its history; nothing if the member has no record yet. */
+    private Optional<String> historyOf(String member) throws IOException {
+        Path record = cluster.volume(member).dataDirectory().resolve("member/data-dir");
+        return Files.exists(record)
+                ? Files.readAllLines(record).stream()
+                        .filter(line -> line.startsWith("history "))
+                        .findFirst()
+                : Optional.empty();
     }
 
     private void startAnew(String member, boolean isRestored) throws IOException {

@@ -31,7 +31,7 @@ public final class PeerAdmission {
     // Written under the lock. Handshakes of known peers only read, so that they never wait for the disk.
     private volatile DataDirRecord record;
     private volatile boolean isLost;
-    private volatile boolean hasReportedOtherHistory;
+    private volatile boolean hasReportedRefusal;
 
     /** Replaces the record on disk, atomically and durably. */
     public interface RecordWriter {
@@ -79,6 +79,8 @@ public final class PeerAdmission {
                 giveUp(new DataLostException(
                         "member " + Long.toHexString(peerId) + " knows this member with another data dir",
                         urlsOf(peer)));
+            } else {
+                reportRefusal(peerId, "it knows this member from before the restore");
             }
             return false;
         }
@@ -124,13 +126,22 @@ public final class PeerAdmission {
             giveUp(DataLostException.ofUnusedFiles(
                     "member " + Long.toHexString(peerId) + " has restored data, and this member has none",
                     urlsOf(peer)));
-        } else if (!hasReportedOtherHistory) {
-            hasReportedOtherHistory = true;
+        } else {
+            reportRefusal(
+                    peerId,
+                    "its data has another history: only one of the two members was restored, or they were restored"
+                            + " from different backups or with different programs");
+        }
+    }
+
+    private void reportRefusal(long peerId, String reason) {
+        if (!hasReportedRefusal) {
+            hasReportedRefusal = true;
             LOG.error(
-                    "member {} is refused, because its data has another history: only one of the two members was restored,"
-                            + " or they were restored from different backups or with different programs. Both keep their data."
-                            + " Restore the same backup on every member, or start those whose data you no longer want with an empty data dir",
-                    Long.toHexString(peerId));
+                    "member {} is refused, because {}. Both keep their data. Restore the same backup on every member,"
+                            + " or start those whose data you no longer want with an empty data dir",
+                    Long.toHexString(peerId),
+                    reason);
         }
     }
 

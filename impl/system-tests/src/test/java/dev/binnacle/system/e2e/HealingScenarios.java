@@ -151,7 +151,10 @@ class HealingScenarios {
                 cluster.restore(member, backup);
                 RunningServer restored = cluster.launch(member);
                 Poll.await(
-                        "contact", () -> (member == 2 || restored.log().contains("data dir mismatch")) ? true : null);
+                        "the remedy",
+                        () -> (member == 2 || restored.log().contains("start those whose data you no longer want"))
+                                ? true
+                                : null);
             }
 
             cluster.awaitReady(cluster.members());
