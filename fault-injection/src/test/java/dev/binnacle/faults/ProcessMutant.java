@@ -357,8 +357,7 @@ enum ProcessMutant {
             new DetectionScenario(10, "run 4s", "workloads register", "restore one")),
     WRONG_CHECKSUM_TAKEN_FOR_A_DISK_ERROR(
             "a block of the database with a wrong checksum ends the member",
-            new SourceEdit(
-                    "backend/RocksFiles", "isUnreadable || codeOf(cause) == Status.Code.Corruption", "isUnreadable"),
+            new SourceEdit("backend/FileInspection", "codeOf(failure) == Status.Code.Corruption || ", ""),
             new DetectionScenario(
                     10, "run 10s", "workloads register set", "at 7s flip-bit database follower for 200ms")),
     MISSING_DATABASE_NOT_HEALED(
