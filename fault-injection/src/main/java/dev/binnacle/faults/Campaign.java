@@ -152,7 +152,7 @@ final class Campaign {
     }
 
     private Path outputDirectory() {
-        return options.out() == null ? checkout.resolve("target/campaigns") : options.out();
+        return options.out() == null ? Path.of("target/campaigns").toAbsolutePath() : options.out();
     }
 
     private SystemUnderTest system() throws IOException {

@@ -21,8 +21,9 @@ public final class RunChecks {
      * @param cpuPressureSeconds the time during which a process waited for a processor
      */
     public static ValidatorResult load(long okCount, long minimum, double seconds, double cpuPressureSeconds) {
-        String summary = okCount + " requests succeeded, " + Math.round(okCount / Math.max(0.001, seconds))
-                + " per second; the minimum is " + minimum + ". "
+        String summary = (okCount >= minimum ? "Enough" : "Too few") + " requests succeeded for a conclusive run: "
+                + okCount + " before the final reads (" + Math.round(okCount / Math.max(0.001, seconds))
+                + " per second), where " + minimum + " in all are needed. "
                 + (isBusy(seconds, cpuPressureSeconds) ? "The machine was busy. " : "")
                 + "Processes waited for a processor " + percentOf(seconds, cpuPressureSeconds) + " % of the time.";
         return ValidatorResult.of("load", okCount >= minimum ? RunVerdict.VALID : RunVerdict.UNKNOWN, summary, okCount);

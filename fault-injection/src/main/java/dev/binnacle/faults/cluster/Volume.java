@@ -155,6 +155,9 @@ public final class Volume {
             Shell.run("umount", directory.toString());
             mount();
         }
+        if (isWriteFailing() && !isFull()) {
+            throw new IOException("the disk at " + directory + " still fails after " + REMOUNTS_MAX + " new mounts");
+        }
     }
 
     void close() throws IOException {

@@ -36,6 +36,12 @@ final class CampaignPage {
             <th class="number">took</th><th>operation</th></tr></thead><tbody id="ops-rows"></tbody></table><p class="note" id="ops-more"></p></div>
             """;
 
+    private static final String TOTALS = """
+            <p class="note">This table and the head of the page count operations of any outcome, the final reads included. The validator
+            "load" counts only the successful ones before the final reads. Each other validator counts what it has judged under "checked":
+            requests that may have had an effect or have a response, events, faults or members.</p>
+            """;
+
     private final RunDirectory directory;
     private final RunSummary run;
 
@@ -77,7 +83,7 @@ final class CampaignPage {
         facts.put("system", CommonSections.systems(run));
         facts.put("started", CommonSections.started(run));
         facts.put("took", Html.duration(run.timing().durationMs()));
-        facts.put("operations", Html.number(operations));
+        facts.put("operations of any outcome", Html.number(operations));
         facts.put("faults", Integer.toString(directory.faults().size()));
         facts.put("validators", CommonSections.verdictCounts(run));
         return facts;
@@ -105,13 +111,15 @@ final class CampaignPage {
                         + "click for the operations around an instant.</span><button id=\"whole\" class=\"right\">whole run</button></div>\n");
         if (!directory.faults().isEmpty()) {
             html.append(lanes("faults", "Faults by target; dashed: effect not verified"));
+            html.append("<div class=\"legend\" id=\"fault-legend\"></div>\n");
         }
         html.append(lanes("leaders", "Leader"));
         if (!directory.samples(TimelineSample.UnavailableWindow.class).isEmpty()) {
             html.append(lanes("down", "Unavailable"));
         }
         html.append(
-                "<figure><figcaption>Operations per second, by outcome</figcaption><div id=\"throughput\"></div></figure>\n");
+                "<figure><figcaption>Operations per second, by outcome; the dotted line is the successful ones of"
+                        + " <select id=\"workload\" aria-label=\"workload\"></select></figcaption><div id=\"throughput\"></div></figure>\n");
         if (!directory.latencies().isEmpty()) {
             String options = Stream.concat(
                             Stream.of(TimelineData.ALL),
@@ -204,7 +212,7 @@ final class CampaignPage {
                         + ".</p>\n";
         return "<h3>Load</h3><div class=\"scroll\"><table>"
                 + Html.headRow(List.of("workload", "#operations", "#ok", "#fail", "#info")) + "<tbody>" + rows
-                + "</tbody></table></div>\n" + reached;
+                + "</tbody></table></div>\n" + reached + TOTALS;
     }
 
     private String scenario() throws IOException {

@@ -71,6 +71,7 @@ final class CommonSections {
 
     private static String row(ValidatorResult validator) {
         String evidence = validator.evidence().stream()
+                .filter(each -> !each.equals(Evidence.of(validator.summary())))
                 .map(each -> "<li>" + evidence(each) + "</li>")
                 .collect(Collectors.joining());
         Long checked = validator.checked();

@@ -113,10 +113,13 @@ const lineOf = (label, index, value, more = {}) =>
   ({ label, stroke: palette(index), width: 1.6, points: { show: false }, spanGaps: false, value: (self, at) => value(at), ...more });
 
 function throughputChart() {
-  const series = data.throughput.workloads.map((name, index) => lineOf(name + ' ok', index, count));
-  series.push(lineOf('fail', 0, count, { stroke: colour('unknown'), dash: [5, 4] }));
-  series.push(lineOf('info', 0, count, { stroke: colour('invalid'), dash: [5, 4] }));
-  timeChart(byId('throughput'), 210, series, [data.throughput.at, ...data.throughput.ok, data.throughput.fail, data.throughput.info], {
+  const { at, ok, fail, info, workloads } = data.throughput;
+  const total = at.map((instant, index) => ok.reduce((sum, column) => sum + (column[index] ?? 0), 0));
+  const workload = Math.max(0, byId('workload').selectedIndex);
+  const series = [lineOf('ok, all workloads', 0, count), lineOf('ok, ' + (workloads[workload] ?? 'none'), 2, count, { dash: [2, 3] })];
+  series.push(lineOf('fail: no effect', 0, count, { stroke: colour('unknown'), dash: [5, 4] }));
+  series.push(lineOf('info: unknown outcome', 0, count, { stroke: colour('invalid'), dash: [5, 4] }));
+  timeChart(byId('throughput'), 210, series, [at, total, ok[workload] ?? [], fail, info], {
     axes: axes('/s', mark => mark.toLocaleString('en')), scales: { x: { time: false, range: (self, min, max) => [min ?? 0, max ?? data.durationS] }, y: { range: (self, min, max) => [0, Math.max(1, max * 1.08)] } },
   });
 }
@@ -132,6 +135,8 @@ function latencyChart(tag) {
 
 function drawTimeAxis() {
   charts.splice(0).forEach(chart => chart.destroy());
+  byId('fault-legend')?.replaceChildren(...faultNames.map((name, index) =>
+    element('span', {}, element('i', { style: 'background:' + palette(index) }), name)));
   throughputChart();
   if (byId('latency')) latencyChart(byId('latency-tag').value);
   resetView();
@@ -144,6 +149,8 @@ function resetView() {
   drawAllLanes();
 }
 
+byId('workload').append(...data.throughput.workloads.map(name => element('option', {}, name)));
+byId('workload').addEventListener('change', drawTimeAxis);
 drawOnChange(drawTimeAxis);
 pickInstant(data.firstLook);
 byId('whole').addEventListener('click', resetView);

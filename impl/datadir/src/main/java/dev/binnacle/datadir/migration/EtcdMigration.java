@@ -68,7 +68,9 @@ public final class EtcdMigration {
         try {
             new EtcdMigration(dataDir, settings).prepare(isGuarded);
         } catch (IOException | RuntimeException e) { // the latter if damaged data is not what a reader expects
-            if (e instanceof IOException passing && !Files.exists(dataDir.etcdSnap()) && EtcdWalFiles.list(dataDir.wal()).isEmpty()) {
+            if (e instanceof IOException passing
+                    && !Files.exists(dataDir.etcdSnap())
+                    && EtcdWalFiles.list(dataDir.wal()).isEmpty()) {
                 throw passing; // there is nothing to take over, so the start tries again
             }
             throw StartException.of(
