@@ -1,6 +1,6 @@
 package dev.binnacle.backend;
 
-import dev.binnacle.backend.file.RecordCodec;
+import dev.binnacle.backend.file.KeyValueCodec;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.StorageBackend.Table;
@@ -52,7 +52,7 @@ abstract sealed class BufferedWrite permits BufferedWrite.RecordWrite, BufferedW
             if (before == null) {
                 this.removedBytes = IN_DATABASE;
             } else {
-                this.removedBytes = before.record == null ? 0 : RecordCodec.sizeBytes(before.record);
+                this.removedBytes = before.record == null ? 0 : KeyValueCodec.sizeBytes(before.record);
             }
         }
 
@@ -63,7 +63,7 @@ abstract sealed class BufferedWrite permits BufferedWrite.RecordWrite, BufferedW
         @Override
         void writeTo(Commit commit) {
             if (record != null) {
-                commit.append(revision, RecordCodec.encode(revision, record));
+                commit.append(revision, KeyValueCodec.encode(revision, record));
             } else if (removedBytes == IN_DATABASE) {
                 commit.remove(revision);
             } else if (removedBytes > 0) {

@@ -2,7 +2,7 @@ package dev.binnacle.backend;
 
 import dev.binnacle.backend.RocksFiles.Family;
 import dev.binnacle.backend.file.AppliedPosition;
-import dev.binnacle.backend.file.RecordCodec;
+import dev.binnacle.backend.file.KeyValueCodec;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.backend.file.TableEntry;
 import dev.binnacle.store.storage.StorageBackend.Table;
@@ -36,7 +36,7 @@ final class Commit implements AutoCloseable {
     void append(Revision at, byte[] stored) {
         byte[] key = at.encode();
         set(Family.RECORDS, key, stored);
-        set(Family.HEADS, key, RecordCodec.head(stored));
+        set(Family.HEADS, key, KeyValueCodec.head(stored));
         usedBytes += stored.length;
     }
 
@@ -59,7 +59,7 @@ final class Commit implements AutoCloseable {
             byte[] head = heads.get(i);
             head = head != null ? head : files.get(Family.HEADS, keys.get(i));
             if (head != null) {
-                remove(removalsOfUnknownSize.get(i), RecordCodec.sizeBytes(head));
+                remove(removalsOfUnknownSize.get(i), KeyValueCodec.sizeBytes(head));
             }
         }
         removalsOfUnknownSize.clear();

@@ -3,7 +3,7 @@ package dev.binnacle.backend;
 import dev.binnacle.backend.bolt.BucketSource;
 import dev.binnacle.backend.file.AppliedPosition;
 import dev.binnacle.backend.file.DurableFiles;
-import dev.binnacle.backend.file.RecordCodec;
+import dev.binnacle.backend.file.KeyValueCodec;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.backend.file.TableEntry;
 import dev.binnacle.backend.lmdb.LmdbFile;
@@ -146,7 +146,7 @@ public final class DataFileReader implements BucketSource {
 
         @Override
         public void addRecord(Revision at, byte[] stored) throws IOException {
-            MvccKeyValue record = RecordCodec.decode(at, stored);
+            MvccKeyValue record = KeyValueCodec.decode(at, stored);
             visitor.visit(
                     EtcdRecordCodec.revisionKey(at.main(), at.sub(), EtcdRecordCodec.isTombstone(record)),
                     EtcdRecordCodec.encodeKeyValue(record));

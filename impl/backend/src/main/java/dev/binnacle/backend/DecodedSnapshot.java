@@ -1,6 +1,6 @@
 package dev.binnacle.backend;
 
-import dev.binnacle.backend.file.RecordCodec;
+import dev.binnacle.backend.file.KeyValueCodec;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.backend.file.TableEntry;
 import dev.binnacle.backend.snapshot.SnapshotReader;
@@ -42,7 +42,7 @@ final class DecodedSnapshot implements StateCopy, TreeDecoder.Target {
 
     @Override
     public void addRecord(Revision at, byte[] stored) throws IOException {
-        Objects.requireNonNull(visitor).onRecord(at.sub(), RecordCodec.decode(at, stored));
+        Objects.requireNonNull(visitor).onRecord(at.sub(), KeyValueCodec.decode(at, stored));
     }
 
     @Override

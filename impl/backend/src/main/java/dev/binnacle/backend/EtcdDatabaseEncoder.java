@@ -1,7 +1,7 @@
 package dev.binnacle.backend;
 
 import dev.binnacle.backend.bolt.BoltWriter;
-import dev.binnacle.backend.file.RecordCodec;
+import dev.binnacle.backend.file.KeyValueCodec;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.EtcdRecordCodec;
@@ -66,7 +66,7 @@ final class EtcdDatabaseEncoder implements EncodedCopy.Encoder {
     private boolean encodeEntry() throws IOException {
         if (hasRecords && records.next()) {
             Revision at = records.revision();
-            MvccKeyValue record = RecordCodec.decode(at, records.stored());
+            MvccKeyValue record = KeyValueCodec.decode(at, records.stored());
             out.put(
                     EtcdRecordCodec.revisionKey(at.main(), at.sub(), EtcdRecordCodec.isTombstone(record)),
                     EtcdRecordCodec.encodeKeyValue(record));

@@ -4,7 +4,7 @@ import dev.binnacle.backend.RocksFiles.Family;
 import dev.binnacle.backend.bolt.BoltWriter;
 import dev.binnacle.backend.file.AppliedPosition;
 import dev.binnacle.backend.file.DurableFiles;
-import dev.binnacle.backend.file.RecordCodec;
+import dev.binnacle.backend.file.KeyValueCodec;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.backend.file.TableEntry;
 import dev.binnacle.store.MvccKeyValue;
@@ -82,7 +82,7 @@ public final class RocksBackend implements DurableBackend {
         require(at.compareTo(writeBuffer.lastRecord()) > 0, "the revisions of appended records must ascend: %s", at);
         require(record.modRevision() == main, "the mod revision of a record must equal its main revision: %s", at);
         require(
-                RecordCodec.sizeBytes(record) <= RecordCodec.SIZE_BYTES_MAX,
+                KeyValueCodec.sizeBytes(record) <= KeyValueCodec.SIZE_BYTES_MAX,
                 "a record must not exceed 131,070,000 bytes: %s",
                 at);
         commits.checkOpen();
@@ -151,7 +151,7 @@ public final class RocksBackend implements DurableBackend {
         }
         Revision at = new Revision(main, sub);
         byte[] stored = readStored(Family.RECORDS, at.encode());
-        return stored == null ? null : RecordCodec.decode(at, database.files().verified(at, stored));
+        return stored == null ? null : KeyValueCodec.decode(at, database.files().verified(at, stored));
     }
 
     @Override
@@ -178,7 +178,7 @@ public final class RocksBackend implements DurableBackend {
             for (byte[] stored : files.getMany(Family.RECORDS, keys, sizeBytesMax)) {
                 int i = positions[next++];
                 Revision at = new Revision(mains[i], subs[i]);
-                records[i] = stored == null ? null : RecordCodec.decode(at, files.verified(at, stored));
+                records[i] = stored == null ? null : KeyValueCodec.decode(at, files.verified(at, stored));
             }
             return records;
         } finally {
@@ -200,7 +200,7 @@ public final class RocksBackend implements DurableBackend {
     public void scan(long fromMain, long throughMain, RecordVisitor visitor) {
         merge(Family.RECORDS, new Revision(fromMain, 0), throughMain, visitor, stored -> {
             Revision at = stored.revision();
-            return visitor.visit(at.main(), at.sub(), RecordCodec.decode(at, stored.stored()));
+            return visitor.visit(at.main(), at.sub(), KeyValueCodec.decode(at, stored.stored()));
         });
     }
 
@@ -213,10 +213,10 @@ public final class RocksBackend implements DurableBackend {
             return visitor.visit(
                     stored.revision().main(),
                     stored.revision().sub(),
-                    RecordCodec.key(head),
-                    RecordCodec.createRevision(head),
-                    RecordCodec.version(head),
-                    RecordCodec.lease(head));
+                    KeyValueCodec.key(head),
+                    KeyValueCodec.createRevision(head),
+                    KeyValueCodec.version(head),
+                    KeyValueCodec.lease(head));
         });
     }
 

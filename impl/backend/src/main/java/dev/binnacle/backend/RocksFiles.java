@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backend.file.NativePath;
-import dev.binnacle.backend.file.RecordCodec;
+import dev.binnacle.backend.file.KeyValueCodec;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.backend.file.TableEntry;
 import dev.binnacle.store.storage.StorageBackend.Table;
@@ -40,7 +40,7 @@ final class RocksFiles {
     enum Family {
         /** The {@link StoredState}, and each {@link TableEntry} under the name of its table and its key. */
         TABLES,
-        /** Each record under its {@link Revision}, as {@link RecordCodec} encodes it. */
+        /** Each record under its {@link Revision}, as {@link KeyValueCodec} encodes it. */
         RECORDS,
         /** The same without the values. A start and a compaction read only these. */
         HEADS
@@ -150,7 +150,7 @@ final class RocksFiles {
 
     /** The bytes of a record whose checksum is right. */
     byte[] verified(Revision at, byte[] stored) {
-        if (!RecordCodec.isValid(at, stored)) {
+        if (!KeyValueCodec.isValid(at, stored)) {
             throw damaged("the checksum of the record at revision " + at.main() + " does not match", null);
         }
         return stored;

@@ -1,7 +1,7 @@
 package dev.binnacle.backend;
 
 import dev.binnacle.backend.file.AppliedPosition;
-import dev.binnacle.backend.file.RecordCodec;
+import dev.binnacle.backend.file.KeyValueCodec;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.StorageBackend.Table;
@@ -58,7 +58,7 @@ final class WriteBuffer {
     void append(Revision revision, MvccKeyValue record) {
         lastRevision = Math.max(lastRevision, revision.main());
         lastRecord = revision;
-        appendedBytes += RecordCodec.sizeBytes(record);
+        appendedBytes += KeyValueCodec.sizeBytes(record);
         var write = new BufferedWrite.RecordWrite(revision, record);
         link(write, write.sizeBytes());
         appended.add(write);

@@ -19,8 +19,8 @@ public final class AuthenticationFactory {
 
     /** Reads the key files, so that an invalid one is reported before the member does anything. */
     public static AuthenticationConfig create(MemberConfig config) throws StartException {
-        MemberConfig.AuthSettings auth = config.service().security().auth();
-        boolean trustsCertificates = config.service().clientTls().trust().requiresClientCert();
+        MemberConfig.AuthSettings auth = config.auth();
+        boolean trustsCertificates = config.clientTls().trust().requiresClientCert();
         try {
             TokenProvider tokens = auth.signedTokens().isPresent()
                     ? signedTokens(auth.signedTokens().get())

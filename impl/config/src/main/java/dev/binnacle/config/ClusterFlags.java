@@ -1,4 +1,5 @@
 package dev.binnacle.config;
+import static dev.binnacle.config.ConfigException.invalid;
 
 import dev.binnacle.config.DiscoverySettings.RegistryTls;
 import dev.binnacle.config.DiscoverySettings.Timeouts;
@@ -102,7 +103,7 @@ final class ClusterFlags {
                 initial.isEmpty() ? Map.of(values.text("name"), urls.initialAdvertisePeer()) : initial,
                 joinsExisting(),
                 values.text("initial-cluster-token"),
-                new MembershipRules(values.bool("strict-reconfig-check"), values.intFrom(0, "max-learners")),
+                values.bool("strict-reconfig-check"), values.intFrom(0, "max-learners"),
                 discovery);
     }
 
@@ -170,7 +171,5 @@ final class ClusterFlags {
                 password);
     }
 
-    private static ConfigException invalid(String message) {
-        return new ConfigException(ConfigException.INVALID, message);
-    }
+    
 }

@@ -17,6 +17,10 @@ public final class ConfigException extends Exception {
         this.exitCode = exitCode;
     }
 
+    static ConfigException invalid(String message) {
+        return new ConfigException(INVALID, message);
+    }
+
     /** {@link #USAGE} or {@link #INVALID}, as in etcd. */
     public int exitCode() {
         return exitCode;

@@ -67,8 +67,7 @@ public final class ConfigLoader {
                 continue;
             }
             if (flags.containsKey(flag.name())) {
-                throw new ConfigException(
-                        ConfigException.INVALID,
+                throw ConfigException.invalid(
                         "conflicting environment variable " + flag.environmentVariable()
                                 + " is shadowed by corresponding command-line flag --" + flag.name()
                                 + "; unset one of the two");

@@ -122,8 +122,7 @@ public final class FeatureGates {
 
     private void check(List<String> warnings) throws ConfigException {
         if (isOn(Gate.LeaseCheckpointPersist) && !isOn(Gate.LeaseCheckpoint)) {
-            throw new ConfigException(
-                    ConfigException.INVALID,
+            throw ConfigException.invalid(
                     "--feature-gates: LeaseCheckpointPersist requires LeaseCheckpoint; turn on both or none");
         }
         states.forEach((gate, isOn) -> {

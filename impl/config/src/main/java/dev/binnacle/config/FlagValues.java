@@ -1,4 +1,6 @@
 package dev.binnacle.config;
+import org.jspecify.annotations.Nullable;
+import java.nio.file.Path;
 
 import dev.binnacle.transport.PeerUrl;
 import java.net.URI;
@@ -45,6 +47,11 @@ final class FlagValues {
     String text(String name) {
         String defaultValue = FlagTable.FLAGS.get(name).defaultValue();
         return values.getOrDefault(name, defaultValue);
+    }
+
+    /** Null if the flag is not given. */
+    @Nullable Path path(String name) {
+        return text(name).isEmpty() ? null : Path.of(text(name));
     }
 
     boolean bool(String name) throws ConfigException {

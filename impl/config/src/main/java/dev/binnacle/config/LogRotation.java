@@ -49,8 +49,7 @@ public record LogRotation(long fileSizeBytesMax, int oldFileCountMax, boolean co
     }
 
     private static ConfigException invalid(String reason) {
-        return new ConfigException(
-                ConfigException.INVALID,
+        return ConfigException.invalid(
                 "--log-rotation-config-json: " + reason + "; write it as in {\"maxsize\": 100, \"maxbackups\": 10}");
     }
 }

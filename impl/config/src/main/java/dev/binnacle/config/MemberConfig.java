@@ -1,4 +1,6 @@
 package dev.binnacle.config;
+import dev.binnacle.etcd.MonitoringConfig;
+import dev.binnacle.etcd.ServerConfig;
 
 import dev.binnacle.backup.location.BackupUrl;
 import java.net.URI;
@@ -9,20 +11,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The validated configuration of a member. */
-public record MemberConfig(
-        Directories directories,
-        UrlSettings urls,
-        InitialClusterSettings cluster,
-        TimingSettings timing,
-        StorageSettings storage,
-        ServiceSettings service) {
+/**
+ * The validated configuration of a member.
+ *
+ * @param clientPort without its TLS context, for which the process must read files
+ * @param backup empty without {@code --backup-url}
+ */
+public record MemberConfig(Directories directories, UrlSettings urls, InitialClusterSettings cluster, TimingSettings timing,
+ StorageSettings storage, AutoCompactionSettings autoCompaction, CorruptionCheckSettings corruptionChecks, Optional<BackupSettings> backup,
+ ServerConfig clientPort, TlsSettings clientTls, TlsSettings peerTls, AuthSettings auth, FeatureGates featureGates, LogSettings logging, MonitoringConfig monitoring) {
 
     /** This configuration with the initial members that discovery has found. */
     public MemberConfig withInitialCluster(Map<String, List<URI>> initialMembers, String token) {
         InitialClusterSettings found = new InitialClusterSettings(
-                cluster.memberName, initialMembers, cluster.joinsExisting, token, cluster.rules, Optional.empty());
-        return new MemberConfig(directories, urls, found, timing, storage, service);
+                cluster.memberName, initialMembers, cluster.joinsExisting, token, cluster.checksReconfiguration, cluster.learnersMax, Optional.empty());
+        return new MemberConfig(directories, urls, found, timing, storage, autoCompaction, corruptionChecks, backup, clientPort, clientTls, peerTls, auth, featureGates, logging, monitoring);
     }
 
     /**
@@ -58,7 +61,8 @@ public record MemberConfig(
      * @param initialMembers {@code --initial-cluster}: member name to its peer URLs
      * @param joinsExisting {@code --initial-cluster-state existing}
      * @param token {@code --initial-cluster-token}
-     * @param rules for changes of the membership
+     * @param checksReconfiguration {@code --strict-reconfig-check}
+     * @param learnersMax {@code --max-learners}
      * @param discovery where to find the initial members if {@code --initial-cluster} is not given
      */
     public record InitialClusterSettings(
@@ -66,28 +70,19 @@ public record MemberConfig(
             Map<String, List<URI>> initialMembers,
             boolean joinsExisting,
             String token,
-            MembershipRules rules,
+            boolean checksReconfiguration, int learnersMax,
             Optional<DiscoverySettings> discovery) {
         public InitialClusterSettings {
             initialMembers = Map.copyOf(initialMembers);
         }
 
-        public boolean checksReconfiguration() {
-            return rules.checksReconfiguration;
         }
-
-        public int learnersMax() {
-            return rules.learnersMax;
-        }
-    }
-
-    /** {@code --strict-reconfig-check --max-learners}. */
-    public record MembershipRules(boolean checksReconfiguration, int learnersMax) {}
 
     /**
      * @param heartbeatMs {@code --heartbeat-interval}
      * @param electionMs {@code --election-timeout}
-     * @param elections how elections begin
+     * @param usesPreVote {@code --pre-vote}
+     * @param advancesFirstElection {@code --initial-election-tick-advance}
      * @param watchProgressMs {@code --watch-progress-notify-interval}
      * @param slowApplyMs {@code --warning-apply-duration}
      * @param peerIdleMs {@code --raft-read-timeout} and {@code --raft-write-timeout}
@@ -95,13 +90,11 @@ public record MemberConfig(
     public record TimingSettings(
             int heartbeatMs,
             int electionMs,
-            ElectionSettings elections,
+            boolean usesPreVote, boolean advancesFirstElection,
             long watchProgressMs,
             long slowApplyMs,
             int peerIdleMs) {
-        public boolean usesPreVote() {
-            return elections.usesPreVote;
-        }
+        
 
         /** Time limit of a request to the cluster: 5 s and two election timeouts (etcd's ReqTimeout). */
         public long requestTimeoutMs() {
@@ -117,44 +110,23 @@ public record MemberConfig(
         }
     }
 
-    /** {@code --pre-vote --initial-election-tick-advance}. */
-    public record ElectionSettings(boolean usesPreVote, boolean advancesFirst) {}
-
     /**
-     * @param logCompaction when the log is compacted, and how much of it
+     * @param snapshotCount {@code --snapshot-count}: entries between two snapshots
+     * @param catchUpCount {@code --snapshot-catchup-entries}: entries before a snapshot that slow followers still find
      * @param quotaBytes {@code --quota-backend-bytes}; 0 or negative for none
-     * @param compaction automatic compaction of the key space
-     * @param backend how the database commits and compacts
-     * @param corruptionChecks comparisons of the data with that of other members
-     * @param recovery what helps after the loss of the cluster
-     */
-    public record StorageSettings(
-            LogCompactionSettings logCompaction,
-            long quotaBytes,
-            AutoCompactionSettings compaction,
-            BackendSettings backend,
-            CorruptionCheckSettings corruptionChecks,
-            RecoverySettings recovery) {
-        public boolean forcesNewCluster() {
-            return recovery.forcesNewCluster;
-        }
-    }
-
-    /**
+     * @param commitIntervalMs {@code --backend-batch-interval}
+     * @param commitCount {@code --backend-batch-limit}
+     * @param compactionSliceCount {@code --compaction-batch-limit}
+     * @param compactionPauseMs {@code --compaction-sleep-interval}
+     * @param defragmentBytesMin {@code --bootstrap-defrag-threshold-megabytes}, 0 to turn it off
+     * @param isSynced whether writes wait for the disk: not with {@code --unsafe-no-fsync}
      * @param forcesNewCluster {@code --force-new-cluster}: continue with the stored data as the only member
-     * @param backup empty without {@code --backup-url}
      */
-    public record RecoverySettings(boolean forcesNewCluster, Optional<BackupSettings> backup) {}
+    public record StorageSettings(long snapshotCount, long catchUpCount, long quotaBytes, int commitIntervalMs, int commitCount,
+      int compactionSliceCount, int compactionPauseMs, long defragmentBytesMin, boolean isSynced, boolean forcesNewCluster) {}
 
     /** {@code --backup-url --backup-key-file --backup-retention --backup-base-interval}. */
     public record BackupSettings(BackupUrl url, String keyFile, Duration retention, Duration baseInterval) {}
-
-    /**
-     * @param snapshotCount {@code --snapshot-count}: entries between two snapshots
-     * @param catchUpCount {@code --snapshot-catchup-entries}: entries before a snapshot that are kept for slow
-     *     followers
-     */
-    public record LogCompactionSettings(long snapshotCount, long catchUpCount) {}
 
     /**
      * @param atStart the feature gate InitialCorruptCheck
@@ -167,53 +139,6 @@ public record MemberConfig(
     public record AutoCompactionSettings(boolean isPeriodic, long retentionMs, long retentionRevisions) {}
 
     /**
-     * @param commitIntervalMs {@code --backend-batch-interval}
-     * @param commitCount {@code --backend-batch-limit}
-     * @param compactionSliceCount {@code --compaction-batch-limit}
-     * @param compactionPauseMs {@code --compaction-sleep-interval}
-     * @param defragmentBytesMin {@code --bootstrap-defrag-threshold-megabytes}, 0 to turn it off
-     * @param isSynced whether writes wait for the disk: not with {@code --unsafe-no-fsync}
-     */
-    public record BackendSettings(
-            int commitIntervalMs,
-            int commitCount,
-            int compactionSliceCount,
-            int compactionPauseMs,
-            long defragmentBytesMin,
-            boolean isSynced) {}
-
-    /**
-     * @param limits limits on the requests of a client
-     * @param security TLS and authentication
-     * @param featureGates {@code --feature-gates}
-     * @param http HTTP access to the client port
-     * @param logging where and how the log is written
-     * @param monitoring what is measured and shown
-     */
-    public record ServiceSettings(
-            RequestLimits limits,
-            SecuritySettings security,
-            FeatureGates featureGates,
-            HttpSettings http,
-            LogSettings logging,
-            MonitoringSettings monitoring) {
-        public TlsSettings clientTls() {
-            return security.clientTls;
-        }
-
-        public TlsSettings peerTls() {
-            return security.peerTls;
-        }
-    }
-
-    /**
-     * @param clientTls TLS of the client port
-     * @param peerTls TLS of the peer port
-     * @param auth authentication of users
-     */
-    public record SecuritySettings(TlsSettings clientTls, TlsSettings peerTls, AuthSettings auth) {}
-
-    /**
      * @param signedTokens {@code --auth-token jwt,...}; empty for simple ones
      * @param tokenTtlSeconds {@code --auth-token-ttl}, lifetime of a simple token
      * @param bcryptCost {@code --bcrypt-cost}
@@ -221,73 +146,6 @@ public record MemberConfig(
     public record AuthSettings(Optional<SignedTokens> signedTokens, int tokenTtlSeconds, int bcryptCost) {
         /** {@code jwt,sign-method=,pub-key=,priv-key=,ttl=}; the keys are files, empty where not given. */
         public record SignedTokens(String signMethod, String publicKey, String privateKey, long ttlMs) {}
-    }
-
-    /**
-     * @param requestBytesMax {@code --max-request-bytes}
-     * @param txnOpsMax {@code --max-txn-ops}
-     * @param concurrentStreamsMax {@code --max-concurrent-streams}
-     * @param keepAliveMinMs {@code --grpc-keepalive-min-time}
-     * @param keepAliveIntervalMs {@code --grpc-keepalive-interval}
-     * @param keepAliveTimeoutMs {@code --grpc-keepalive-timeout}
-     */
-    public record RequestLimits(
-            int requestBytesMax,
-            int txnOpsMax,
-            long concurrentStreamsMax,
-            long keepAliveMinMs,
-            long keepAliveIntervalMs,
-            long keepAliveTimeoutMs) {}
-
-    /** Files and rules of one TLS port; empty strings and lists where a flag is not given. */
-    public record TlsSettings(
-            CertificateFiles certificates,
-            TrustSettings trust,
-            boolean isAuto,
-            int selfSignedYears,
-            ProtocolSettings protocol) {
-        /** {@code --cert-file --key-file --client-cert-file --client-key-file} or their {@code --peer-} forms. */
-        public record CertificateFiles(String certFile, String keyFile, String clientCertFile, String clientKeyFile) {}
-
-        /**
-         * Which certificates are accepted: the {@code -cert-auth}, {@code -ca-file}, {@code -crl-file} and
-         * {@code -allowed-} flags.
-         */
-        public record TrustSettings(
-                boolean requiresClientCert,
-                String trustedCaFile,
-                String crlFile,
-                List<String> allowedCommonNames,
-                List<String> allowedHostnames,
-                boolean skipsClientSanCheck) {
-            public TrustSettings {
-                allowedCommonNames = List.copyOf(allowedCommonNames);
-                allowedHostnames = List.copyOf(allowedHostnames);
-            }
-        }
-
-        /** {@code --tls-min-version --tls-max-version --cipher-suites}. */
-        public record ProtocolSettings(String minVersion, String maxVersion, List<String> cipherSuites) {
-            public ProtocolSettings {
-                cipherSuites = List.copyOf(cipherSuites);
-            }
-        }
-    }
-
-    /**
-     * @param servesProfiles {@code --enable-pprof}, or log level debug
-     * @param measuresStreams {@code --metrics extensive}
-     * @param slowRequestNs {@code --warning-unary-request-duration}
-     */
-    public record MonitoringSettings(boolean servesProfiles, boolean measuresStreams, long slowRequestNs) {}
-
-    /** {@code --cors --host-whitelist --enable-grpc-gateway --socket-reuse-port}. */
-    public record HttpSettings(
-            Set<String> corsOrigins, Set<String> hostWhitelist, boolean hasGateway, boolean sharesPort) {
-        public HttpSettings {
-            corsOrigins = Set.copyOf(corsOrigins);
-            hostWhitelist = Set.copyOf(hostWhitelist);
-        }
     }
 
     /** {@code --log-level --log-format --log-outputs --enable-log-rotation --log-rotation-config-json}. */

@@ -1,4 +1,8 @@
 package dev.binnacle.config;
+import java.time.Duration;
+import dev.binnacle.etcd.MonitoringConfig;
+import dev.binnacle.etcd.ServerConfig;
+import static dev.binnacle.config.ConfigException.invalid;
 
 import dev.binnacle.config.FeatureGates.Gate;
 import dev.binnacle.config.MemberConfig.AutoCompactionSettings;
@@ -29,7 +33,8 @@ final class MemberConfigBuilder {
     private static final int ELECTION_PER_HEARTBEAT_MIN = 5;
     private static final long WATCH_PROGRESS_MS_MIN = 100;
     private static final long PEER_IDLE_MS_MIN = 5_000;
-    private static final String DEFAULT_OUTPUT = "default";
+    private static final Duration NEVER = Duration.ofNanos(Long.MAX_VALUE);
+private static final String DEFAULT_OUTPUT = "default";
 
     private final FlagValues values;
     private final FeatureGates gates;
@@ -50,7 +55,14 @@ final class MemberConfigBuilder {
     private MemberConfig build() throws ConfigException {
         ClusterFlags cluster = new ClusterFlags(values, DefaultHost::find);
         UrlSettings urls = cluster.urls();
-        return new MemberConfig(directories(), urls, cluster.cluster(urls), timing(), storage(), service());
+        InitialClusterSettings initial = cluster.cluster(urls);
+        TimingSettings timing = timing();
+        LogSettings logging = logging();
+        MonitoringConfig monitoring = new MonitoringConfig(values.bool("enable-pprof") || logging.level().equals("debug"),
+            values.text("metrics").equals("extensive"), Duration.ofNanos(values.durationNsOrDefault("warning-unary-request-duration")));
+        return new MemberConfig(directories(), urls, initial, timing, storage(), autoCompaction(), corruptionChecks(),
+            values.text("backup-url").isBlank() ? Optional.empty() : Optional.of(BackupFlags.read(values)), clientPort(urls, timing),
+            TlsSettings.read(values, "client"), TlsSettings.read(values, "peer"), AuthFlags.read(values), gates, logging, monitoring);
     }
 
     private Directories directories() {
@@ -76,33 +88,20 @@ final class MemberConfigBuilder {
         return new TimingSettings(
                 heartbeatMs,
                 electionMs,
-                new ElectionSettings(values.bool("pre-vote"), values.bool("initial-election-tick-advance")),
+                values.bool("pre-vote"), values.bool("initial-election-tick-advance"),
                 Math.max(WATCH_PROGRESS_MS_MIN, values.durationMsOrDefault("watch-progress-notify-interval")),
                 values.durationMs("warning-apply-duration"),
                 (int) Math.min(Integer.MAX_VALUE, Math.max(PEER_IDLE_MS_MIN, peerIdleMs)));
     }
 
     private StorageSettings storage() throws ConfigException {
-        long quota = values.number("quota-backend-bytes");
-        BackendSettings backend = new BackendSettings(
+        return new StorageSettings(values.intOrDefault("snapshot-count"), values.intOrDefault("snapshot-catchup-entries"), values.number("quota-backend-bytes"),
                 (int) values.durationMsOrDefault("backend-batch-interval"),
                 values.intOrDefault("backend-batch-limit"),
                 values.intOrDefault("compaction-batch-limit"),
                 (int) values.durationMsOrDefault("compaction-sleep-interval"),
                 (long) values.intFrom(0, "bootstrap-defrag-threshold-megabytes") << 20,
-                !values.bool("unsafe-no-fsync"));
-        return new StorageSettings(
-                new LogCompactionSettings(
-                        values.intOrDefault("snapshot-count"), values.intOrDefault("snapshot-catchup-entries")),
-                quota,
-                autoCompaction(),
-                backend,
-                corruptionChecks(),
-                new MemberConfig.RecoverySettings(
-                        values.bool("force-new-cluster"),
-                        values.text("backup-url").isBlank()
-                                ? Optional.empty()
-                                : Optional.of(BackupFlags.read(values))));
+                !values.bool("unsafe-no-fsync"), values.bool("force-new-cluster"));
     }
 
     private CorruptionCheckSettings corruptionChecks() throws ConfigException {
@@ -136,28 +135,20 @@ final class MemberConfigBuilder {
         return new AutoCompactionSettings(true, TimeUnit.NANOSECONDS.toMillis(retentionNs), 0);
     }
 
-    private ServiceSettings service() throws ConfigException {
+    private ServerConfig clientPort(UrlSettings urls, TimingSettings timing) throws ConfigException {
         long streams = values.number("max-concurrent-streams");
-        RequestLimits limits = new RequestLimits(
-                values.positiveInt("max-request-bytes"),
-                values.positiveInt("max-txn-ops"),
-                streams <= 0 ? Integer.MAX_VALUE : streams,
-                values.durationMs("grpc-keepalive-min-time"),
-                values.durationMs("grpc-keepalive-interval"),
-                values.durationMs("grpc-keepalive-timeout"));
-        HttpSettings http = new HttpSettings(
-                Set.copyOf(values.list("cors")),
-                Set.copyOf(values.list("host-whitelist")),
-                values.bool("enable-grpc-gateway"),
-                values.bool("socket-reuse-port"));
-        TlsFlags tls = new TlsFlags(values);
-        SecuritySettings security = new SecuritySettings(tls.client(), tls.peer(), AuthFlags.read(values));
-        LogSettings logging = logging();
-        MonitoringSettings monitoring = new MonitoringSettings(
-                values.bool("enable-pprof") || logging.level().equals("debug"),
-                values.text("metrics").equals("extensive"),
-                values.durationNsOrDefault("warning-unary-request-duration"));
-        return new ServiceSettings(limits, security, gates, http, logging, monitoring);
+        long pingIntervalMs = values.durationMs("grpc-keepalive-interval");
+        long pingTimeoutMs = values.durationMs("grpc-keepalive-timeout");
+        boolean isPinging = pingIntervalMs > 0 && pingTimeoutMs > 0;
+        return new ServerConfig(
+            new ServerConfig.ListenUrls(urls.listenClient(), urls.listenClientHttp(), urls.listenMetrics(), values.bool("socket-reuse-port")),
+            new ServerConfig.ServerLimits(values.positiveInt("max-request-bytes"), values.positiveInt("max-txn-ops"),
+                streams <= 0 ? Integer.MAX_VALUE : (int) Math.min(streams, Integer.MAX_VALUE), timing.leaseTtlSecondsMin()),
+            new ServerConfig.KeepAliveConfig(Duration.ofMillis(values.durationMs("grpc-keepalive-min-time")),
+                isPinging ? Duration.ofMillis(pingIntervalMs) : NEVER, isPinging ? Duration.ofMillis(pingTimeoutMs) : NEVER),
+            Duration.ofMillis(timing.electionMs()),
+            new ServerConfig.HttpAccess(Set.copyOf(values.list("cors")), Set.copyOf(values.list("host-whitelist")), values.bool("enable-grpc-gateway")),
+            null);
     }
 
     private LogSettings logging() throws ConfigException {
@@ -186,7 +177,5 @@ final class MemberConfigBuilder {
                         : Optional.empty());
     }
 
-    private static ConfigException invalid(String message) {
-        return new ConfigException(ConfigException.INVALID, message);
-    }
+    
 }

@@ -52,19 +52,17 @@ class ConfigLoaderTest {
         assertThat(config.timing().electionMs()).isEqualTo(2_000);
         assertThat(config.timing().usesPreVote()).isFalse();
         assertThat(config.cluster().learnersMax()).isEqualTo(3);
-        assertThat(config.service().http().hasGateway()).isFalse();
+        assertThat(config.clientPort().httpAccess().hasGateway()).isFalse();
     }
 
     @Test
     void tokens_are_simple_unless_a_key_to_sign_them_is_named() throws ConfigException {
         assertThat(load("--auth-token-ttl=60", "--bcrypt-cost=12")
-                        .service()
-                        .security()
+                        
                         .auth())
                 .isEqualTo(new MemberConfig.AuthSettings(Optional.empty(), 60, 12));
         assertThat(load("--auth-token=jwt,sign-method=RS256,priv-key=a.pem,pub-key=b.pem,ttl=10m")
-                        .service()
-                        .security()
+                        
                         .auth()
                         .signedTokens())
                 .contains(new MemberConfig.AuthSettings.SignedTokens("RS256", "b.pem", "a.pem", 600_000));
@@ -92,9 +90,9 @@ class ConfigLoaderTest {
                 "--listen-metrics-urls=http://127.0.0.1:2381",
                 "--watch-progress-notify-interval=5s");
 
-        assertThat(config.storage().corruptionChecks().atStart()).isTrue();
+        assertThat(config.corruptionChecks().atStart()).isTrue();
         assertThat(config.urls().listenClient()).hasSize(2);
-        assertThat(config.service().clientTls().trust().requiresClientCert()).isTrue();
+        assertThat(config.clientTls().trust().requiresClientCert()).isTrue();
         assertThat(config.timing().watchProgressMs()).isEqualTo(5_000);
     }
 
@@ -106,7 +104,7 @@ class ConfigLoaderTest {
                 "--experimental-watch-progress-notify-interval=5s",
                 "--experimental-max-learners=2");
 
-        assertThat(config.storage().corruptionChecks())
+        assertThat(config.corruptionChecks())
                 .isEqualTo(new MemberConfig.CorruptionCheckSettings(true, 0, 60_000));
         assertThat(config.timing().watchProgressMs()).isEqualTo(5_000);
         assertThat(config.cluster().learnersMax()).isEqualTo(2);
@@ -121,7 +119,7 @@ class ConfigLoaderTest {
                 "--experimental-initial-corrupt-check");
 
         assertThat(config.cluster().learnersMax()).isEqualTo(3);
-        assertThat(config.storage().corruptionChecks().atStart()).isFalse();
+        assertThat(config.corruptionChecks().atStart()).isFalse();
     }
 
     @Test
@@ -183,17 +181,15 @@ class ConfigLoaderTest {
                 "--grpc-keepalive-interval=0",
                 "--corrupt-check-time=0");
 
-        assertThat(config.storage().logCompaction()).isEqualTo(new MemberConfig.LogCompactionSettings(10_000, 5_000));
-        assertThat(config.storage().backend())
-                .isEqualTo(new MemberConfig.BackendSettings(100, 10_000, 1_000, 10, 0, true));
+        assertThat(config.storage()).isEqualTo(new MemberConfig.StorageSettings(10_000, 5_000, 0, 100, 10_000, 1_000, 10, 0, true, false));
         assertThat(config.timing().watchProgressMs()).isEqualTo(600_000);
-        assertThat(config.service().monitoring().slowRequestNs()).isEqualTo(300_000_000);
-        assertThat(config.service().security().auth())
+        assertThat(config.monitoring().slowCallMin()).hasMillis(300);
+        assertThat(config.auth())
                 .isEqualTo(new MemberConfig.AuthSettings(Optional.empty(), 300, 10));
         assertThat(config.cluster().learnersMax()).isZero();
-        assertThat(config.service().limits().concurrentStreamsMax()).isEqualTo(Integer.MAX_VALUE);
-        assertThat(config.service().limits().keepAliveIntervalMs()).isZero();
-        assertThat(config.storage().corruptionChecks().intervalMs()).isZero();
+        assertThat(config.clientPort().limits().streamsPerConnectionMax()).isEqualTo(Integer.MAX_VALUE);
+        assertThat(config.clientPort().keepAlive().interval()).hasNanos(Long.MAX_VALUE);
+        assertThat(config.corruptionChecks().intervalMs()).isZero();
     }
 
     @Test
@@ -203,12 +199,12 @@ class ConfigLoaderTest {
     }
 
     private static long snapshotCount(String text) throws ConfigException {
-        return load("--snapshot-count=" + text).storage().logCompaction().snapshotCount();
+        return load("--snapshot-count=" + text).storage().snapshotCount();
     }
 
     @Test
     void a_log_level_may_be_in_capitals() throws ConfigException {
-        assertThat(load("--log-level=INFO").service().logging().level()).isEqualTo("info");
+        assertThat(load("--log-level=INFO").logging().level()).isEqualTo("info");
     }
 
     @Test
@@ -282,7 +278,7 @@ class ConfigLoaderTest {
                 "--log-outputs=file",
                 "--log-rotation-config-json={\"maxsize\":0,\"maxbackups\":3,\"maxage\":7}");
 
-        assertThat(loaded.config().service().logging().rotation()).contains(new LogRotation(100 << 20, 3, false));
+        assertThat(loaded.config().logging().rotation()).contains(new LogRotation(100 << 20, 3, false));
         assertThat(loaded.warnings()).singleElement().asString().startsWith("maxage in ");
     }
 

@@ -43,7 +43,7 @@ class YamlSourceTest {
         assertThat(config.cluster().memberName()).isEqualTo("from-file");
         assertThat(config.urls().listenClient()).hasSize(2);
         assertThat(config.timing().watchProgressMs()).isEqualTo(2_000);
-        assertThat(config.service().peerTls().trust().allowedCommonNames()).containsExactly("a", "b");
+        assertThat(config.peerTls().trust().allowedCommonNames()).containsExactly("a", "b");
         assertThat(loaded.warnings()).singleElement().asString().contains("are ignored");
     }
 
@@ -81,7 +81,7 @@ class YamlSourceTest {
                             auth: {username: root, password: secret}
                         """).config();
 
-        assertThat(config.service().http().sharesPort()).isTrue();
+        assertThat(config.clientPort().addresses().sharesPorts()).isTrue();
         assertThat(config.cluster().discovery())
                 .contains(new DiscoverySettings.Registry(
                         "t",
@@ -122,7 +122,7 @@ class YamlSourceTest {
         MemberConfig config =
                 load("client-transport-security: {allowed-cn: [api]}").config();
 
-        assertThat(config.service().clientTls().trust().allowedCommonNames()).containsExactly("api");
+        assertThat(config.clientTls().trust().allowedCommonNames()).containsExactly("api");
     }
 
     @Test

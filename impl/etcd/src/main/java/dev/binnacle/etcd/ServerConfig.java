@@ -37,6 +37,10 @@ public record ServerConfig(
                 null);
     }
 
+    public ServerConfig withTls(@Nullable SslContext newTls) {
+        return new ServerConfig(addresses, limits, keepAlive, electionTimeout, httpAccess, newTls);
+    }
+
     /**
      * URLs {@code http(s)://host:port}, where port 0 selects a free port, or {@code unix(s)://path}. An {@code http}
      * and an {@code https} URL may have the same address.

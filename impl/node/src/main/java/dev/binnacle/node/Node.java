@@ -14,7 +14,7 @@ import dev.binnacle.node.healing.PeerAdmission;
 import dev.binnacle.node.leadership.Leadership;
 import dev.binnacle.node.leases.Leases;
 import dev.binnacle.node.maintenance.Maintenance;
-import dev.binnacle.node.membership.ClusterMembership;
+import dev.binnacle.node.membership.MemberList;
 import dev.binnacle.node.peer.PeerRequestHandler;
 import dev.binnacle.node.runtime.AgentRunner;
 import dev.binnacle.node.runtime.EventLoopAgentRunner;
@@ -47,7 +47,7 @@ final class Node {
     private final Maintenance maintenance;
     private final Leadership leadership;
     private final CorruptionChecks corruptionChecks;
-    private final ClusterMembership membership;
+    private final MemberList membership;
     private final @Nullable MemberBackup backup;
     private final LocalMember localMember;
     private final ConsensusAgent consensusAgent;
@@ -82,7 +82,7 @@ final class Node {
         this.backup = journal == null ? null : new MemberBackup(context, journal, admission::record);
         this.snapshots = new SnapshotWorker(context, fileWorker, storage.recovered(), space::hasAmpleDiskSpace);
         this.healing = new Healing(context, admission, storage.wal(), fileWorker);
-        this.membership = new ClusterMembership(context, healing::recordMembers, this::onRemoval);
+        this.membership = new MemberList(context, healing::recordMembers, this::onRemoval);
         environment.addMonitors(context);
         NodeMetrics.register(context);
 
@@ -135,7 +135,7 @@ final class Node {
                         members.isEmpty() ? storage.initialMembers() : members,
                         context.store().view()::isRemovedMember);
         boolean checksData = storage.initialMembers().isEmpty()
-                && context.config().storage().corruptionChecks().atStart();
+                && context.config().corruptionChecks().atStart();
         return checksData ? corruptionChecks.checkAtStart() : CompletableFuture.completedFuture(null);
     }
 

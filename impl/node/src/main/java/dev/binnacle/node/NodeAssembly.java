@@ -115,7 +115,7 @@ final class NodeAssembly {
                 walSignal,
                 consensusSignal,
                 metrics,
-                config.storage().backend().isSynced());
+                config.storage().isSynced());
     }
 
     private static DurableBackend backendOf(MemberStorage storage, @Nullable ChangeJournal journal) {
@@ -131,7 +131,7 @@ final class NodeAssembly {
         return new StoreConfig(
                 Integer.MAX_VALUE,
                 limits.responseSizeBytesMax(),
-                CorruptionChecks.hashedSizeBytesMax(config.storage().corruptionChecks()));
+                CorruptionChecks.hashedSizeBytesMax(config.corruptionChecks()));
     }
 
     private static RaftConfig raftConfig(MemberConfig config, MemberEnvironment environment, MemberStorage storage) {

@@ -23,7 +23,7 @@ final class NodeMetrics {
     static void register(NodeContext node) {
         NodeMetrics metrics = new NodeMetrics(node.registry());
         metrics.registerCondition(node.condition()::isHealing, node.condition()::isDiskHanging);
-        metrics.registerFeatures(node.config().service().featureGates());
+        metrics.registerFeatures(node.config().featureGates());
         new PeerMetrics(node.registry(), node.memberId(), node.peers()::stats).start(node.timers());
     }
 

@@ -50,11 +50,11 @@ public final class MemberProcess {
                 return ExitCodes.SUCCESS;
             }
             loaded = ConfigLoader.load(flags, System.getenv());
-            LogSetup.createFiles(loaded.config().service().logging());
+            LogSetup.createFiles(loaded.config().logging());
         } catch (ConfigException e) {
             return reportInvalidConfig(e, err);
         }
-        LogSetup.apply(loaded.config().service().logging());
+        LogSetup.apply(loaded.config().logging());
         loaded.warnings().forEach(LOG::warn);
         return runMember(loaded.config());
     }

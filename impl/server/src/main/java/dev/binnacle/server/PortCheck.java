@@ -23,7 +23,7 @@ final class PortCheck {
     static void requireFree(MemberConfig config) throws StartException {
         UrlSettings urls = config.urls();
         List<URI> all = new ArrayList<>(urls.listenPeer());
-        if (!config.service().http().sharesPort()) {
+        if (!config.clientPort().addresses().sharesPorts()) {
             all.addAll(urls.listenClient());
             all.addAll(urls.listenClientHttp());
             all.addAll(urls.listenMetrics());

@@ -1,4 +1,9 @@
 package dev.binnacle.server;
+import org.jspecify.annotations.Nullable;
+import java.net.URI;
+import dev.binnacle.transport.PeerTls;
+import dev.binnacle.tls.TlsFiles;
+import dev.binnacle.datadir.DataDir;
 
 import dev.binnacle.config.AuthenticationFactory;
 import dev.binnacle.config.MemberConfig;
@@ -28,7 +33,7 @@ import java.util.function.Supplier;
 /** The ports of a member as sockets of the machine. */
 final class SocketNetwork implements Network {
     private final MemberConfig config;
-    private final TransportConfig transportConfig;
+    private final @Nullable PeerTls peerTls;
     private final ServerConfig serverConfig;
 
     /**
@@ -37,17 +42,34 @@ final class SocketNetwork implements Network {
      */
     SocketNetwork(MemberConfig config) throws StartException {
         this.config = config;
-        this.transportConfig = TlsConfigMapper.transportConfig(config, 0, 0);
+        DataDir dataDir = DataDir.of(config);
+        try {
+            TlsFiles files = config.peerTls().files(dataDir.certificates("peer"), config.urls().listenPeer());
+            this.peerTls = files == null ? null : new PeerTls(files, config.peerTls().checksAddress());
+            var unused = transportConfig(0, 0, config.urls().listenPeer()); // rejects an https URL without a certificate
+        } catch (IOException | IllegalArgumentException e) {
+            throw StartException.of("peer port: ", e);
+        }
         var unused = AuthenticationFactory.create(config);
-        this.serverConfig = EtcdServerFactory.serverConfig(config);
+        try {
+            TlsFiles files = config.clientTls().files(dataDir.certificates("client"), config.urls().listenClient());
+            this.serverConfig = config.clientPort().withTls(files == null ? null : files.serverContext(EtcdServer.ALPN));
+        } catch (IOException | IllegalArgumentException e) {
+            throw StartException.of("client port: ", e);
+        }
         PortCheck.requireFree(config);
+    }
+
+    private TransportConfig transportConfig(long memberId, long clusterId, List<URI> listenUrls) {
+        TransportConfig.Timing timing = TransportConfig.Timing.DEFAULT.withIdleTimeoutMs(config.timing().peerIdleMs());
+        return new TransportConfig(memberId, clusterId, listenUrls, peerTls, TransportConfig.Limits.DEFAULT, timing);
     }
 
     @Override
     public Transport openPeerPort(WalIdentity identity, PeerHandler handler) throws StartException {
         try {
             return PeerTransport.start(
-                    TlsConfigMapper.transportConfig(config, identity.memberId(), identity.clusterId()), handler);
+                    transportConfig(identity.memberId(), identity.clusterId(), config.urls().listenPeer()), handler);
         } catch (IOException e) {
             throw StartException.of("peer port: ", e);
         }
@@ -60,10 +82,9 @@ final class SocketNetwork implements Network {
 
     @Override
     public Transport openPeerClient() {
-        var clientConfig = new TransportConfig(
-                0, 0, List.of(), transportConfig.tls(), transportConfig.limits(), transportConfig.timing());
+        
         try {
-            return PeerTransport.start(clientConfig, new RejectingHandler());
+            return PeerTransport.start(transportConfig(0, 0, List.of()), new RejectingHandler());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot connect to the existing cluster: " + e.getMessage(), e);
         }
@@ -71,9 +92,12 @@ final class SocketNetwork implements Network {
 
     @Override
     public ClientPort openClientPort(MemberApi member, PrometheusRegistry registry) throws StartException {
-        EtcdServer server =
-                EtcdServerFactory.start(config, serverConfig, AuthenticationFactory.create(config), member, registry);
-        return new SocketPort(server::acceptCalls, server::stop);
+        try {
+            EtcdServer server = EtcdServer.start(serverConfig, AuthenticationFactory.create(config), config.monitoring(), member, registry);
+            return new SocketPort(server::acceptCalls, server::stop);
+        } catch (IOException | IllegalArgumentException e) {
+            throw StartException.of("client port: ", e);
+        }
     }
 
     @Override

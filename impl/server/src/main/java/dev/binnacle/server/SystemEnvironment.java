@@ -44,7 +44,7 @@ public final class SystemEnvironment implements MemberEnvironment {
         this.files = new DiskFiles(config);
         this.coreFactory = TraceFile.open();
         Optional<MemberConfig.BackupSettings> settings =
-                config.storage().recovery().backup();
+                config.backup();
         this.backup = settings.isPresent() ? Optional.of(setupOf(settings.get())) : Optional.empty();
     }
 

@@ -95,6 +95,10 @@ public record TransportConfig(
             requirePositive(pingIntervalMs, "pingIntervalMs");
             requirePositive(idleTimeoutMs - pingIntervalMs, "idleTimeoutMs - pingIntervalMs");
         }
+
+        public Timing withIdleTimeoutMs(int timeoutMs) {
+            return new Timing(threadCount, connectTimeoutMs, backoffFirstMs, backoffMaxMs, pingIntervalMs, timeoutMs);
+        }
     }
 
     private static void requirePositive(long value, String name) {

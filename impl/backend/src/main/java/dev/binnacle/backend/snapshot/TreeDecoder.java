@@ -1,7 +1,7 @@
 package dev.binnacle.backend.snapshot;
 
 import dev.binnacle.backend.file.DamagedFileException;
-import dev.binnacle.backend.file.RecordCodec;
+import dev.binnacle.backend.file.KeyValueCodec;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.backend.file.TableEntry;
 import dev.binnacle.store.storage.StorageBackend.Table;
@@ -55,21 +55,21 @@ public final class TreeDecoder implements KeyValueConsumer {
 
     private void acceptSlice(byte[] key, byte[] slice) throws IOException {
         if (slices.size() == 0) {
-            boolean isFirstSlice = key.length > Revision.SIZE_BYTES && slice.length >= RecordCodec.KEY_OFFSET;
+            boolean isFirstSlice = key.length > Revision.SIZE_BYTES && slice.length >= KeyValueCodec.KEY_OFFSET;
             if (!isFirstSlice || Revision.decode(key).compareTo(at) <= 0) {
                 throw DamagedFileException.of("the record after revision " + at.main() + " is invalid");
             }
             at = Revision.decode(key);
-            recordSizeBytes = RecordCodec.sizeBytes(slice);
+            recordSizeBytes = KeyValueCodec.sizeBytes(slice);
         }
-        if (!Arrays.equals(key, Trees.sliceKey(at, slices.size())) || recordSizeBytes > RecordCodec.SIZE_BYTES_MAX) {
+        if (!Arrays.equals(key, Trees.sliceKey(at, slices.size())) || recordSizeBytes > KeyValueCodec.SIZE_BYTES_MAX) {
             throw damagedRecord();
         }
         slices.writeBytes(slice);
         if (slices.size() >= recordSizeBytes) {
             byte[] stored = slices.toByteArray();
             slices.reset();
-            if (!RecordCodec.isValid(at, stored)) {
+            if (!KeyValueCodec.isValid(at, stored)) {
                 throw damagedRecord();
             }
             target.addRecord(at, stored);

@@ -1,4 +1,5 @@
 package dev.binnacle.config.log;
+import dev.binnacle.config.JsonString;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -19,10 +20,10 @@ public final class JsonLayout extends LayoutBase<ILoggingEvent> {
     @Override
     public String doLayout(ILoggingEvent event) {
         StringBuilder line = new StringBuilder(256).append('{');
-        appendText(line, "level", levelName(event.getLevel()));
-        appendText(line.append(','), "ts", TIME.format(event.getInstant()));
-        appendText(line.append(','), "caller", caller(event.getLoggerName()));
-        appendText(line.append(','), "msg", event.getFormattedMessage());
+        appendValue(line, "level", levelName(event.getLevel()));
+        appendValue(line.append(','), "ts", TIME.format(event.getInstant()));
+        appendValue(line.append(','), "caller", caller(event.getLoggerName()));
+        appendValue(line.append(','), "msg", event.getFormattedMessage());
         List<KeyValuePair> pairs = event.getKeyValuePairs();
         if (pairs != null) {
             for (KeyValuePair pair : pairs) {
@@ -30,7 +31,7 @@ public final class JsonLayout extends LayoutBase<ILoggingEvent> {
             }
         }
         if (event.getThrowableProxy() != null) {
-            appendText(line.append(','), "stacktrace", ThrowableProxyUtil.asString(event.getThrowableProxy()));
+            appendValue(line.append(','), "stacktrace", ThrowableProxyUtil.asString(event.getThrowableProxy()));
         }
         return line.append("}\n").toString();
     }
@@ -56,49 +57,11 @@ public final class JsonLayout extends LayoutBase<ILoggingEvent> {
     }
 
     private static void appendValue(StringBuilder line, String key, Object value) {
+        line.append(JsonString.of(key)).append(':');
         if (value instanceof Number || value instanceof Boolean) {
-            appendQuoted(line, key);
-            line.append(':').append(value);
-        } else if (value instanceof Collection<?> all) {
-            appendQuoted(line, key);
-            line.append(":[");
-            String separator = "";
-            for (Object each : all) {
-                line.append(separator);
-                appendQuoted(line, String.valueOf(each));
-                separator = ",";
-            }
-            line.append(']');
+            line.append(value);
         } else {
-            appendText(line, key, String.valueOf(value));
+            line.append(value instanceof Collection<?> all ? JsonString.ofAll(all) : JsonString.of(String.valueOf(value)));
         }
-    }
-
-    private static void appendText(StringBuilder line, String key, String value) {
-        appendQuoted(line, key);
-        line.append(':');
-        appendQuoted(line, value);
-    }
-
-    private static void appendQuoted(StringBuilder line, String text) {
-        line.append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '"' -> line.append("\\\"");
-                case '\\' -> line.append("\\\\");
-                case '\n' -> line.append("\\n");
-                case '\r' -> line.append("\\r");
-                case '\t' -> line.append("\\t");
-                default -> {
-                    if (c < ' ') {
-                        line.append(String.format("\\u%04x", (int) c));
-                    } else {
-                        line.append(c);
-                    }
-                }
-            }
-        }
-        line.append('"');
     }
 }

@@ -54,10 +54,10 @@ public final class DiskFiles implements MemberFiles {
                 DataDir.of(config),
                 new EtcdMigration.Settings(
                         backendConfig(config),
-                        config.storage().logCompaction().catchUpCount(),
+                        config.storage().catchUpCount(),
                         config.cluster().learnersMax(),
                         config.timing().leaseTtlSecondsMin(),
-                        config.service().security().auth().bcryptCost()));
+                        config.auth().bcryptCost()));
     }
 
     /**
@@ -169,8 +169,8 @@ public final class DiskFiles implements MemberFiles {
     public static BackendConfig backendConfig(MemberConfig config) {
         long bufferBytes = MemoryLimits.ofHeap(Runtime.getRuntime().maxMemory()).writeBufferSizeBytesMax();
         return new BackendConfig(
-                config.storage().backend().commitIntervalMs(),
-                Math.min(config.storage().backend().commitCount(), COMMIT_WRITES_MAX),
+                config.storage().commitIntervalMs(),
+                Math.min(config.storage().commitCount(), COMMIT_WRITES_MAX),
                 BackendConfig.DEFAULT.flushIntervalMs(),
                 bufferBytes,
                 2 * bufferBytes,

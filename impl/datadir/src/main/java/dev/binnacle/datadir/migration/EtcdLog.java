@@ -30,7 +30,7 @@ record EtcdLog(WalIdentity identity, WalHardState hardState, List<WalEntry> entr
      *
      * @return nothing if the log does not mention the snapshot
      */
-    static Optional<EtcdLog> read(EtcdWalFiles files, EtcdSnapshot snapshot, long contentAfter) throws IOException {
+    static Optional<EtcdLog> read(EtcdWalFiles files, SnapshotPosition snapshot, long contentAfter) throws IOException {
         EtcdWalReader reader = new EtcdWalReader(files.after(snapshot.index()));
         Builder builder = new Builder(reader, snapshot, contentAfter);
         WalRecord record = reader.next();
@@ -43,14 +43,14 @@ record EtcdLog(WalIdentity identity, WalHardState hardState, List<WalEntry> entr
 
     private static final class Builder {
         private final EtcdWalReader reader;
-        private final EtcdSnapshot snapshot;
+        private final SnapshotPosition snapshot;
         private final long contentAfter;
         private final List<WalEntry> entries = new ArrayList<>();
         private @Nullable WalMetadata metadata;
         private WalHardState hardState = WalHardState.getDefaultInstance();
         private boolean hasSnapshot;
 
-        Builder(EtcdWalReader reader, EtcdSnapshot snapshot, long contentAfter) {
+        Builder(EtcdWalReader reader, SnapshotPosition snapshot, long contentAfter) {
             this.reader = reader;
             this.snapshot = snapshot;
             this.contentAfter = contentAfter;

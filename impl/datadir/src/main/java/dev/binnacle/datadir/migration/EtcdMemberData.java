@@ -37,15 +37,15 @@ record EtcdMemberData(WalIdentity identity, EtcdDatabase database, TranslatedLog
         EtcdDatabase main = openDatabase(directory.resolve(DATABASE_FILE));
         try {
             for (Path file : snapshotFiles(directory)) {
-                Optional<EtcdSnapshot> snapshot = EtcdSnapshot.read(file, settings.learnersMax);
+                Optional<SnapshotPosition> snapshot = SnapshotPosition.read(file, settings.learnersMax);
                 Optional<EtcdMemberData> data =
                         snapshot.isEmpty() ? Optional.empty() : read(directory, main, wal, snapshot.get(), settings);
                 if (data.isPresent()) {
                     return data.get();
                 }
             }
-            EtcdSnapshot start =
-                    wal.isComplete() ? EtcdSnapshot.none(settings.learnersMax) : positionOf(main, settings);
+            SnapshotPosition start =
+                    wal.isComplete() ? SnapshotPosition.none(settings.learnersMax) : positionOf(main, settings);
             return read(directory, main, wal, start, settings)
                     .orElseThrow(() -> new IOException("the write-ahead log does not belong to the database in "
                             + directory + "; restore the whole data dir from a backup"));
@@ -80,7 +80,7 @@ record EtcdMemberData(WalIdentity identity, EtcdDatabase database, TranslatedLog
     }
 
     /** etcd 3.7 starts without snapshot files, because its database also has the members. */
-    private static EtcdSnapshot positionOf(EtcdDatabase database, Settings settings) throws IOException {
+    private static SnapshotPosition positionOf(EtcdDatabase database, Settings settings) throws IOException {
         if (database.appliedTerm() == 0) {
             throw new IOException(
                     "it has no usable snapshot (member/snap/*.snap), and the write-ahead log does not have"
@@ -88,12 +88,12 @@ record EtcdMemberData(WalIdentity identity, EtcdDatabase database, TranslatedLog
         }
         EtcdMembers members = new EtcdMembers(settings.learnersMax);
         database.loadMembers(members);
-        return new EtcdSnapshot(database.appliedIndex(), database.appliedTerm(), members, true, Set.of());
+        return new SnapshotPosition(database.appliedIndex(), database.appliedTerm(), members, true, Set.of());
     }
 
     /** Returns nothing if there is no database for the snapshot, or if the log does not continue it. */
     private static Optional<EtcdMemberData> read(
-            Path directory, EtcdDatabase main, EtcdWalFiles wal, EtcdSnapshot snapshot, Settings settings)
+            Path directory, EtcdDatabase main, EtcdWalFiles wal, SnapshotPosition snapshot, Settings settings)
             throws IOException {
         EtcdDatabase database = main;
         if (main.appliedIndex() < snapshot.index()) {
@@ -116,7 +116,7 @@ record EtcdMemberData(WalIdentity identity, EtcdDatabase database, TranslatedLog
     }
 
     private static Optional<EtcdMemberData> read(
-            EtcdDatabase database, EtcdWalFiles wal, EtcdSnapshot snapshot, Settings settings) throws IOException {
+            EtcdDatabase database, EtcdWalFiles wal, SnapshotPosition snapshot, Settings settings) throws IOException {
         long appliedIndex = database.appliedIndex();
         long startIndex = Math.max(0, appliedIndex - settings.catchUpCount);
         Optional<EtcdLog> log = EtcdLog.read(wal, snapshot, startIndex);

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class LogTranslator {
     private static final byte[] NO_PAYLOAD = {};
 
-    private final EtcdSnapshot snapshot;
+    private final SnapshotPosition snapshot;
     private final EtcdLog log;
     private final EtcdMembers members;
     private final V2Keys v2Keys;
@@ -57,7 +57,7 @@ final class LogTranslator {
      * @param appliedIndex last entry that the database has
      * @param startIndex the entries after this index are translated; at most {@code appliedIndex}
      */
-    LogTranslator(EtcdSnapshot snapshot, EtcdLog log, RequestTranslator requests, long appliedIndex, long startIndex) {
+    LogTranslator(SnapshotPosition snapshot, EtcdLog log, RequestTranslator requests, long appliedIndex, long startIndex) {
         this.snapshot = snapshot;
         this.log = log;
         this.members = snapshot.members();

@@ -71,7 +71,7 @@ class LogTranslatorTest {
             throws IOException {
         EtcdLog log = new EtcdLog(new WalIdentity(CLUSTER, 1), state, entries);
         RequestTranslator requests = new RequestTranslator(new RequestTranslator.Settings(2, 4), CLUSTER);
-        return new LogTranslator(EtcdSnapshot.none(1), log, requests, applied, start).translate();
+        return new LogTranslator(SnapshotPosition.none(1), log, requests, applied, start).translate();
     }
 
     private static WalHardState hardState(long term, long vote, long commit) {

@@ -29,7 +29,7 @@ final class AutoCompaction {
 
     private AutoCompaction(NodeContext node) {
         this.node = node;
-        this.config = node.config().storage().compaction();
+        this.config = node.config().autoCompaction();
         this.lastCompactNs = node.clock().nowNs();
     }
 

@@ -46,8 +46,8 @@ public final class RevisionCompactor implements StoreObserver {
         this.store = node.store();
         this.clock = node.clock();
         this.timers = store.timers();
-        this.recordsPerSlice = node.config().storage().backend().compactionSliceCount();
-        this.pause = Duration.ofMillis(node.config().storage().backend().compactionPauseMs());
+        this.recordsPerSlice = node.config().storage().compactionSliceCount();
+        this.pause = Duration.ofMillis(node.config().storage().compactionPauseMs());
         this.metrics = new CompactionMetrics(node.metrics());
         this.waiters = new WaitingList<>(
                 node.timers(), node.limits().queuedCountMax(), waiter -> waiter.callback.fail(RequestFailure.TIMEOUT));

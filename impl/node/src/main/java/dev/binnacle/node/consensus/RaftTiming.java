@@ -22,6 +22,6 @@ public record RaftTiming(MemberConfig.TimingSettings flags) {
 
     /** The ticks of the first election timeout that a member of a cluster passes at once. */
     public int advancedTicks() {
-        return flags.elections().advancesFirst() ? electionTicks() - 2 * TICKS_PER_HEARTBEAT : 0;
+        return flags.advancesFirstElection() ? electionTicks() - 2 * TICKS_PER_HEARTBEAT : 0;
     }
 }

@@ -50,7 +50,7 @@ public final class CorruptionChecks {
         this.node = node;
         this.hasher = node.newWorker("corruption-check");
         node.peers().serve(HASH_KV, this::serveHash);
-        CorruptionCheckSettings settings = node.config().storage().corruptionChecks();
+        CorruptionCheckSettings settings = node.config().corruptionChecks();
         compareEvery(settings.intervalMs(), this::compareWithPeers);
         compareEvery(settings.compactionIntervalMs(), () -> {
             View view = node.store().view();

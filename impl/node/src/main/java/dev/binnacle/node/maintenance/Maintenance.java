@@ -44,7 +44,7 @@ public final class Maintenance implements MaintenanceApi {
     public CompletionStage<Void> defragmentIfWorthIt() {
         StorageBackend.Size size = store.backend().size();
         long freeBytes = size.fileBytes() - size.usedBytes();
-        long minBytes = node.config().storage().backend().defragmentBytesMin();
+        long minBytes = node.config().storage().defragmentBytesMin();
         if (minBytes > 0) {
             boolean isWorthIt = freeBytes >= minBytes;
             LOG.atInfo()

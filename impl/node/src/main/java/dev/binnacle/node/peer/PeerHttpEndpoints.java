@@ -1,4 +1,5 @@
 package dev.binnacle.node.peer;
+import dev.binnacle.config.JsonString;
 
 import dev.binnacle.config.EtcdVersion;
 import dev.binnacle.etcd.rpc.MemberApi;
@@ -36,37 +37,19 @@ final class PeerHttpEndpoints {
                     .append("{\"id\":")
                     .append(Long.toUnsignedString(member.memberId()))
                     .append(",\"peerURLs\":")
-                    .append(jsonList(member.peerUrls()));
+                    .append(JsonString.ofAll(member.peerUrls()));
             if (member.isLearner()) {
                 json.append(",\"isLearner\":true");
             }
             if (!member.name().isEmpty()) {
-                json.append(",\"name\":").append(jsonText(member.name()));
+                json.append(",\"name\":").append(JsonString.of(member.name()));
             }
             if (!member.clientUrls().isEmpty()) {
-                json.append(",\"clientURLs\":").append(jsonList(member.clientUrls()));
+                json.append(",\"clientURLs\":").append(JsonString.ofAll(member.clientUrls()));
             }
             json.append('}');
         }
         return json.append("]\n").toString();
     }
 
-    private static String jsonList(List<String> texts) {
-        return "["
-                + String.join(
-                        ",", texts.stream().map(PeerHttpEndpoints::jsonText).toList()) + "]";
-    }
-
-    private static String jsonText(String text) {
-        StringBuilder json = new StringBuilder("\"");
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '"' || c == '\\' || c < ' ' || c > '~') {
-                json.append(String.format("\\u%04x", (int) c));
-            } else {
-                json.append(c);
-            }
-        }
-        return json.append('"').toString();
-    }
 }

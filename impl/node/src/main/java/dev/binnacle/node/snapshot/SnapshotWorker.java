@@ -103,7 +103,7 @@ public final class SnapshotWorker {
         this.receiver = store.backend().snapshotReceiver();
         this.executor = executor;
         this.timers = node.timers().on(executor);
-        var flags = node.config().storage().logCompaction();
+        var flags = node.config().storage();
         var policy = new LogCompactor.CompactionPolicy(
                 flags.snapshotCount(),
                 node.limits().compactionIntervalBytes(),

@@ -39,15 +39,9 @@ public final class ClusterDiscovery {
                 });
     }
 
-    /**
-     * Returns the configuration with all initial members, unchanged if it names them itself. Waits until all members
-     * have registered if they use a discovery service.
-     */
+    /** With a discovery service, this waits until all members have registered. */
     private static MemberConfig resolve(MemberConfig config) throws StartException {
-        DiscoverySettings discovery = config.cluster().discovery().orElse(null);
-        if (discovery == null) {
-            return config;
-        }
+        DiscoverySettings discovery = config.cluster().discovery().orElseThrow();
         String name = config.cluster().memberName();
         List<URI> peerUrls = config.urls().initialAdvertisePeer();
         if (discovery instanceof DiscoverySettings.Registry registry) {
@@ -55,19 +49,11 @@ public final class ClusterDiscovery {
                 throw new StartException("--discovery-endpoints is only for new clusters;"
                         + " list the members of the existing one with --initial-cluster");
             }
+            List<String> urls = peerUrls.stream().map(URI::toString).toList();
+            long memberId = ClusterIds.ofInitialMember(urls, registry.token());
             try (RegistryClient client = new RegistryClient(registry)) {
-                return found(
-                        config,
-                        new RegistryDiscovery(client, registry.token())
-                                .join(
-                                        ClusterIds.ofInitialMember(
-                                                peerUrls.stream()
-                                                        .map(URI::toString)
-                                                        .toList(),
-                                                registry.token()),
-                                        name,
-                                        peerUrls),
-                        registry.token());
+                var members = new RegistryDiscovery(client, registry.token()).join(memberId, name, peerUrls);
+                return found(config, members, registry.token());
             }
         }
         Map<String, List<URI>> members =

@@ -126,7 +126,7 @@ final class RegistryClient implements AutoCloseable {
                         .addKeyValue("error", e.getStatus())
                         .log("cannot reach the discovery service; trying again");
                 current = (current + 1) % channels.size();
-                pause();
+                pause(RETRY_DELAY_MS);
             }
         }
     }
@@ -154,9 +154,9 @@ final class RegistryClient implements AutoCloseable {
         return settings.timeouts().dialMs() + settings.timeouts().requestMs();
     }
 
-    private static void pause() throws StartException {
+    static void pause(long durationMs) throws StartException {
         try {
-            Thread.sleep(RETRY_DELAY_MS);
+            Thread.sleep(durationMs);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new StartException("interrupted while waiting for the discovery service", e);

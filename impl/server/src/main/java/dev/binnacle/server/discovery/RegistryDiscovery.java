@@ -44,7 +44,7 @@ final class RegistryDiscovery {
                 .addKeyValue("found-peers", members.size())
                 .log("waiting for peers from discovery service");
         while (members.size() < size) {
-            pause();
+            RegistryClient.pause(POLL_INTERVAL_MS);
             members = members();
         }
         if (position(members, ownKey) >= size) {
@@ -96,12 +96,5 @@ final class RegistryDiscovery {
         return initial;
     }
 
-    private static void pause() throws StartException {
-        try {
-            Thread.sleep(POLL_INTERVAL_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new StartException("interrupted while waiting for the other members", e);
-        }
-    }
+    
 }

@@ -125,13 +125,13 @@ final class ExploredCluster {
     long stateHash() {
         List<Long> inFlight = new ArrayList<>();
         for (Message message : network) {
-            inFlight.add(StateHash.of(message));
+            inFlight.add(StateFingerprint.of(message));
         }
         Collections.sort(inFlight);
         long hash = 31L * sentCount + 37L * proposalCount + 41L * readCount + 43L * crashCount;
         for (ExploredMember member : members) {
             hash = hash * 0x9E3779B97F4A7C15L + member.stateHash();
         }
-        return StateHash.of(hash, inFlight, invariants.state());
+        return StateFingerprint.of(hash, inFlight, invariants.state());
     }
 }

@@ -62,7 +62,7 @@ final class ExploredMember implements Output.Handler, MemberView {
 
     /** Covers everything that determines future behaviour. */
     long stateHash() {
-        return StateHash.of(core, unwritten, durableLog, referenceLog);
+        return StateFingerprint.of(core, unwritten, durableLog, referenceLog);
     }
 
     // ---- steps ----

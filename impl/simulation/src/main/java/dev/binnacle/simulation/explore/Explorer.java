@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs every schedule of the production core within bounds, breadth first, so that the first violation found has the
- * fewest steps. States are compared by {@link StateHash}.
+ * fewest steps. States are compared by {@link StateFingerprint}.
  */
 public final class Explorer {
     private static final int PROGRESS_EVERY = 20_000;

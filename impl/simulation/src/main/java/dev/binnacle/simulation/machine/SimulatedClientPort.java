@@ -48,7 +48,7 @@ final class SimulatedClientPort implements Network.ClientPort {
         this.loop = process.newExecutor("clients");
         AuthenticationConfig flags = AuthenticationFactory.create(config);
         this.services = new EtcdServices(
-                ClientPortSettings.of(config, null),
+                config.clientPort(),
                 new AuthenticationConfig(flags.tokenProvider(), flags.bcryptCost(), true),
                 member,
                 registry,

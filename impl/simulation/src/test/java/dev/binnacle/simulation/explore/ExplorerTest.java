@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Every schedule within small bounds. The numbers of states depend only on the core and on what {@link StateHash}
+ * Every schedule within small bounds. The numbers of states depend only on the core and on what {@link StateFingerprint}
  * includes.
  */
 class ExplorerTest {

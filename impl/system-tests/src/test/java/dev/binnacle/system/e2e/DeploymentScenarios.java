@@ -111,7 +111,7 @@ class DeploymentScenarios {
         MemberConfig config = load(Map.of(), read("kubeadm.txt").lines().toArray(String[]::new));
         try (RunningServer member = new EmbeddedLauncher().launch(config)) {
             member.awaitReady();
-            assertThat(config.storage().corruptionChecks().atStart()).isTrue();
+            assertThat(config.corruptionChecks().atStart()).isTrue();
             checkThatItServes(files);
         }
     }
@@ -150,7 +150,7 @@ class DeploymentScenarios {
         MemberConfig config = load(Map.of(), "--config-file=" + writeConfig("k3s.yaml"));
         try (RunningServer member = new EmbeddedLauncher().launch(config)) {
             member.awaitReady();
-            assertThat(config.storage().corruptionChecks().atStart()).isTrue();
+            assertThat(config.corruptionChecks().atStart()).isTrue();
             checkThatItServes(files);
         }
     }

@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
  * The mod revision equals the main revision and is not stored. The <i>head</i> of a record is all but its value; the
  * methods that read a single field accept a head.
  */
-public final class RecordCodec {
+public final class KeyValueCodec {
     /** What the slices of a snapshot can hold. */
     public static final int SIZE_BYTES_MAX = 2000 * 0xFFFF;
 
@@ -27,7 +27,7 @@ public final class RecordCodec {
     private static final int KEY_SIZE_OFFSET = SIZE_OFFSET + Integer.BYTES;
     public static final int KEY_OFFSET = KEY_SIZE_OFFSET + Integer.BYTES;
 
-    private RecordCodec() {}
+    private KeyValueCodec() {}
 
     public static long sizeBytes(MvccKeyValue record) {
         return (long) KEY_OFFSET + record.key().length + record.value().length;

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /** Makes this member known to its cluster, follows the list of members, and serves the requests that change it. */
-public final class ClusterMembership {
+public final class MemberList {
     private final MembershipRequests requests;
     private final MemberPublisher publisher;
 
@@ -18,7 +18,7 @@ public final class ClusterMembership {
      * @param onChange receives the members after each change, on the store thread
      * @param onRemoval runs when this member was removed and may stop
      */
-    public ClusterMembership(NodeContext node, Consumer<List<ClusterMember>> onChange, Runnable onRemoval) {
+    public MemberList(NodeContext node, Consumer<List<ClusterMember>> onChange, Runnable onRemoval) {
         StoreAgent store = node.store();
         this.requests = new MembershipRequests(node);
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * behaviour get different hashes. Fields that count time between timeouts (named {@code ...Ticks}) are excluded,
  * because an exploration lets timeouts happen at any time; so are random generators, which have no effect there.
  */
-final class StateHash {
+final class StateFingerprint {
     private static final String OWN_PACKAGES = "dev.binnacle.";
     private static final Set<String> EXCLUDED_TYPES = Set.of("SplitMix64", "RaftConfig");
     private static final Map<Class<?>, Field[]> FIELDS = new HashMap<>();
@@ -25,10 +25,10 @@ final class StateHash {
     private final IdentityHashMap<Object, Integer> seen = new IdentityHashMap<>();
     private long hash = 0xCBF29CE484222325L;
 
-    private StateHash() {}
+    private StateFingerprint() {}
 
     static long of(Object... roots) {
-        StateHash stateHash = new StateHash();
+        StateFingerprint stateHash = new StateFingerprint();
         for (Object root : roots) {
             stateHash.add(root);
         }
@@ -92,7 +92,7 @@ final class StateHash {
             return;
         }
         mix(type.getSimpleName().hashCode());
-        for (Field field : FIELDS.computeIfAbsent(type, StateHash::fieldsOf)) {
+        for (Field field : FIELDS.computeIfAbsent(type, StateFingerprint::fieldsOf)) {
             try {
                 add(field.get(object));
             } catch (IllegalAccessException e) {

@@ -21,14 +21,14 @@ import java.util.TreeSet;
  * @param isFromDatabase whether the position is that of the database, because no file is usable
  * @param v2Keys keys and directories that clients have created with the v2 API
  */
-record EtcdSnapshot(long index, long term, EtcdMembers members, boolean isFromDatabase, Set<String> v2Keys) {
+record SnapshotPosition(long index, long term, EtcdMembers members, boolean isFromDatabase, Set<String> v2Keys) {
     /** The start of the log of a cluster that has no snapshot yet. */
-    static EtcdSnapshot none(int learnersMax) {
-        return new EtcdSnapshot(0, 0, new EtcdMembers(learnersMax), false, Set.of());
+    static SnapshotPosition none(int learnersMax) {
+        return new SnapshotPosition(0, 0, new EtcdMembers(learnersMax), false, Set.of());
     }
 
     /** Returns nothing if the file is damaged. As etcd does, the caller then uses an older one. */
-    static Optional<EtcdSnapshot> read(Path file, int learnersMax) throws IOException {
+    static Optional<SnapshotPosition> read(Path file, int learnersMax) throws IOException {
         try {
             SnapshotFile content = SnapshotFile.parseFrom(Files.readAllBytes(file));
             RollingCrc32c checksum = new RollingCrc32c();
@@ -42,7 +42,7 @@ record EtcdSnapshot(long index, long term, EtcdMembers members, boolean isFromDa
             loadMembers(child(root, "0"), members);
             Set<String> v2Keys = new TreeSet<>();
             addKeys(child(root, "1"), v2Keys);
-            return Optional.of(new EtcdSnapshot(
+            return Optional.of(new SnapshotPosition(
                     snapshot.getMetadata().getIndex(), snapshot.getMetadata().getTerm(), members, false, v2Keys));
         } catch (InvalidProtocolBufferException | RuntimeException e) { // the latter if the tree lacks something
             return Optional.empty();
