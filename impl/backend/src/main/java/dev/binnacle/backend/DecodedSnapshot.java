@@ -12,7 +12,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a snapshot as a follower does, so its checksums are verified, and it is closed if nobody reads it. */
-final class DecodedSnapshot implements StateCopy, TreeDecoder.Target {
+public final class DecodedSnapshot implements StateCopy, TreeDecoder.Target {
     private static final int PIECE_BYTES = 256 << 10;
 
     private final CopyStream snapshot;
@@ -20,7 +20,7 @@ final class DecodedSnapshot implements StateCopy, TreeDecoder.Target {
     private final SnapshotReader reader = new SnapshotReader(trees);
     private @Nullable Visitor visitor;
 
-    DecodedSnapshot(CopyStream snapshot) {
+    public DecodedSnapshot(CopyStream snapshot) {
         this.snapshot = snapshot;
     }
 

@@ -3,8 +3,8 @@ package dev.binnacle.backend;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.binnacle.backend.file.DurableFiles;
-import dev.binnacle.backend.file.NativePath;
 import dev.binnacle.backend.file.KeyValueCodec;
+import dev.binnacle.backend.file.NativePath;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.backend.file.TableEntry;
 import dev.binnacle.store.storage.StorageBackend.Table;

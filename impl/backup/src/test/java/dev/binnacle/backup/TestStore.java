@@ -31,7 +31,7 @@ final class TestStore implements BackupSource, AutoCloseable {
 
     private final long id;
     private final ChangeJournal journal;
-    private final JournaledBackend database;
+    private final RocksBackend database;
     private final KeySpace keySpace;
     private final Shipper shipper;
     private boolean isRestored;
@@ -40,9 +40,8 @@ final class TestStore implements BackupSource, AutoCloseable {
     TestStore(Path directory, long id, ShippingSetup setup) {
         this.id = id;
         journal = new ChangeJournal(setup.policy().journalBytesMax());
-        database = new JournaledBackend(RocksBackend.open(directory, BackendConfig.DEFAULT), journal);
-        keySpace = KeySpace.open(database, StoreConfig.DEFAULT);
-        database.setRevision(keySpace.view().revision());
+        database = RocksBackend.open(directory, BackendConfig.DEFAULT);
+        keySpace = JournaledBackend.openKeySpace(database, journal, StoreConfig.DEFAULT);
         journal.add(point());
         shipper = new Shipper(this, setup, new ShippingClock(() -> nowMs, () -> nowMs), Runnable::run, new Random(id));
     }

@@ -59,6 +59,6 @@ final class AuthFlags {
     }
 
     private static ConfigException invalidToken(String text, String reason) {
-        return ConfigException.invalid( "--auth-token \"" + text + "\": " + reason);
+        return ConfigException.invalid("--auth-token \"" + text + "\": " + reason);
     }
 }

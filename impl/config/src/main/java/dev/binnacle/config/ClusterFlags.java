@@ -1,10 +1,10 @@
 package dev.binnacle.config;
+
 import static dev.binnacle.config.ConfigException.invalid;
 
 import dev.binnacle.config.DiscoverySettings.RegistryTls;
 import dev.binnacle.config.DiscoverySettings.Timeouts;
 import dev.binnacle.config.MemberConfig.InitialClusterSettings;
-import dev.binnacle.config.MemberConfig.MembershipRules;
 import dev.binnacle.config.MemberConfig.UrlSettings;
 import dev.binnacle.transport.PeerUrl;
 import java.net.URI;
@@ -103,7 +103,8 @@ final class ClusterFlags {
                 initial.isEmpty() ? Map.of(values.text("name"), urls.initialAdvertisePeer()) : initial,
                 joinsExisting(),
                 values.text("initial-cluster-token"),
-                values.bool("strict-reconfig-check"), values.intFrom(0, "max-learners"),
+                values.bool("strict-reconfig-check"),
+                values.intFrom(0, "max-learners"),
                 discovery);
     }
 
@@ -170,6 +171,4 @@ final class ClusterFlags {
                 user[0],
                 password);
     }
-
-    
 }

@@ -67,10 +67,9 @@ public final class ConfigLoader {
                 continue;
             }
             if (flags.containsKey(flag.name())) {
-                throw ConfigException.invalid(
-                        "conflicting environment variable " + flag.environmentVariable()
-                                + " is shadowed by corresponding command-line flag --" + flag.name()
-                                + "; unset one of the two");
+                throw ConfigException.invalid("conflicting environment variable " + flag.environmentVariable()
+                        + " is shadowed by corresponding command-line flag --" + flag.name()
+                        + "; unset one of the two");
             }
             values.put(flag.name(), value);
         }

@@ -106,6 +106,6 @@ public final class FlagOptions {
                     ConfigException.USAGE,
                     "flag provided but not defined: " + name + "; see " + help + " for all flags");
         }
-        return ConfigException.invalid( "'" + argument + "' is not a valid flag; flags are written as --name=value");
+        return ConfigException.invalid("'" + argument + "' is not a valid flag; flags are written as --name=value");
     }
 }

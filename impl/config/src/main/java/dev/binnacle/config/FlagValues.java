@@ -1,10 +1,9 @@
 package dev.binnacle.config;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
 
 import dev.binnacle.transport.PeerUrl;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** The values of flags from any source, and the defaults of those that are not set. */
 final class FlagValues {
@@ -50,7 +50,8 @@ final class FlagValues {
     }
 
     /** Null if the flag is not given. */
-    @Nullable Path path(String name) {
+    @Nullable
+    Path path(String name) {
         return text(name).isEmpty() ? null : Path.of(text(name));
     }
 

@@ -1,6 +1,7 @@
 package dev.binnacle.config;
-import java.util.stream.Collectors;
+
 import java.util.Collection;
+import java.util.stream.Collectors;
 
 /** Writes text as a string of JSON. */
 public final class JsonString {

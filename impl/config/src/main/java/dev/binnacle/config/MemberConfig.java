@@ -1,8 +1,8 @@
 package dev.binnacle.config;
-import dev.binnacle.etcd.MonitoringConfig;
-import dev.binnacle.etcd.ServerConfig;
 
 import dev.binnacle.backup.location.BackupUrl;
+import dev.binnacle.etcd.MonitoringConfig;
+import dev.binnacle.etcd.ServerConfig;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,15 +17,49 @@ import java.util.Set;
  * @param clientPort without its TLS context, for which the process must read files
  * @param backup empty without {@code --backup-url}
  */
-public record MemberConfig(Directories directories, UrlSettings urls, InitialClusterSettings cluster, TimingSettings timing,
- StorageSettings storage, AutoCompactionSettings autoCompaction, CorruptionCheckSettings corruptionChecks, Optional<BackupSettings> backup,
- ServerConfig clientPort, TlsSettings clientTls, TlsSettings peerTls, AuthSettings auth, FeatureGates featureGates, LogSettings logging, MonitoringConfig monitoring) {
+public record MemberConfig(
+        Directories directories,
+        UrlSettings urls,
+        InitialClusterSettings cluster,
+        TimingSettings timing,
+        StorageSettings storage,
+        AutoCompactionSettings autoCompaction,
+        CorruptionCheckSettings corruptionChecks,
+        Optional<BackupSettings> backup,
+        ServerConfig clientPort,
+        TlsSettings clientTls,
+        TlsSettings peerTls,
+        AuthSettings auth,
+        FeatureGates featureGates,
+        LogSettings logging,
+        MonitoringConfig monitoring) {
 
     /** This configuration with the initial members that discovery has found. */
     public MemberConfig withInitialCluster(Map<String, List<URI>> initialMembers, String token) {
         InitialClusterSettings found = new InitialClusterSettings(
-                cluster.memberName, initialMembers, cluster.joinsExisting, token, cluster.checksReconfiguration, cluster.learnersMax, Optional.empty());
-        return new MemberConfig(directories, urls, found, timing, storage, autoCompaction, corruptionChecks, backup, clientPort, clientTls, peerTls, auth, featureGates, logging, monitoring);
+                cluster.memberName,
+                initialMembers,
+                cluster.joinsExisting,
+                token,
+                cluster.checksReconfiguration,
+                cluster.learnersMax,
+                Optional.empty());
+        return new MemberConfig(
+                directories,
+                urls,
+                found,
+                timing,
+                storage,
+                autoCompaction,
+                corruptionChecks,
+                backup,
+                clientPort,
+                clientTls,
+                peerTls,
+                auth,
+                featureGates,
+                logging,
+                monitoring);
     }
 
     /**
@@ -70,13 +104,22 @@ public record MemberConfig(Directories directories, UrlSettings urls, InitialClu
             Map<String, List<URI>> initialMembers,
             boolean joinsExisting,
             String token,
-            boolean checksReconfiguration, int learnersMax,
+            boolean checksReconfiguration,
+            int learnersMax,
             Optional<DiscoverySettings> discovery) {
         public InitialClusterSettings {
             initialMembers = Map.copyOf(initialMembers);
         }
 
+        /** The peer URLs of the other initial members. */
+        public List<URI> otherUrls() {
+            return initialMembers.entrySet().stream()
+                    .filter(member -> !member.getKey().equals(memberName))
+                    .flatMap(member -> member.getValue().stream())
+                    .sorted()
+                    .toList();
         }
+    }
 
     /**
      * @param heartbeatMs {@code --heartbeat-interval}
@@ -90,11 +133,11 @@ public record MemberConfig(Directories directories, UrlSettings urls, InitialClu
     public record TimingSettings(
             int heartbeatMs,
             int electionMs,
-            boolean usesPreVote, boolean advancesFirstElection,
+            boolean usesPreVote,
+            boolean advancesFirstElection,
             long watchProgressMs,
             long slowApplyMs,
             int peerIdleMs) {
-        
 
         /** Time limit of a request to the cluster: 5 s and two election timeouts (etcd's ReqTimeout). */
         public long requestTimeoutMs() {
@@ -122,8 +165,17 @@ public record MemberConfig(Directories directories, UrlSettings urls, InitialClu
      * @param isSynced whether writes wait for the disk: not with {@code --unsafe-no-fsync}
      * @param forcesNewCluster {@code --force-new-cluster}: continue with the stored data as the only member
      */
-    public record StorageSettings(long snapshotCount, long catchUpCount, long quotaBytes, int commitIntervalMs, int commitCount,
-      int compactionSliceCount, int compactionPauseMs, long defragmentBytesMin, boolean isSynced, boolean forcesNewCluster) {}
+    public record StorageSettings(
+            long snapshotCount,
+            long catchUpCount,
+            long quotaBytes,
+            int commitIntervalMs,
+            int commitCount,
+            int compactionSliceCount,
+            int compactionPauseMs,
+            long defragmentBytesMin,
+            boolean isSynced,
+            boolean forcesNewCluster) {}
 
     /** {@code --backup-url --backup-key-file --backup-retention --backup-base-interval}. */
     public record BackupSettings(BackupUrl url, String keyFile, Duration retention, Duration baseInterval) {}

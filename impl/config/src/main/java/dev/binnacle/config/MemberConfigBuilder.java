@@ -1,26 +1,20 @@
 package dev.binnacle.config;
-import java.time.Duration;
-import dev.binnacle.etcd.MonitoringConfig;
-import dev.binnacle.etcd.ServerConfig;
+
 import static dev.binnacle.config.ConfigException.invalid;
 
 import dev.binnacle.config.FeatureGates.Gate;
 import dev.binnacle.config.MemberConfig.AutoCompactionSettings;
-import dev.binnacle.config.MemberConfig.BackendSettings;
 import dev.binnacle.config.MemberConfig.CorruptionCheckSettings;
 import dev.binnacle.config.MemberConfig.Directories;
-import dev.binnacle.config.MemberConfig.ElectionSettings;
-import dev.binnacle.config.MemberConfig.HttpSettings;
-import dev.binnacle.config.MemberConfig.LogCompactionSettings;
+import dev.binnacle.config.MemberConfig.InitialClusterSettings;
 import dev.binnacle.config.MemberConfig.LogSettings;
-import dev.binnacle.config.MemberConfig.MonitoringSettings;
-import dev.binnacle.config.MemberConfig.RequestLimits;
-import dev.binnacle.config.MemberConfig.SecuritySettings;
-import dev.binnacle.config.MemberConfig.ServiceSettings;
 import dev.binnacle.config.MemberConfig.StorageSettings;
 import dev.binnacle.config.MemberConfig.TimingSettings;
 import dev.binnacle.config.MemberConfig.UrlSettings;
+import dev.binnacle.etcd.MonitoringConfig;
+import dev.binnacle.etcd.ServerConfig;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,7 +28,7 @@ final class MemberConfigBuilder {
     private static final long WATCH_PROGRESS_MS_MIN = 100;
     private static final long PEER_IDLE_MS_MIN = 5_000;
     private static final Duration NEVER = Duration.ofNanos(Long.MAX_VALUE);
-private static final String DEFAULT_OUTPUT = "default";
+    private static final String DEFAULT_OUTPUT = "default";
 
     private final FlagValues values;
     private final FeatureGates gates;
@@ -58,11 +52,26 @@ private static final String DEFAULT_OUTPUT = "default";
         InitialClusterSettings initial = cluster.cluster(urls);
         TimingSettings timing = timing();
         LogSettings logging = logging();
-        MonitoringConfig monitoring = new MonitoringConfig(values.bool("enable-pprof") || logging.level().equals("debug"),
-            values.text("metrics").equals("extensive"), Duration.ofNanos(values.durationNsOrDefault("warning-unary-request-duration")));
-        return new MemberConfig(directories(), urls, initial, timing, storage(), autoCompaction(), corruptionChecks(),
-            values.text("backup-url").isBlank() ? Optional.empty() : Optional.of(BackupFlags.read(values)), clientPort(urls, timing),
-            TlsSettings.read(values, "client"), TlsSettings.read(values, "peer"), AuthFlags.read(values), gates, logging, monitoring);
+        MonitoringConfig monitoring = new MonitoringConfig(
+                values.bool("enable-pprof") || logging.level().equals("debug"),
+                values.text("metrics").equals("extensive"),
+                Duration.ofNanos(values.durationNsOrDefault("warning-unary-request-duration")));
+        return new MemberConfig(
+                directories(),
+                urls,
+                initial,
+                timing,
+                storage(),
+                autoCompaction(),
+                corruptionChecks(),
+                values.text("backup-url").isBlank() ? Optional.empty() : Optional.of(BackupFlags.read(values)),
+                clientPort(urls, timing),
+                TlsSettings.read(values, "client"),
+                TlsSettings.read(values, "peer"),
+                AuthFlags.read(values),
+                gates,
+                logging,
+                monitoring);
     }
 
     private Directories directories() {
@@ -88,20 +97,25 @@ private static final String DEFAULT_OUTPUT = "default";
         return new TimingSettings(
                 heartbeatMs,
                 electionMs,
-                values.bool("pre-vote"), values.bool("initial-election-tick-advance"),
+                values.bool("pre-vote"),
+                values.bool("initial-election-tick-advance"),
                 Math.max(WATCH_PROGRESS_MS_MIN, values.durationMsOrDefault("watch-progress-notify-interval")),
                 values.durationMs("warning-apply-duration"),
                 (int) Math.min(Integer.MAX_VALUE, Math.max(PEER_IDLE_MS_MIN, peerIdleMs)));
     }
 
     private StorageSettings storage() throws ConfigException {
-        return new StorageSettings(values.intOrDefault("snapshot-count"), values.intOrDefault("snapshot-catchup-entries"), values.number("quota-backend-bytes"),
+        return new StorageSettings(
+                values.intOrDefault("snapshot-count"),
+                values.intOrDefault("snapshot-catchup-entries"),
+                values.number("quota-backend-bytes"),
                 (int) values.durationMsOrDefault("backend-batch-interval"),
                 values.intOrDefault("backend-batch-limit"),
                 values.intOrDefault("compaction-batch-limit"),
                 (int) values.durationMsOrDefault("compaction-sleep-interval"),
                 (long) values.intFrom(0, "bootstrap-defrag-threshold-megabytes") << 20,
-                !values.bool("unsafe-no-fsync"), values.bool("force-new-cluster"));
+                !values.bool("unsafe-no-fsync"),
+                values.bool("force-new-cluster"));
     }
 
     private CorruptionCheckSettings corruptionChecks() throws ConfigException {
@@ -141,14 +155,26 @@ private static final String DEFAULT_OUTPUT = "default";
         long pingTimeoutMs = values.durationMs("grpc-keepalive-timeout");
         boolean isPinging = pingIntervalMs > 0 && pingTimeoutMs > 0;
         return new ServerConfig(
-            new ServerConfig.ListenUrls(urls.listenClient(), urls.listenClientHttp(), urls.listenMetrics(), values.bool("socket-reuse-port")),
-            new ServerConfig.ServerLimits(values.positiveInt("max-request-bytes"), values.positiveInt("max-txn-ops"),
-                streams <= 0 ? Integer.MAX_VALUE : (int) Math.min(streams, Integer.MAX_VALUE), timing.leaseTtlSecondsMin()),
-            new ServerConfig.KeepAliveConfig(Duration.ofMillis(values.durationMs("grpc-keepalive-min-time")),
-                isPinging ? Duration.ofMillis(pingIntervalMs) : NEVER, isPinging ? Duration.ofMillis(pingTimeoutMs) : NEVER),
-            Duration.ofMillis(timing.electionMs()),
-            new ServerConfig.HttpAccess(Set.copyOf(values.list("cors")), Set.copyOf(values.list("host-whitelist")), values.bool("enable-grpc-gateway")),
-            null);
+                new ServerConfig.ListenUrls(
+                        urls.listenClient(),
+                        urls.listenClientHttp(),
+                        urls.listenMetrics(),
+                        values.bool("socket-reuse-port")),
+                new ServerConfig.ServerLimits(
+                        values.positiveInt("max-request-bytes"),
+                        values.positiveInt("max-txn-ops"),
+                        streams <= 0 ? Integer.MAX_VALUE : (int) Math.min(streams, Integer.MAX_VALUE),
+                        timing.leaseTtlSecondsMin()),
+                new ServerConfig.KeepAliveConfig(
+                        Duration.ofMillis(values.durationMs("grpc-keepalive-min-time")),
+                        isPinging ? Duration.ofMillis(pingIntervalMs) : NEVER,
+                        isPinging ? Duration.ofMillis(pingTimeoutMs) : NEVER),
+                Duration.ofMillis(timing.electionMs()),
+                new ServerConfig.HttpAccess(
+                        Set.copyOf(values.list("cors")),
+                        Set.copyOf(values.list("host-whitelist")),
+                        values.bool("enable-grpc-gateway")),
+                null);
     }
 
     private LogSettings logging() throws ConfigException {
@@ -176,6 +202,4 @@ private static final String DEFAULT_OUTPUT = "default";
                         ? Optional.of(LogRotation.parse(values.text("log-rotation-config-json"), warnings))
                         : Optional.empty());
     }
-
-    
 }

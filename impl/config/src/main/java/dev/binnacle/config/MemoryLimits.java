@@ -37,15 +37,11 @@ public record MemoryLimits(
                 QUEUED_COUNT_MAX, 2 * unitBytes, 4 * unitBytes, 2 * unitBytes, unitBytes, unitBytes, heapBytes / 4);
     }
 
-    public MemoryLimits withQueues(int countMax, long sizeBytesMax) {
-        return new MemoryLimits(
-                countMax,
-                sizeBytesMax,
-                unappliedSizeBytesMax,
-                logSizeBytesMax,
-                inflightSizeBytesMax,
-                writeBufferSizeBytesMax,
-                responseSizeBytesMax);
+    /**
+     * Committed entries that may wait to be applied while proposals are accepted: etcd's maxGapBetweenApplyAndCommit.
+     */
+    public int unappliedCountMax() {
+        return Math.min(5_000, queuedCountMax);
     }
 
     /** The index of the keys and the leases may take nearly half of the heap, so that deleting all of them fits. */

@@ -1,7 +1,7 @@
 package dev.binnacle.config;
 
 /** The member cannot start. The message is one line with the reason and the remedy. */
-public final class StartException extends Exception {
+public class StartException extends Exception {
     private static final long serialVersionUID = 1;
 
     public StartException(String message) {

@@ -21,23 +21,44 @@ import org.jspecify.annotations.Nullable;
  * @param isAuto {@code --auto-tls}
  * @param checksAddress whether a peer's certificate must be valid for its address
  */
-public record TlsSettings(@Nullable Path certFile, @Nullable Path keyFile, @Nullable Path clientCertFile, @Nullable Path clientKeyFile,
-        TrustPolicy trust, TlsProtocols protocols, boolean isAuto, int selfSignedYears, boolean checksAddress) {
+public record TlsSettings(
+        @Nullable Path certFile,
+        @Nullable Path keyFile,
+        @Nullable Path clientCertFile,
+        @Nullable Path clientKeyFile,
+        TrustPolicy trust,
+        TlsProtocols protocols,
+        boolean isAuto,
+        int selfSignedYears,
+        boolean checksAddress) {
 
     /** @param port "client" or "peer" */
     static TlsSettings read(FlagValues values, String port) throws ConfigException {
         boolean isPeer = port.equals("peer");
         String prefix = isPeer ? "peer-" : "";
         String allowed = port + "-cert-allowed-";
-        if (!values.list(allowed + "cn").isEmpty() && !values.list(allowed + "hostname").isEmpty()) {
-            throw ConfigException.invalid("--" + allowed + "cn and --" + allowed + "hostname exclude each other; give one of them");
+        if (!values.list(allowed + "cn").isEmpty()
+                && !values.list(allowed + "hostname").isEmpty()) {
+            throw ConfigException.invalid(
+                    "--" + allowed + "cn and --" + allowed + "hostname exclude each other; give one of them");
         }
-        TrustPolicy trust = new TrustPolicy(values.path(prefix + "trusted-ca-file"), values.bool(prefix + "client-cert-auth"),
-                values.path(port + "-crl-file"), values.list(allowed + "cn"), values.list(allowed + "hostname"), false);
+        TrustPolicy trust = new TrustPolicy(
+                values.path(prefix + "trusted-ca-file"),
+                values.bool(prefix + "client-cert-auth"),
+                values.path(port + "-crl-file"),
+                values.list(allowed + "cn"),
+                values.list(allowed + "hostname"),
+                false);
         String validity = "self-signed-cert-validity";
-        return new TlsSettings(values.path(prefix + "cert-file"), values.path(prefix + "key-file"),
-                values.path(prefix + "client-cert-file"), values.path(prefix + "client-key-file"), trust, protocols(values),
-                values.bool(prefix + "auto-tls"), values.areFromFile() ? values.intOrDefault(validity) : values.positiveInt(validity),
+        return new TlsSettings(
+                values.path(prefix + "cert-file"),
+                values.path(prefix + "key-file"),
+                values.path(prefix + "client-cert-file"),
+                values.path(prefix + "client-key-file"),
+                trust,
+                protocols(values),
+                values.bool(prefix + "auto-tls"),
+                values.areFromFile() ? values.intOrDefault(validity) : values.positiveInt(validity),
                 isPeer && !values.bool("peer-skip-client-san-verification"));
     }
 
@@ -50,10 +71,13 @@ public record TlsSettings(@Nullable Path certFile, @Nullable Path keyFile, @Null
                     + "); correct --tls-min-version or --tls-max-version");
         }
         if (min.equals("TLS1.3") && !suites.isEmpty()) {
-            throw ConfigException.invalid("cipher suites cannot be configured when only TLS1.3 is enabled; leave out --cipher-suites");
+            throw ConfigException.invalid(
+                    "cipher suites cannot be configured when only TLS1.3 is enabled; leave out --cipher-suites");
         }
-        return new TlsProtocols(min.equals("TLS1.3") ? TlsVersion.TLS_1_3 : TlsVersion.TLS_1_2,
-                max.equals("TLS1.2") ? TlsVersion.TLS_1_2 : TlsVersion.TLS_1_3, suites);
+        return new TlsProtocols(
+                min.equals("TLS1.3") ? TlsVersion.TLS_1_3 : TlsVersion.TLS_1_2,
+                max.equals("TLS1.2") ? TlsVersion.TLS_1_2 : TlsVersion.TLS_1_3,
+                suites);
     }
 
     /**
@@ -65,10 +89,13 @@ public record TlsSettings(@Nullable Path certFile, @Nullable Path keyFile, @Null
         boolean isSelfSigned = isAuto && certFile == null;
         KeyPairFiles server = keyPair(certFile, keyFile);
         if (isSelfSigned) {
-            List<String> hosts = listenUrls.stream().map(PeerUrl::host)
+            List<String> hosts = listenUrls.stream()
+                    .map(PeerUrl::host)
                     .map(host -> host.isEmpty() ? "localhost" : host) // of a unix socket
-                    .distinct().toList();
-            server = SelfSignedCertificates.loadOrCreate(selfSignedDirectory, hosts, OffsetDateTime.now(ZoneOffset.UTC), selfSignedYears);
+                    .distinct()
+                    .toList();
+            server = SelfSignedCertificates.loadOrCreate(
+                    selfSignedDirectory, hosts, OffsetDateTime.now(ZoneOffset.UTC), selfSignedYears);
         }
         TrustPolicy policy = isSelfSigned ? TrustPolicy.ALL_SERVERS : trust;
         return server == null ? null : new TlsFiles(server, keyPair(clientCertFile, clientKeyFile), policy, protocols);
@@ -76,7 +103,8 @@ public record TlsSettings(@Nullable Path certFile, @Nullable Path keyFile, @Null
 
     private static @Nullable KeyPairFiles keyPair(@Nullable Path certificate, @Nullable Path key) throws IOException {
         if ((certificate == null) != (key == null)) {
-            throw new IOException("a certificate and its key go together: give both the -cert-file and the -key-file flag");
+            throw new IOException(
+                    "a certificate and its key go together: give both the -cert-file and the -key-file flag");
         }
         return certificate == null || key == null ? null : new KeyPairFiles(certificate, key);
     }

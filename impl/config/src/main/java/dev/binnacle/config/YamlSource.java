@@ -114,7 +114,7 @@ final class YamlSource {
     }
 
     private ConfigException invalid(String reason) {
-        return ConfigException.invalid( "error loading config file " + file + ": " + reason);
+        return ConfigException.invalid("error loading config file " + file + ": " + reason);
     }
 
     private void putAll(String prefix, Map<?, ?> map) throws ConfigException {

@@ -262,11 +262,11 @@ public final class StorageOpener {
                 && (RestoredHistory.hasContents(backend)
                         || (found.id() == 0 && log.snapshot().index() > 0));
         Origin origin = members.isEmpty() && log.hardState().term() <= 1 ? Origin.EMPTY : Origin.EARLIER;
+        List<ClusterMember> known = members.isEmpty() ? initialMembers : members;
+        // Until the log has been applied, only the flags say where the other members are.
+        List<URI> urls = known.isEmpty() ? config.cluster().otherUrls() : DataDirRecord.urlsOfOthers(known, memberId);
         return DataDirRecord.create(
-                        random,
-                        self == null ? 0 : self.generation(),
-                        isRestored ? Origin.RESTORED : origin,
-                        DataDirRecord.urlsOfOthers(members.isEmpty() ? initialMembers : members, memberId))
+                        random, self == null ? 0 : self.generation(), isRestored ? Origin.RESTORED : origin, urls)
                 .withHistory(isRestored && found.history() == 0 ? RestoredHistory.of(backend) : found.history())
                 .withStage(Stage.LABELLING, found.id());
     }

@@ -15,6 +15,7 @@ import dev.binnacle.node.healing.ReplacementRequest;
 import dev.binnacle.node.membership.Bootstrap;
 import dev.binnacle.node.peer.PeerClient;
 import dev.binnacle.node.runtime.Worker;
+import dev.binnacle.raft.Invariant;
 import dev.binnacle.wal.format.WalException;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
@@ -133,6 +134,7 @@ public final class Member {
         peerClient.close();
         failingSinceNs = null;
         runningId = storage.dataDir().id();
+        Invariant.check(node == null, "a member runs one node at a time");
         Node started = Node.assemble(config, environment, storage);
         node = started;
         var unused = started.failure().thenAcceptAsync(reason -> onNodeFailure(started, reason), worker);
@@ -265,7 +267,7 @@ public final class Member {
             return Set.of();
         }
         Set<URI> urls = new TreeSet<>(loss.witnesses());
-        urls.addAll(record != null ? record.peerUrls() : Bootstrap.otherUrls(config));
+        urls.addAll(record != null ? record.peerUrls() : config.cluster().otherUrls());
         return urls;
     }
 

@@ -4,6 +4,7 @@ import dev.binnacle.backup.journal.ChangeJournal;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.StartException;
 import dev.binnacle.datadir.MemberStorage;
+import dev.binnacle.node.apply.StoreMetrics;
 import dev.binnacle.node.backup.MemberBackup;
 import dev.binnacle.node.compaction.RevisionCompactor;
 import dev.binnacle.node.consensus.agent.ConsensusAgent;
@@ -89,8 +90,14 @@ final class Node {
         this.consensusAgent = new ConsensusAgent(context, parts.core, parts.pendingProposals, snapshots);
         this.localMember = new LocalMember(
                 context,
-                new LocalMember.Features(
-                        leases, membership.requests(), maintenance, space, watches, compactor, leadership));
+                leases,
+                membership.requests(),
+                maintenance,
+                space,
+                watches,
+                compactor,
+                leadership,
+                new StoreMetrics(context.metrics(), context.store()));
     }
 
     /**

@@ -27,6 +27,7 @@ import dev.binnacle.node.runtime.WakeupSignal;
 import dev.binnacle.node.runtime.Worker;
 import dev.binnacle.raft.Consensus;
 import dev.binnacle.raft.RaftConfig;
+import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.storage.StorageBackend;
 import dev.binnacle.wal.format.WalIdentity;
@@ -69,8 +70,8 @@ final class NodeAssembly {
                 .orElse(null);
         WalAgent wal = walAgentOf(storage, config, new WalMetrics(registry, clock));
         StoreAgent store = new StoreAgent(
-                backendOf(storage, journal),
-                storeConfig(config, limits),
+                storage.backend(),
+                backend -> openKeySpace(backend, storeConfig(config, limits)),
                 pendingProposals,
                 new TaskQueue<>(limits.queuedCountMax(), storeSignal),
                 new SlowApplyMonitor(registry, config.timing().slowApplyMs()),
@@ -84,7 +85,7 @@ final class NodeAssembly {
         ConsensusClient consensus = new ConsensusClient(
                 pendingProposals,
                 inbox,
-                () -> state.commitIndex() - store.appliedIndex(),
+                () -> state.commitIndex() - store.appliedIndex() > limits.unappliedCountMax(),
                 clock,
                 requestTimeout.toNanos());
         LeaderRequests leaderRequests = new LeaderRequests(state, timers, requestTimeout.toNanos(), pendingCountMax);
@@ -118,12 +119,12 @@ final class NodeAssembly {
                 config.storage().isSynced());
     }
 
-    private static DurableBackend backendOf(MemberStorage storage, @Nullable ChangeJournal journal) {
+    private KeySpace openKeySpace(DurableBackend backend, StoreConfig config) {
         if (journal != null) {
-            return new JournaledBackend(storage.backend(), journal);
+            return JournaledBackend.openKeySpace(backend, journal, config);
         }
-        storage.backend().clear(StorageBackend.Table.BACKUP_JOURNAL);
-        return storage.backend();
+        backend.clear(StorageBackend.Table.BACKUP_JOURNAL);
+        return KeySpace.open(backend, config);
     }
 
     /** Only the leader checks {@code --max-learners}: what an entry does must not depend on the flags of a member. */

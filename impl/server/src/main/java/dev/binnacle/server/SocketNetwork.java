@@ -1,13 +1,9 @@
 package dev.binnacle.server;
-import org.jspecify.annotations.Nullable;
-import java.net.URI;
-import dev.binnacle.transport.PeerTls;
-import dev.binnacle.tls.TlsFiles;
-import dev.binnacle.datadir.DataDir;
 
 import dev.binnacle.config.AuthenticationFactory;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.StartException;
+import dev.binnacle.datadir.DataDir;
 import dev.binnacle.etcd.EtcdServer;
 import dev.binnacle.etcd.ServerConfig;
 import dev.binnacle.etcd.WaitingServer;
@@ -15,7 +11,9 @@ import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.node.Network;
 import dev.binnacle.node.peer.RejectingHandler;
 import dev.binnacle.server.discovery.ClusterDiscovery;
+import dev.binnacle.tls.TlsFiles;
 import dev.binnacle.transport.PeerHandler;
+import dev.binnacle.transport.PeerTls;
 import dev.binnacle.transport.Transport;
 import dev.binnacle.transport.TransportConfig;
 import dev.binnacle.transport.netty.PeerTransport;
@@ -23,12 +21,14 @@ import dev.binnacle.wal.format.WalIdentity;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The ports of a member as sockets of the machine. */
 final class SocketNetwork implements Network {
@@ -44,16 +44,21 @@ final class SocketNetwork implements Network {
         this.config = config;
         DataDir dataDir = DataDir.of(config);
         try {
-            TlsFiles files = config.peerTls().files(dataDir.certificates("peer"), config.urls().listenPeer());
-            this.peerTls = files == null ? null : new PeerTls(files, config.peerTls().checksAddress());
-            var unused = transportConfig(0, 0, config.urls().listenPeer()); // rejects an https URL without a certificate
+            TlsFiles files = config.peerTls()
+                    .files(dataDir.certificates("peer"), config.urls().listenPeer());
+            this.peerTls =
+                    files == null ? null : new PeerTls(files, config.peerTls().checksAddress());
+            var unused =
+                    transportConfig(0, 0, config.urls().listenPeer()); // rejects an https URL without a certificate
         } catch (IOException | IllegalArgumentException e) {
             throw StartException.of("peer port: ", e);
         }
         var unused = AuthenticationFactory.create(config);
         try {
-            TlsFiles files = config.clientTls().files(dataDir.certificates("client"), config.urls().listenClient());
-            this.serverConfig = config.clientPort().withTls(files == null ? null : files.serverContext(EtcdServer.ALPN));
+            TlsFiles files = config.clientTls()
+                    .files(dataDir.certificates("client"), config.urls().listenClient());
+            this.serverConfig =
+                    config.clientPort().withTls(files == null ? null : files.serverContext(EtcdServer.ALPN));
         } catch (IOException | IllegalArgumentException e) {
             throw StartException.of("client port: ", e);
         }
@@ -61,7 +66,8 @@ final class SocketNetwork implements Network {
     }
 
     private TransportConfig transportConfig(long memberId, long clusterId, List<URI> listenUrls) {
-        TransportConfig.Timing timing = TransportConfig.Timing.DEFAULT.withIdleTimeoutMs(config.timing().peerIdleMs());
+        TransportConfig.Timing timing =
+                TransportConfig.Timing.DEFAULT.withIdleTimeoutMs(config.timing().peerIdleMs());
         return new TransportConfig(memberId, clusterId, listenUrls, peerTls, TransportConfig.Limits.DEFAULT, timing);
     }
 
@@ -69,7 +75,11 @@ final class SocketNetwork implements Network {
     public Transport openPeerPort(WalIdentity identity, PeerHandler handler) throws StartException {
         try {
             return PeerTransport.start(
-                    transportConfig(identity.memberId(), identity.clusterId(), config.urls().listenPeer()), handler);
+                    transportConfig(
+                            identity.memberId(),
+                            identity.clusterId(),
+                            config.urls().listenPeer()),
+                    handler);
         } catch (IOException e) {
             throw StartException.of("peer port: ", e);
         }
@@ -82,7 +92,7 @@ final class SocketNetwork implements Network {
 
     @Override
     public Transport openPeerClient() {
-        
+
         try {
             return PeerTransport.start(transportConfig(0, 0, List.of()), new RejectingHandler());
         } catch (IOException e) {
@@ -93,7 +103,8 @@ final class SocketNetwork implements Network {
     @Override
     public ClientPort openClientPort(MemberApi member, PrometheusRegistry registry) throws StartException {
         try {
-            EtcdServer server = EtcdServer.start(serverConfig, AuthenticationFactory.create(config), config.monitoring(), member, registry);
+            EtcdServer server = EtcdServer.start(
+                    serverConfig, AuthenticationFactory.create(config), config.monitoring(), member, registry);
             return new SocketPort(server::acceptCalls, server::stop);
         } catch (IOException | IllegalArgumentException e) {
             throw StartException.of("client port: ", e);

@@ -43,8 +43,7 @@ public final class SystemEnvironment implements MemberEnvironment {
         this.network = new SocketNetwork(config);
         this.files = new DiskFiles(config);
         this.coreFactory = TraceFile.open();
-        Optional<MemberConfig.BackupSettings> settings =
-                config.backup();
+        Optional<MemberConfig.BackupSettings> settings = config.backup();
         this.backup = settings.isPresent() ? Optional.of(setupOf(settings.get())) : Optional.empty();
     }
 

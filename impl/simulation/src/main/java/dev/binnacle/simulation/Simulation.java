@@ -15,6 +15,7 @@ import dev.binnacle.simulation.machine.SimulatedNetwork;
 import dev.binnacle.simulation.machine.SimulationContext;
 import dev.binnacle.simulation.machine.Timeline;
 import dev.binnacle.simulation.scenario.ScenarioAction;
+import dev.binnacle.simulation.scenario.ScenarioFormat;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.simulation.scenario.SimulationScenario;
 import dev.binnacle.store.ClusterMember;
@@ -87,6 +88,11 @@ public final class Simulation {
         return run(SimulationScenario.generate(seed));
     }
 
+    /** Runs the scenario that has this text as its file. */
+    public static SimulationResult run(String scenarioText) {
+        return run(ScenarioFormat.parse(scenarioText));
+    }
+
     static SimulationResult run(SimulationScenario scenario) {
         return run(scenario, new Timeline(false));
     }
@@ -125,28 +131,7 @@ public final class Simulation {
     private SimulationResult run() {
         Throwable violation = null;
         try {
-            cluster.start();
-            scenario.actions()
-                    .forEach(action -> events.schedule(action.atMs(), () -> {
-                        if (action.atMs() <= scenario.faultsMs()) {
-                            cluster.perform(action);
-                        }
-                    }));
-            runUntil(scenario.faultsMs());
-            cluster.heal();
-            awaitProgress();
-            awaitAgreement();
-            cluster.clients().checkHistory();
-            if (backup.isUsed()) {
-                long index = state.appliedIndex();
-                await("the backup lacks changes", () -> backup.canRestore(index));
-                backup.check();
-            }
-            if (scenario.seed() % SEEDS_PER_RECOVERY == 1 && !isTraced) {
-                recoverFromOneMember();
-            } else if (scenario.seed() % SEEDS_PER_RECOVERY == 3 && !isTraced && !backup.isUsed()) {
-                restoreInAnyOrder();
-            }
+            WaitDetector.supervise(events, this::runPhases);
         } catch (RuntimeException | AssertionError e) {
             violation = e; // a violation, a failed invariant of the core, or a bug that would stop a member
         }
@@ -157,6 +142,31 @@ public final class Simulation {
                 invariants.electionCount(),
                 invariants.servedReadCount());
         return new SimulationResult(scenario, figures, invariants.hash(), events.nowMs(), violation);
+    }
+
+    private void runPhases() {
+        cluster.start();
+        scenario.actions()
+                .forEach(action -> events.schedule(action.atMs(), () -> {
+                    if (action.atMs() <= scenario.faultsMs()) {
+                        cluster.perform(action);
+                    }
+                }));
+        runUntil(scenario.faultsMs());
+        cluster.heal();
+        awaitProgress();
+        awaitAgreement();
+        cluster.clients().checkHistory();
+        if (backup.isUsed()) {
+            long index = state.appliedIndex();
+            await("the backup lacks changes", () -> backup.canRestore(index));
+            backup.check();
+        }
+        if (scenario.seed() % SEEDS_PER_RECOVERY == 1 && !isTraced) {
+            recoverFromOneMember();
+        } else if (scenario.seed() % SEEDS_PER_RECOVERY == 3 && !isTraced && !backup.isUsed()) {
+            restoreInAnyOrder();
+        }
     }
 
     private void runUntil(long endMs) {

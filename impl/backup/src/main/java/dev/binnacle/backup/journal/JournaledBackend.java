@@ -1,17 +1,14 @@
 package dev.binnacle.backup.journal;
 
-import dev.binnacle.backend.BackendException;
-import dev.binnacle.backend.CopyStream;
 import dev.binnacle.backend.DatabaseDamagedException;
-import dev.binnacle.backend.DurableBackend;
-import dev.binnacle.backend.ReceivedSnapshot;
-import dev.binnacle.backend.SnapshotReceiver;
-import dev.binnacle.backend.StateCopy;
 import dev.binnacle.backup.format.EffectCodec;
 import dev.binnacle.backup.format.EffectVisitor;
 import dev.binnacle.backup.format.TableChange;
 import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.mvcc.KeySpace;
+import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.storage.EtcdRecordCodec;
+import dev.binnacle.store.storage.StorageBackend;
 import dev.binnacle.store.storage.StorageBackend.Size;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
@@ -20,9 +17,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,21 +26,20 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Whoever applies entries to the database without this class must first clear {@link Table#BACKUP_JOURNAL}.
  */
-public final class JournaledBackend implements DurableBackend {
+public final class JournaledBackend implements StorageBackend {
     /** The key of the index after which the stored changes are complete. Every other key is the index of an entry. */
     private static final byte[] START = {0};
 
     private static final int DELETIONS_PER_ENTRY_MAX = 1000;
 
-    private final DurableBackend database;
+    private final StorageBackend database;
     private final ChangeJournal journal;
     private final List<TableChange> ofEntry = new ArrayList<>();
     private final Deque<Long> storedIndexes = new ArrayDeque<>();
     private long revision = 1;
     private boolean hasStoredStart;
 
-    /** Resets the journal to what the database has. */
-    public JournaledBackend(DurableBackend database, ChangeJournal journal) {
+    private JournaledBackend(StorageBackend database, ChangeJournal journal) {
         this.database = database;
         this.journal = journal;
         byte[] start = database.get(Table.BACKUP_JOURNAL, START);
@@ -76,9 +69,12 @@ public final class JournaledBackend implements DurableBackend {
         }
     }
 
-    /** Must be called once the key space is open, before it applies an entry. */
-    public void setRevision(long current) {
-        revision = current;
+    /** Resets the journal to what the database has, and opens a key space whose changes go to both. */
+    public static KeySpace openKeySpace(StorageBackend database, ChangeJournal journal, StoreConfig config) {
+        JournaledBackend backend = new JournaledBackend(database, journal);
+        KeySpace keySpace = KeySpace.open(backend, config);
+        backend.revision = keySpace.view().revision();
+        return keySpace;
     }
 
     @Override
@@ -158,11 +154,6 @@ public final class JournaledBackend implements DurableBackend {
     }
 
     @Override
-    public DurableBackend replaceWith(ReceivedSnapshot snapshot) {
-        return new JournaledBackend(database.replaceWith(snapshot), journal);
-    }
-
-    @Override
     public long appliedIndex() {
         return database.appliedIndex();
     }
@@ -205,65 +196,5 @@ public final class JournaledBackend implements DurableBackend {
     @Override
     public Size size() {
         return database.size();
-    }
-
-    @Override
-    public long flushedIndex() {
-        return database.flushedIndex();
-    }
-
-    @Override
-    public void flush() {
-        database.flush();
-    }
-
-    @Override
-    public CompletableFuture<Long> flushAsync() {
-        return database.flushAsync();
-    }
-
-    @Override
-    public CompletionStage<BackendException> failure() {
-        return database.failure();
-    }
-
-    @Override
-    public CompletableFuture<CopyStream> openSnapshot(byte[] membership) {
-        return database.openSnapshot(membership);
-    }
-
-    @Override
-    public CompletableFuture<CopyStream> openEtcdDatabase() {
-        return database.openEtcdDatabase();
-    }
-
-    @Override
-    public CompletableFuture<StateCopy> openState() {
-        return database.openState();
-    }
-
-    @Override
-    public SnapshotReceiver snapshotReceiver() {
-        return database.snapshotReceiver();
-    }
-
-    @Override
-    public CompletableFuture<Void> defragment() {
-        return database.defragment();
-    }
-
-    @Override
-    public void observeCommits(LongConsumer observer) {
-        database.observeCommits(observer);
-    }
-
-    @Override
-    public int openReadCount() {
-        return database.openReadCount();
-    }
-
-    @Override
-    public void close() {
-        database.close();
     }
 }

@@ -1,10 +1,10 @@
 package dev.binnacle.config.log;
-import dev.binnacle.config.JsonString;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.LayoutBase;
+import dev.binnacle.config.JsonString;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Collection;
@@ -61,7 +61,8 @@ public final class JsonLayout extends LayoutBase<ILoggingEvent> {
         if (value instanceof Number || value instanceof Boolean) {
             line.append(value);
         } else {
-            line.append(value instanceof Collection<?> all ? JsonString.ofAll(all) : JsonString.of(String.valueOf(value)));
+            line.append(
+                    value instanceof Collection<?> all ? JsonString.ofAll(all) : JsonString.of(String.valueOf(value)));
         }
     }
 }

@@ -57,7 +57,8 @@ final class LogTranslator {
      * @param appliedIndex last entry that the database has
      * @param startIndex the entries after this index are translated; at most {@code appliedIndex}
      */
-    LogTranslator(SnapshotPosition snapshot, EtcdLog log, RequestTranslator requests, long appliedIndex, long startIndex) {
+    LogTranslator(
+            SnapshotPosition snapshot, EtcdLog log, RequestTranslator requests, long appliedIndex, long startIndex) {
         this.snapshot = snapshot;
         this.log = log;
         this.members = snapshot.members();

@@ -54,6 +54,11 @@ public interface MemberApi {
         return false;
     }
 
+    /** No queue of this member may hold more items. */
+    default int queuedCountMax() {
+        return Integer.MAX_VALUE;
+    }
+
     /** The client's side of a watch stream. */
     interface WatchStreamHandle extends AutoCloseable {
         void request(WatchRequest request);

@@ -18,6 +18,7 @@ final class WatchResponseQueue implements WatchSink {
     /** etcd's buffer size for a slow stream. */
     private static final int RESPONSES_MAX = 128;
 
+    private final int responsesMax;
     private final StreamingCall<WatchResponse> stream;
     private final WatchResponseMapper responseMapper;
     private final WatchMetrics metrics;
@@ -42,7 +43,9 @@ final class WatchResponseQueue implements WatchSink {
             WatchResponseMapper responseMapper,
             WatchMetrics metrics,
             WatchMemory watchMemory,
-            OpenWatches watches) {
+            OpenWatches watches,
+            int queuedCountMax) {
+        this.responsesMax = Math.min(RESPONSES_MAX, queuedCountMax);
         this.watches = watches;
         this.stream = stream;
         this.responseMapper = responseMapper;
@@ -80,7 +83,7 @@ final class WatchResponseQueue implements WatchSink {
     }
 
     private boolean reserve(long sizeBytes) {
-        return size.get() < RESPONSES_MAX && (sizeBytes == 0 || memory.reserve(sizeBytes));
+        return size.get() < responsesMax && (sizeBytes == 0 || memory.reserve(sizeBytes));
     }
 
     @Override
@@ -93,7 +96,7 @@ final class WatchResponseQueue implements WatchSink {
     }
 
     private boolean isFull() {
-        return size.get() >= RESPONSES_MAX || !memory.hasRoom();
+        return size.get() >= responsesMax || !memory.hasRoom();
     }
 
     /** Whether a response was refused and there has been no room since. */

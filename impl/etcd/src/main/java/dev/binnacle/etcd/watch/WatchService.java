@@ -62,7 +62,8 @@ public final class WatchService {
         if (watches == null) {
             return stream.refuse(EtcdErrors.TOO_MANY_WATCHES);
         }
-        WatchResponseQueue responseQueue = new WatchResponseQueue(stream, responseMapper, metrics, memory, watches);
+        WatchResponseQueue responseQueue =
+                new WatchResponseQueue(stream, responseMapper, metrics, memory, watches, member.queuedCountMax());
         WatchStreamHandle storeStream = member.openWatchStream(responseQueue);
         WatchRequestListener requestListener = new WatchRequestListener(stream, storeStream, responseQueue, watches);
         responseQueue.onSpace(requestListener::onSpace);

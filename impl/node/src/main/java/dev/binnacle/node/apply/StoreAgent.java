@@ -17,13 +17,14 @@ import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
 import dev.binnacle.store.mvcc.KeySpace;
-import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.request.ResponseCallback;
 import dev.binnacle.store.watch.WatchHub;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 
 /**
  * Owns the state machine. It applies committed entries in batches. After each batch it publishes a view first, then
@@ -35,13 +36,13 @@ public final class StoreAgent implements Agent {
     private static final int UNPUBLISHED_RESPONSE_BYTES_MAX = 1 << 20;
     private static final int CATCH_UP_RECORDS_MAX = 2_000;
 
-    private final StoreConfig config;
+    private final Function<DurableBackend, KeySpace> opener;
     private final Timers timers;
     private final PendingProposals pendingProposals;
     private final TaskQueue<StoreTask> tasks;
     private final SlowApplyMonitor slowApplyMonitor;
     private final WaitingList<ReadRound> waitingReads;
-    private final List<StoreObserver> observers = new ArrayList<>();
+    private final List<StoreObserver> observers = new CopyOnWriteArrayList<>();
 
     // written by this agent, read by any thread
     private volatile View view;
@@ -56,21 +57,22 @@ public final class StoreAgent implements Agent {
     private long unpublishedResponseBytes;
     private boolean hasLaggingWatches;
 
+    /** @param opener opens the key space of a database, also of one that a snapshot has replaced */
     public StoreAgent(
             DurableBackend backend,
-            StoreConfig config,
+            Function<DurableBackend, KeySpace> opener,
             PendingProposals pendingProposals,
             TaskQueue<StoreTask> tasks,
             SlowApplyMonitor slowApplyMonitor,
             Timers timers) {
         this.timers = timers;
-        this.config = config;
+        this.opener = opener;
         this.pendingProposals = pendingProposals;
         this.tasks = tasks;
         this.waitingReads = new WaitingList<>(timers, tasks.countMax(), round -> round.fail(RequestFailure.TIMEOUT));
         this.slowApplyMonitor = slowApplyMonitor;
         this.backend = backend;
-        this.keySpace = KeySpace.open(backend, config);
+        this.keySpace = opener.apply(backend);
         this.view = keySpace.view();
         this.appliedIndex = keySpace.appliedIndex();
         this.hub = new WatchHub(view);
@@ -97,7 +99,7 @@ public final class StoreAgent implements Agent {
         }
     }
 
-    /** Only before the agent starts. */
+    /** Observers are called in the order in which they were added. Any thread. */
     public void addObserver(StoreObserver observer) {
 
         observers.add(observer);
@@ -228,6 +230,9 @@ public final class StoreAgent implements Agent {
         completeProposals();
         serveReads();
         for (AppliedEntry entry : unpublished) {
+            Invariant.check(
+                    entry.result.response().revision() <= view.revision(),
+                    "a client can read every write of which it has heard");
             if (!entry.result.events().isEmpty()) {
                 hub.publish(entry.result.response().revision(), entry.result.events(), view);
             }
@@ -277,9 +282,10 @@ public final class StoreAgent implements Agent {
 
     /** Replaces the state machine by a snapshot from the leader. */
     public void installSnapshot(ReceivedSnapshot snapshot) {
+        Invariant.check(snapshot.applied().index() >= keySpace.appliedIndex(), "a snapshot undoes no applied entry");
         DurableBackend old = backend;
         backend = old.replaceWith(snapshot);
-        keySpace = KeySpace.open(backend, config);
+        keySpace = opener.apply(backend);
         unpublished.clear();
         for (StoreObserver observer : observers) {
             observer.snapshotInstalled(keySpace.view());

@@ -8,10 +8,12 @@ import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.mvcc.View;
+import dev.binnacle.store.request.RequestFailure;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the operations on keys and leases. Only reads arrive on other threads than that of the store. */
 public final class StoreMetrics implements StoreObserver {
@@ -31,6 +33,8 @@ public final class StoreMetrics implements StoreObserver {
     private final LongAdder txns = new LongAdder();
     private final LongAdder grantedLeases = new LongAdder();
     private final LongAdder revokedLeases = new LongAdder();
+    private final LongAdder slowReads = new LongAdder();
+    private final LongAdder failedReads = new LongAdder();
     private final DistributionDataPoint leaseTtls;
     private volatile int slowWatcherCount;
 
@@ -43,6 +47,14 @@ public final class StoreMetrics implements StoreObserver {
         factory.gauge("etcd_debugging_mvcc_slow_watcher_total", "Watchers that lag behind.", () -> slowWatcherCount);
         factory.counter("etcd_debugging_lease_granted_total", "Granted leases.", grantedLeases::sum);
         factory.counter("etcd_debugging_lease_revoked_total", "Revoked leases.", revokedLeases::sum);
+        factory.counter(
+                "etcd_server_slow_read_indexes_total",
+                "Linearizable reads without a read index in time.",
+                slowReads::sum);
+        factory.counter(
+                "etcd_server_read_indexes_failed_total",
+                "Linearizable reads whose read index failed.",
+                failedReads::sum);
         leaseTtls = factory.histogram("etcd_debugging_lease_ttl_total", "Seconds that leases last.", 1, 24);
         DistributionDataPoint commits = factory.histogram(
                 "etcd_disk_backend_commit_duration_seconds", "Time to write a group of changes durably.", 0.001, 14);
@@ -60,6 +72,13 @@ public final class StoreMetrics implements StoreObserver {
 
     public static long keyCount(View view) {
         return view.range(COUNT).result() instanceof Result.Range range ? range.count() : 0;
+    }
+
+    /** Counts a linearizable read that has failed. Any thread. */
+    public void countReadIndex(@Nullable RequestFailure failure) {
+        if (failure != null) {
+            (failure == RequestFailure.TIMEOUT ? slowReads : failedReads).increment();
+        }
     }
 
     /** Counts the ranges of one read request. Any thread. */

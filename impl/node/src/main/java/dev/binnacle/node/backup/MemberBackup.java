@@ -3,7 +3,6 @@ package dev.binnacle.node.backup;
 import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.StateHash;
 import dev.binnacle.backup.journal.ChangeJournal;
-import dev.binnacle.backup.journal.JournaledBackend;
 import dev.binnacle.backup.ship.BackupSource;
 import dev.binnacle.backup.ship.Shipper;
 import dev.binnacle.backup.ship.ShippingClock;
@@ -45,7 +44,7 @@ public final class MemberBackup implements BackupSource, StoreObserver {
 
     private record Running(Shipper shipper, Worker worker, Worker slowWorker) {}
 
-    /** @param node its store has a {@link JournaledBackend} with this journal */
+    /** @param node its store passes all changes to this journal */
     public MemberBackup(NodeContext node, ChangeJournal journal, Supplier<DataDirRecord> dataDirRecord) {
         this.journal = journal;
         this.node = node;
@@ -53,7 +52,7 @@ public final class MemberBackup implements BackupSource, StoreObserver {
         this.consensus = node.consensus();
         this.dataDirRecord = dataDirRecord;
         this.clock = node.clock();
-        snapshotInstalled(store.view());
+
         published(store.view(), 0);
         store.addObserver(this);
     }
@@ -101,11 +100,6 @@ public final class MemberBackup implements BackupSource, StoreObserver {
     }
 
     // ---- the thread of the store
-
-    @Override
-    public void snapshotInstalled(View view) {
-        ((JournaledBackend) store.backend()).setRevision(view.revision());
-    }
 
     @Override
     public void published(View view, long appliedTerm) {

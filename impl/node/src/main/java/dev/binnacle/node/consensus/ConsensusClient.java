@@ -10,36 +10,31 @@ import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.request.CommandReplicator;
 import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.request.ResponseCallback;
-import java.util.function.LongSupplier;
+import java.util.function.BooleanSupplier;
 
 /** Passes requests to the consensus agent from any thread, or rejects them at once when the member is overloaded. */
 public final class ConsensusClient implements CommandReplicator {
-    /**
-     * Committed entries that may wait to be applied before new proposals are rejected (etcd's
-     * maxGapBetweenApplyAndCommit).
-     */
-    private static final long UNAPPLIED_COUNT_MAX = 5_000;
 
     private final PendingProposals pendingProposals;
     private final ConsensusInbox inbox;
-    private final LongSupplier unappliedCount;
+    private final BooleanSupplier isStoreBehind;
     private final Clock clock;
     private final long requestTimeoutNs;
 
     /**
-     * @param unappliedCount number of entries that are committed and not applied here
+     * @param isStoreBehind whether too many committed entries are not applied here
      * @param requestTimeoutNs after which a callback gets a timeout
      */
     public ConsensusClient(
             PendingProposals pendingProposals,
             ConsensusInbox inbox,
-            LongSupplier unappliedCount,
+            BooleanSupplier isStoreBehind,
             Clock clock,
             long requestTimeoutNs) {
         this.pendingProposals = pendingProposals;
 
         this.inbox = inbox;
-        this.unappliedCount = unappliedCount;
+        this.isStoreBehind = isStoreBehind;
         this.clock = clock;
         this.requestTimeoutNs = requestTimeoutNs;
     }
@@ -107,7 +102,7 @@ public final class ConsensusClient implements CommandReplicator {
     }
 
     private long register(ResponseCallback<StoreResponse> callback, int sizeBytes) {
-        long sequence = unappliedCount.getAsLong() > UNAPPLIED_COUNT_MAX
+        long sequence = isStoreBehind.getAsBoolean()
                 ? PendingProposals.FULL
                 : pendingProposals.register(callback, clock.nowNs() + requestTimeoutNs, sizeBytes);
         if (sequence == PendingProposals.FULL) {

@@ -5,7 +5,6 @@ import dev.binnacle.node.runtime.AgentQueue;
 import dev.binnacle.node.runtime.WakeupSignal;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.Input;
-import dev.binnacle.store.request.RequestFailure;
 
 /**
  * The queue of the consensus agent. All methods but {@link #drain} may be called on any thread and return false when it
@@ -24,10 +23,6 @@ public final class ConsensusInbox {
         void onProposal(byte[] payload);
 
         void onProposalInTerm(long term, byte[] payload);
-
-        void onRefusal(long sequence);
-
-        void onChangeRefusal(long sequence, RequestFailure failure);
 
         void onRead(ReadRequest request);
 
@@ -53,16 +48,6 @@ public final class ConsensusInbox {
      */
     public boolean offerProposalInTerm(long term, byte[] payload) {
         return queue.offer(handler -> handler.onProposalInTerm(term, payload));
-    }
-
-    /** The leader has no memory for a proposal of this member. */
-    public boolean offerRefusal(long sequence) {
-        return queue.offer(handler -> handler.onRefusal(sequence));
-    }
-
-    /** The leader refuses a membership change of this member. */
-    public boolean offerChangeRefusal(long sequence, RequestFailure failure) {
-        return queue.offer(handler -> handler.onChangeRefusal(sequence, failure));
     }
 
     public boolean offerRead(ReadRequest request) {

@@ -84,7 +84,9 @@ public final class PendingProposals {
             return null;
         }
         removedCount.incrementAndGet();
-        sizeBytes.addAndGet(-proposal.sizeBytes);
+        long remainingBytes = sizeBytes.addAndGet(-proposal.sizeBytes);
+        Invariant.check(remainingBytes >= 0, "the memory of a proposal is released once");
+
         return proposal.callback;
     }
 

@@ -1,7 +1,6 @@
 package dev.binnacle.node.corruption;
 
 import dev.binnacle.config.MemberConfig.CorruptionCheckSettings;
-import dev.binnacle.config.StartException;
 import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.node.peer.PeerRequest;
 import dev.binnacle.node.peer.PeerRpcCodec;
@@ -94,7 +93,8 @@ public final class CorruptionChecks {
 
     /**
      * The check of the feature gate InitialCorruptCheck. Members that cannot respond are left out. Fails with a {@link
-     * StartException} if the data differs. A large store does not wait for the check, which then raises the alarm.
+     * DataDiffersException} if the data differs. A large store does not wait for the check, which then raises the
+     * alarm.
      */
     public CompletableFuture<Void> checkAtStart() {
         LOG.info("starting initial corruption check");
@@ -125,7 +125,7 @@ public final class CorruptionChecks {
 
     private void requireSame(MemberHash own, long peerId, MemberHash hash) {
         if (hash.contradicts(own)) {
-            throw new CompletionException(new StartException(Long.toHexString(node.memberId())
+            throw new CompletionException(new DataDiffersException(Long.toHexString(node.memberId())
                     + " found data inconsistency with peers: at revision " + own.hashRevision() + " the data of member "
                     + Long.toHexString(peerId)
                     + " differs; remove the corrupt member from the cluster, delete its data dir and add it again"));

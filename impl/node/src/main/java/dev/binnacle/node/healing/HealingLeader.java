@@ -11,6 +11,7 @@ import dev.binnacle.node.peer.PeerRpcCodec;
 import dev.binnacle.node.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.node.peer.PeerRpcCodec.NewGeneration;
 import dev.binnacle.raft.ConfigurationChange;
+import dev.binnacle.raft.Invariant;
 import dev.binnacle.raft.ServerIds;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.Result;
@@ -57,7 +58,9 @@ final class HealingLeader implements DataDirApi, StoreObserver {
         peers.serve(
                 PeerRpcCodec.MEMBERS,
                 (wantsHistory, callback) -> callback.succeed(new ClusterMembers(
-                        identity.clusterId(), store.view().members(), wantsHistory ? history() : 0)));
+                        identity.clusterId(),
+                        store.view().members(),
+                        wantsHistory ? admission.record().history() : 0)));
         peers.serve(
                 PeerRpcCodec.REPLACE_DATA_DIR,
                 (request, callback) -> replaceDataDir(request.id(), request.flag(), callback));
@@ -76,11 +79,6 @@ final class HealingLeader implements DataDirApi, StoreObserver {
             Introduction.decode(introduction).ifPresent(peer -> peers.addMember(memberId, PeerAdmission.urlsOf(peer)));
         }
         return isAdmitted;
-    }
-
-    @Override
-    public long history() {
-        return admission.record().history();
     }
 
     @Override
@@ -126,6 +124,7 @@ final class HealingLeader implements DataDirApi, StoreObserver {
                         .log("a member has lost its data; it is a learner until it has received the data again");
                 int generation = Objects.requireNonNull(ClusterMember.find(changed.members(), member.memberId()))
                         .generation();
+                Invariant.check(generation > member.generation(), "a replaced data dir gets a newer generation");
                 callback.succeed(
                         new NewGeneration(generation, new ClusterMembers(identity.clusterId(), changed.members())));
             } else {

@@ -3,6 +3,7 @@ package dev.binnacle.node.healing;
 import dev.binnacle.datadir.DataDirRecord;
 import dev.binnacle.datadir.DataDirRecord.KnownDataDir;
 import dev.binnacle.datadir.DataLostException;
+import dev.binnacle.raft.Invariant;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.transport.PeerUrl;
 import java.io.IOException;
@@ -201,6 +202,9 @@ public final class PeerAdmission {
 
     private synchronized boolean store(UnaryOperator<DataDirRecord> change) {
         DataDirRecord next = change.apply(record);
+        Invariant.check(
+                next.id() == record.id() && next.generation() == record.generation(),
+                "a running member keeps its data dir");
         try {
             writer.write(next.encode());
             record = next;

@@ -170,9 +170,9 @@ public final class ReplacementRequest {
             obstacle = "the member at " + url + " knows no member with the URLs of --initial-advertise-peer-urls";
         } else if (failure == RequestFailure.NOT_LEADER) {
             isKnownToOther = true;
-        } else if (failure == RequestFailure.MEMBER_ID_EXISTS) {
+        } else if (failure == PeerRpcCodec.ALREADY_RUNNING) {
             obstacle = "another process runs as this member";
-        } else if (failure == RequestFailure.UNHEALTHY_CLUSTER) {
+        } else if (failure == PeerRpcCodec.RELEASE_TOO_OLD) {
             obstacle = "it waits until all other members run a release that can send the data again";
         } else if (failure == RequestFailure.TIMEOUT) {
             obstacle = NO_MAJORITY;

@@ -3,6 +3,7 @@ package dev.binnacle.node.leases;
 import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
 import dev.binnacle.node.runtime.Clock;
+import dev.binnacle.raft.Invariant;
 import dev.binnacle.raft.RoleName;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreError;
@@ -189,6 +190,7 @@ final class LeaderLeases implements StoreObserver {
     }
 
     private void revokeExpired() {
+        Invariant.check(isPrimary, "only a leader that has applied an entry of its term lets leases expire");
         for (long leaseId : clock.expired(nowMs(), REVOKES_PER_SCAN_MAX)) {
             revokeProposer.propose(term, new Command.LeaseRevoke(leaseId));
         }

@@ -44,7 +44,7 @@ public final class Bootstrap {
             throws StartException {
         boolean joins = found.cluster().joinsExisting() || files.hasJoinedRestoredCluster();
         InitialState.checkOwnName(found);
-        List<URI> urls = joins || files.isEmpty() ? otherUrls(found) : List.of();
+        List<URI> urls = joins || files.isEmpty() ? found.cluster().otherUrls() : List.of();
         // A founder waits for all answers, because any of the others may have restored data.
         return client.askForMembers(urls, joins ? REQUEST_TIMEOUT : FOUNDING_TIMEOUT, !joins)
                 .thenApply(answers -> {
@@ -88,15 +88,6 @@ public final class Bootstrap {
         return members.stream()
                 .filter(member -> hasUrls(member, config.urls().initialAdvertisePeer()))
                 .findFirst();
-    }
-
-    /** The peer URLs of the other members in {@code --initial-cluster}. */
-    public static List<URI> otherUrls(MemberConfig config) {
-        return config.cluster().initialMembers().entrySet().stream()
-                .filter(member -> !member.getKey().equals(config.cluster().memberName()))
-                .flatMap(member -> member.getValue().stream())
-                .sorted()
-                .toList();
     }
 
     private static InitialState joinCluster(MemberConfig config, PeerClient.Answers answers) throws StartException {

@@ -11,6 +11,7 @@ import dev.binnacle.node.peer.PeerNetwork;
 import dev.binnacle.node.peer.PeerRequest;
 import dev.binnacle.node.peer.PeerRpcCodec;
 import dev.binnacle.node.peer.PeerRpcCodec.ClusterMembers;
+import dev.binnacle.node.runtime.WaitingList;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.store.ClusterMember;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ToLongFunction;
 
@@ -50,7 +50,7 @@ final class MembershipRequests implements MembershipApi {
     private final StoreAgent store;
     private final PeerNetwork peers;
     private final boolean isStrict;
-    private final Semaphore waitingPromotions = new Semaphore(WAITING_PROMOTION_COUNT_MAX);
+    private final WaitingList<ResponseCallback<?>> waitingPromotions;
     private final LongAdder promotions = new LongAdder();
     private final Map<RequestFailure, LongAdder> promotionFailures = new ConcurrentHashMap<>();
 
@@ -62,6 +62,10 @@ final class MembershipRequests implements MembershipApi {
         this.store = node.store();
         this.peers = node.peers();
         this.isStrict = node.config().cluster().checksReconfiguration();
+        this.waitingPromotions = new WaitingList<>(
+                node.timers(),
+                WAITING_PROMOTION_COUNT_MAX,
+                callback -> callback.fail(RequestFailure.LEARNER_NOT_READY));
         peers.serve(PROMOTE, this::promoteAsLeader);
         node.metrics()
                 .gauge(
@@ -177,14 +181,16 @@ final class MembershipRequests implements MembershipApi {
      * new cluster one entry is more than a tenth of the log, so the leader waits for the acknowledgement.
      */
     private void awaitLearner(long learnerId, long deadlineNs, ResponseCallback<List<ClusterMember>> callback) {
-        boolean isOverdue = deadlineNs - node.clock().nowNs() <= 0;
-        if (isOverdue || !peers.isConnected(learnerId) || !waitingPromotions.tryAcquire()) {
+        boolean mayWait = deadlineNs - node.clock().nowNs() > 0 && peers.isConnected(learnerId);
+        long ticket = mayWait ? waitingPromotions.add(callback, deadlineNs) : WaitingList.FULL;
+        if (ticket == WaitingList.FULL) {
             callback.fail(RequestFailure.LEARNER_NOT_READY);
             return;
         }
         Runnable checkAgain = () -> consensus.withCurrentStatus(() -> {
-            waitingPromotions.release();
-            decidePromotion(learnerId, deadlineNs, callback);
+            if (waitingPromotions.remove(ticket)) {
+                decidePromotion(learnerId, deadlineNs, callback);
+            }
         });
         node.timers().after(PROMOTION_CHECK_INTERVAL, checkAgain);
     }
@@ -216,28 +222,7 @@ final class MembershipRequests implements MembershipApi {
             case TOO_MANY_LEARNERS -> RequestFailure.TOO_MANY_LEARNERS;
             case NO_SPACE -> RequestFailure.NO_SPACE;
             case CORRUPT -> RequestFailure.CORRUPT;
-            case KEY_NOT_FOUND,
-                    COMPACTED,
-                    FUTURE_REVISION,
-                    LEASE_NOT_FOUND,
-                    LEASE_EXISTS,
-                    ROOT_USER_MISSING,
-                    ROOT_ROLE_MISSING,
-                    USER_EXISTS,
-                    USER_EMPTY,
-                    USER_NOT_FOUND,
-                    ROLE_EXISTS,
-                    ROLE_EMPTY,
-                    ROLE_NOT_FOUND,
-                    ROLE_NOT_GRANTED,
-                    PERMISSION_NOT_GRANTED,
-                    PERMISSION_DENIED,
-                    AUTH_FAILED,
-                    AUTH_NOT_ENABLED,
-                    AUTH_OLD_REVISION,
-                    RESPONSE_TOO_LARGE,
-                    INVALID_AUTH_MANAGEMENT ->
-                throw new AssertionError("a membership change never fails with " + error);
+            default -> throw new AssertionError("a membership change never fails with " + error);
         };
     }
 

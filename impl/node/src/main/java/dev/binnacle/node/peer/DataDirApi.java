@@ -8,9 +8,6 @@ public interface DataDirApi {
     /** As {@link dev.binnacle.transport.PeerHandler#admits}. */
     boolean admits(long memberId, byte[] introduction);
 
-    /** As {@link dev.binnacle.datadir.DataDirRecord#history}. */
-    long history();
-
     /** Sees the receiver of each message of Raft. */
     void onMessageFor(long serverId);
 }

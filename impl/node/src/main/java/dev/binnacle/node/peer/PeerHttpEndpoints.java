@@ -1,7 +1,7 @@
 package dev.binnacle.node.peer;
-import dev.binnacle.config.JsonString;
 
 import dev.binnacle.config.EtcdVersion;
+import dev.binnacle.config.JsonString;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.transport.PeerHttpResponse;
@@ -51,5 +51,4 @@ final class PeerHttpEndpoints {
         }
         return json.append("]\n").toString();
     }
-
 }

@@ -2,12 +2,14 @@ package dev.binnacle.node.runtime;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Requests that wait for an event, such as an applied index or a new leader. Their number is limited, and each has a
@@ -26,7 +28,7 @@ public final class WaitingList<T> {
     private final Timers timers;
     private final int countMax;
     private final Consumer<T> onTimeout;
-    private final Map<Long, Waiting<T>> byTicket = new ConcurrentSkipListMap<>();
+    private final NavigableMap<Long, Waiting<T>> byTicket = new ConcurrentSkipListMap<>();
     private final AtomicLong nextTicket = new AtomicLong();
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicBoolean isCheckScheduled = new AtomicBoolean();
@@ -66,6 +68,21 @@ public final class WaitingList<T> {
         removeWhere(waiting -> isDue.test(waiting.request), answer);
     }
 
+    /** Removes and returns the oldest request if its event has come, and returns null otherwise. */
+    public @Nullable T pollIf(Predicate<T> isDue) {
+        Map.Entry<Long, Waiting<T>> oldest;
+        while (!isEmpty() && (oldest = byTicket.firstEntry()) != null && isDue.test(oldest.getValue().request)) {
+            if (remove(oldest.getKey())) {
+                return oldest.getValue().request;
+            }
+        }
+        return null;
+    }
+
+    public boolean isEmpty() {
+        return count.get() == 0;
+    }
+
     public void removeAll(Consumer<T> answer) {
         removeWhere(waiting -> true, answer);
     }
@@ -76,7 +93,7 @@ public final class WaitingList<T> {
     }
 
     private void removeWhere(Predicate<Waiting<T>> condition, Consumer<T> answer) {
-        if (count.get() > 0) {
+        if (!isEmpty()) {
             byTicket.forEach((ticket, waiting) -> {
                 if (condition.test(waiting) && remove(ticket)) {
                     answer.accept(waiting.request);
@@ -95,7 +112,7 @@ public final class WaitingList<T> {
         long nowNs = timers.nowNs();
         removeWhere(waiting -> waiting.deadlineNs - nowNs <= 0, onTimeout);
         isCheckScheduled.set(false);
-        if (count.get() > 0) {
+        if (!isEmpty()) {
             scheduleCheck();
         }
     }

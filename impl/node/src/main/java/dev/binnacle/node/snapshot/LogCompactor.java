@@ -8,6 +8,7 @@ import dev.binnacle.node.log.WalAgent;
 import dev.binnacle.node.runtime.Clock;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.Input;
+import dev.binnacle.raft.Invariant;
 import dev.binnacle.raft.SnapshotMeta;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.wal.log.RecoveredLog;
@@ -103,6 +104,7 @@ final class LogCompactor implements StoreObserver {
             lastWrittenBytes = wal.writtenBytes();
             lastNs = clock.nowNs();
             SnapshotMeta meta = new SnapshotMeta(lastIndex, appliedTerm, MembershipCodec.membershipOf(view.members()));
+            Invariant.check(throughIndex <= meta.index(), "the log keeps the entries after its snapshot");
             CompletionStage<Long> flushed = store.backend().flushAsync();
             flushed.whenComplete((flushedIndex, failure) -> {
                 if (failure == null) {

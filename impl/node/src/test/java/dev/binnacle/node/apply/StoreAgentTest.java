@@ -12,6 +12,7 @@ import dev.binnacle.node.runtime.WaitingList;
 import dev.binnacle.node.runtime.WakeupSignal;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
+import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.request.RequestFailure;
@@ -38,7 +39,7 @@ class StoreAgentTest {
     void open(@TempDir Path directory) {
         store = new StoreAgent(
                 RocksBackend.open(directory, BackendConfig.DEFAULT),
-                new StoreConfig(1),
+                database -> KeySpace.open(database, new StoreConfig(1)),
                 new PendingProposals(1, 0, 16, 1 << 20),
                 new TaskQueue<>(QUEUED_COUNT_MAX, new WakeupSignal()),
                 new SlowApplyMonitor(new PrometheusRegistry(), 1_000),

@@ -13,7 +13,6 @@ import dev.binnacle.raft.Input;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.raft.RoleName;
-import dev.binnacle.store.request.RequestFailure;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,13 +57,7 @@ class FirstElectionTest {
         public void onProposalInTerm(long term, byte[] payload) {}
 
         @Override
-        public void onRefusal(long sequence) {}
-
-        @Override
         public void onStatusRequest(Runnable whenPublished) {}
-
-        @Override
-        public void onChangeRefusal(long sequence, RequestFailure failure) {}
 
         @Override
         public void onRead(ReadRequest request) {}

@@ -17,6 +17,7 @@ import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.RoleName;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
+import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ class LeasesOfNewLeaderTest {
     void open(@TempDir Path directory) {
         store = new StoreAgent(
                 RocksBackend.open(directory, BackendConfig.DEFAULT),
-                new StoreConfig(1),
+                database -> KeySpace.open(database, new StoreConfig(1)),
                 new PendingProposals(MEMBER, 0, 1 << 16, 1 << 20),
                 new TaskQueue<>(16, new WakeupSignal()),
                 new SlowApplyMonitor(new PrometheusRegistry(), 1_000),

@@ -15,6 +15,7 @@ import dev.binnacle.node.runtime.TaskQueue;
 import dev.binnacle.node.runtime.WakeupSignal;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
+import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.wal.disk.FileSystemStorage;
 import dev.binnacle.wal.format.WalIdentity;
@@ -45,7 +46,7 @@ class LogCompactorTest {
             WakeupSignal signal = new WakeupSignal();
             StoreAgent store = new StoreAgent(
                     backend,
-                    new StoreConfig(1),
+                    database -> KeySpace.open(database, new StoreConfig(1)),
                     new PendingProposals(1, 0, 16, 1 << 20),
                     new TaskQueue<>(16, signal),
                     new SlowApplyMonitor(registry, 1_000),

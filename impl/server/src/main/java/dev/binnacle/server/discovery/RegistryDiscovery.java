@@ -95,6 +95,4 @@ final class RegistryDiscovery {
         }
         return initial;
     }
-
-    
 }

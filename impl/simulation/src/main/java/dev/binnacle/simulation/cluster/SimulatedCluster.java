@@ -180,6 +180,7 @@ public final class SimulatedCluster implements Majorities {
             case REPORT_UNREACHABLE -> machine.hangUp((int) first);
             case JUMP_CLOCK -> machine.jumpClock(first);
             case HANG_DISK -> machine.hangDisk(first);
+            case STALL_STORE -> machine.stallStore(first);
             case FILL_DISK -> machine.fillDisk(first);
             case FAIL_BACKUP -> context.backup().failFor(machine.number(), first);
             case FAIL_FORCE -> machine.failForce(first);

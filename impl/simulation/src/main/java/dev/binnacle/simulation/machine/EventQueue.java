@@ -5,6 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Virtual time and the events to come. Events of the same time run in the order in which they were scheduled. */
 public final class EventQueue {
+    /** In place of the number of an event: none is running. */
+    public static final long NO_EVENT = -1;
+
     static final long NS_PER_MS = 1_000_000;
 
     private record Event(long atNs, long sequence, Runnable action) implements Comparable<Event> {
@@ -17,6 +20,7 @@ public final class EventQueue {
     private final PriorityQueue<Event> events = new PriorityQueue<>();
     private long nowNs;
     private long scheduledCount;
+    private volatile long runningEvent = NO_EVENT;
     private @Nullable Throwable failure;
 
     public long nowMs() {
@@ -29,6 +33,11 @@ public final class EventQueue {
 
     public long scheduledCount() {
         return scheduledCount;
+    }
+
+    /** The number of the event that is running. Any thread. */
+    public long runningEvent() {
+        return runningEvent;
     }
 
     public void schedule(long delayMs, Runnable action) {
@@ -65,7 +74,9 @@ public final class EventQueue {
         }
         events.remove();
         nowNs = event.atNs();
+        runningEvent = event.sequence();
         event.action().run();
+        runningEvent = NO_EVENT;
         if (failure instanceof Error error) {
             throw error;
         }

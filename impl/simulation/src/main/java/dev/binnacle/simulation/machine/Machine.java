@@ -6,6 +6,7 @@ import dev.binnacle.datadir.StorageOpener;
 import dev.binnacle.datadir.disk.StoppedMember;
 import dev.binnacle.node.Member;
 import dev.binnacle.node.Termination;
+import dev.binnacle.node.corruption.DataDiffersException;
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.simulation.invariant.InvariantViolation;
@@ -47,6 +48,7 @@ public final class Machine {
     private long clockJumpMs;
     private long pausedUntilMs;
     private long hangingUntilMs;
+    private long storeStalledUntilMs;
     private long downUntilMs;
     private boolean hasDiskFault;
     private boolean hasEverLostData;
@@ -127,9 +129,7 @@ public final class Machine {
             return hasDiskFault;
         }
         // The cluster of a new member may be unreachable, or have other members by now.
-        return !isFounder
-                && cause instanceof StartException
-                && !String.valueOf(cause.getMessage()).contains("inconsistency");
+        return !isFounder && cause instanceof StartException && !(cause instanceof DataDiffersException);
     }
 
     private void endProcess(boolean isPowerLost, long durationMs) {
@@ -218,6 +218,10 @@ public final class Machine {
     /** No write to the disk returns for a while. */
     public void hangDisk(long durationMs) {
         hangingUntilMs = context.events().nowMs() + durationMs;
+    }
+
+    public void stallStore(long durationMs) {
+        storeStalledUntilMs = context.events().nowMs() + durationMs;
     }
 
     public void fillDisk(long durationMs) {
@@ -356,6 +360,7 @@ public final class Machine {
         dataDir.logFiles().failForce(0);
         pausedUntilMs = 0;
         hangingUntilMs = 0;
+        storeStalledUntilMs = 0;
         downUntilMs = 0;
         downMs = 0;
         outputsUntilCrash = 0;
@@ -450,6 +455,7 @@ public final class Machine {
     public boolean isRunning() {
         return acceptsCalls()
                 && !isPaused()
+                && !isStoreStalled()
                 && !hasDiskFault
                 && !hasLostData()
                 && outputsUntilCrash + forcesUntilCrash == 0
@@ -482,6 +488,10 @@ public final class Machine {
 
     boolean isPaused() {
         return context.events().nowMs() < pausedUntilMs;
+    }
+
+    boolean isStoreStalled() {
+        return context.events().nowMs() < storeStalledUntilMs;
     }
 
     public boolean isDiskHanging() {

@@ -113,7 +113,15 @@ final class MemberFlags {
     }
 
     MemoryLimits memoryLimits() {
-        return MemoryLimits.ofHeap(HEAP_BYTES).withQueues(queuedCountMax, pendingSizeBytesMax);
+        MemoryLimits usual = MemoryLimits.ofHeap(HEAP_BYTES);
+        return new MemoryLimits(
+                queuedCountMax,
+                pendingSizeBytesMax,
+                2 * pendingSizeBytesMax,
+                usual.logSizeBytesMax(),
+                usual.inflightSizeBytesMax(),
+                usual.writeBufferSizeBytesMax(),
+                usual.responseSizeBytesMax());
     }
 
     /** No flag makes batches, windows and the spread of timeouts as small as the rare cases of Raft need them. */

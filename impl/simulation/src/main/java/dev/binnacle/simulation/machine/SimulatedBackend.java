@@ -2,6 +2,7 @@ package dev.binnacle.simulation.machine;
 
 import dev.binnacle.backend.BackendException;
 import dev.binnacle.backend.CopyStream;
+import dev.binnacle.backend.DecodedSnapshot;
 import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.backend.ReceivedSnapshot;
 import dev.binnacle.backend.SnapshotReceiver;
@@ -238,8 +239,7 @@ final class SimulatedBackend implements DurableBackend {
 
     @Override
     public CompletableFuture<StateCopy> openState() {
-        StateCopy copy = SimulatedSnapshots.stateOf(contents, surroundings::failsRequest);
-        return flushAsync().thenApply(flushedIndex -> copy);
+        return openSnapshot(new byte[0]).thenApply(DecodedSnapshot::new);
     }
 
     /** The bytes are not in etcd's format: that belongs to the engine. */

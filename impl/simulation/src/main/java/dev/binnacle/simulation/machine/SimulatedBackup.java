@@ -4,7 +4,7 @@ import dev.binnacle.backup.format.BackupFile;
 import dev.binnacle.backup.format.BackupKey;
 import dev.binnacle.backup.format.FileKind;
 import dev.binnacle.backup.format.Point;
-import dev.binnacle.backup.format.StateFingerprint;
+import dev.binnacle.backup.format.StateHash;
 import dev.binnacle.backup.format.TableChange;
 import dev.binnacle.backup.format.TimelineFolder;
 import dev.binnacle.backup.location.BackupTarget;
@@ -275,10 +275,10 @@ public final class SimulatedBackup {
     }
 
     /** After the compaction, because HashKV of a store without keys depends on how far that has come. */
-    private static Optional<StateFingerprint> hashOf(MemoryBackend database) {
+    private static Optional<StateHash> hashOf(MemoryBackend database) {
         KeySpace keySpace = KeySpace.open(database, StoreConfig.DEFAULT);
         keySpace.compactStep(Integer.MAX_VALUE - 1);
-        return StateFingerprint.of(keySpace.view(), 0);
+        return StateHash.of(keySpace.view(), 0);
     }
 
     private static void require(boolean holds, String property, String detail) {

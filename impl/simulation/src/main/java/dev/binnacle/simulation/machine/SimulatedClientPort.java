@@ -1,7 +1,6 @@
 package dev.binnacle.simulation.machine;
 
 import dev.binnacle.config.AuthenticationFactory;
-import dev.binnacle.config.ClientPortSettings;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.StartException;
 import dev.binnacle.etcd.EtcdServices;

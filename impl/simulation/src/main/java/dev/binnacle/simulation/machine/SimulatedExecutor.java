@@ -11,16 +11,16 @@ import java.util.concurrent.TimeUnit;
 /** A thread of a simulated process. Its tasks run in their order, each after a delay that the seed decides. */
 final class SimulatedExecutor extends AbstractEventExecutor {
     private final SimulatedProcess process;
-    private final boolean usesDisk;
+    private final String name;
     private final Deque<Runnable> tasks = new ArrayDeque<>();
     private boolean isTurnScheduled;
     private boolean isRunning;
     private boolean isShutDown;
 
-    /** @param usesDisk whether its tasks take the time of the disk, and wait while it hangs */
-    SimulatedExecutor(SimulatedProcess process, boolean usesDisk) {
+    /** @param name decides how long its tasks take, and which faults stop it */
+    SimulatedExecutor(SimulatedProcess process, String name) {
         this.process = process;
-        this.usesDisk = usesDisk;
+        this.name = name;
     }
 
     @Override
@@ -35,12 +35,12 @@ final class SimulatedExecutor extends AbstractEventExecutor {
     private void scheduleTurn() {
         if (!isTurnScheduled && !tasks.isEmpty() && process.isAlive()) {
             isTurnScheduled = true;
-            process.events().scheduleNs(process.nextDelayNs(usesDisk), this::takeTurn);
+            process.events().scheduleNs(process.nextDelayNs(name), this::takeTurn);
         }
     }
 
     private void takeTurn() {
-        long waitMs = process.blockedMs(usesDisk);
+        long waitMs = process.blockedMs(name);
         if (waitMs > 0 && process.isAlive()) {
             process.events().schedule(waitMs, this::takeTurn);
             return;

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * has an effect.
  */
 final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Network {
-    private static final Set<String> DISK_THREADS = Set.of("wal", "snapshot", "backend");
+    private static final Set<String> DISK_THREADS = Set.of("wal", "snapshot", "backend", "hash");
     private static final int TASK_DELAY_NS_MAX = 200_000;
     private static final int STALL_MS = 1_000;
     private static final int RECHECK_MS = 50;
@@ -49,7 +49,7 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
     private final long clockOriginNs;
     private final SimulatedDataDir.Handle files;
     private final Optional<ShippingSetup> backup;
-    private SimulatedExecutor walThread = new SimulatedExecutor(this, true);
+    private SimulatedExecutor walThread = new SimulatedExecutor(this, "wal");
     private boolean isAlive = true;
     private @Nullable SimulatedTransport peerPort;
     private @Nullable SimulatedClientPort clientPort;
@@ -102,7 +102,8 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
         }
     }
 
-    long nextDelayNs(boolean usesDisk) {
+    long nextDelayNs(String thread) {
+        boolean usesDisk = DISK_THREADS.contains(thread);
         long delayNs = random.between(0, TASK_DELAY_NS_MAX);
         SimulationConfig.DiskSettings disk = machine.diskSettings();
         if (usesDisk) {
@@ -113,8 +114,11 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
     }
 
     /** How long a thread cannot run, at least. */
-    long blockedMs(boolean usesDisk) {
-        return machine.isPaused() || (usesDisk && machine.isDiskHanging()) ? RECHECK_MS : 0;
+    long blockedMs(String thread) {
+        boolean isBlocked = machine.isPaused()
+                || (machine.isDiskHanging() && DISK_THREADS.contains(thread))
+                || (machine.isStoreStalled() && thread.equals("store"));
+        return isBlocked ? RECHECK_MS : 0;
     }
 
     /** The virtual time in which the clock of this machine advances by {@code durationNs}, rounded up. */
@@ -153,7 +157,7 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
 
     @Override
     public SimulatedExecutor newExecutor(String name) {
-        SimulatedExecutor executor = new SimulatedExecutor(this, DISK_THREADS.contains(name));
+        SimulatedExecutor executor = new SimulatedExecutor(this, name);
         walThread = name.equals("wal") ? executor : walThread;
         return executor;
     }

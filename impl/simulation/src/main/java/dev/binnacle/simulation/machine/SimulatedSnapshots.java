@@ -3,86 +3,60 @@ package dev.binnacle.simulation.machine;
 import dev.binnacle.backend.CopyStream;
 import dev.binnacle.backend.ReceivedSnapshot;
 import dev.binnacle.backend.SnapshotReceiver;
-import dev.binnacle.backend.StateCopy;
 import dev.binnacle.backend.file.AppliedPosition;
+import dev.binnacle.backend.file.KeyValueCodec;
+import dev.binnacle.backend.file.Revision;
+import dev.binnacle.backend.file.TableEntry;
 import dev.binnacle.backend.snapshot.SnapshotException;
 import dev.binnacle.backend.snapshot.SnapshotHeader;
+import dev.binnacle.backend.snapshot.SnapshotReader;
+import dev.binnacle.backend.snapshot.SnapshotWriter;
+import dev.binnacle.backend.snapshot.TreeDecoder;
+import dev.binnacle.backend.snapshot.Trees;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.MemoryBackend;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** The copies of a simulated database: index, term, the caller's header, the contents, and a checksum of all that. */
+/** The copies of a simulated database, in the format of the snapshots between real members. */
 final class SimulatedSnapshots {
-    private static final int HEADER_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES;
-
     private SimulatedSnapshots() {}
 
     static CopyStream copyOf(MemoryBackend contents, byte[] membership, BooleanSupplier fails) {
-        byte[] image = BackendSnapshotCodec.of(contents);
-        ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + membership.length + image.length + Integer.BYTES)
-                .putLong(contents.appliedIndex())
-                .putLong(contents.appliedTerm())
-                .putInt(membership.length)
-                .putInt(image.length)
-                .put(membership)
-                .put(image);
-        bytes.putInt(checksum(bytes.array(), bytes.position()));
-        return new Copy(bytes.array(), new AppliedPosition(contents.appliedIndex(), contents.appliedTerm(), 0), fails);
+        AppliedPosition applied = new AppliedPosition(contents.appliedIndex(), contents.appliedTerm(), 0);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try {
+            write(contents, new SnapshotWriter(bytes, new SnapshotHeader(applied, membership)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return new Copy(bytes.toByteArray(), applied, fails);
     }
 
-    /** In two pieces, so that other things happen in between. */
-    static StateCopy stateOf(MemoryBackend contents, BooleanSupplier fails) {
-        MemoryBackend copy = BackendSnapshotCodec.restore(BackendSnapshotCodec.of(contents), 0, 0);
-        return new StateCopy() {
-            private boolean hasReadRecords;
-
-            @Override
-            public boolean readNext(Visitor visitor) throws IOException {
-                if (fails.getAsBoolean()) {
-                    throw new IOException("Input/output error");
-                }
-                if (hasReadRecords) {
-                    readTables(copy, visitor);
-                    return false;
-                }
-                List<Map.Entry<Integer, MvccKeyValue>> records = new ArrayList<>();
-                copy.scan(0, Long.MAX_VALUE, (main, sub, record) -> records.add(Map.entry(sub, record)));
-                for (Map.Entry<Integer, MvccKeyValue> record : records) {
-                    visitor.onRecord(record.getKey(), record.getValue());
-                }
-                hasReadRecords = true;
-                return true;
-            }
-
-            @Override
-            public void close() {}
-        };
-    }
-
-    private static void readTables(MemoryBackend copy, StateCopy.Visitor visitor) throws IOException {
+    private static void write(MemoryBackend contents, SnapshotWriter writer) throws IOException {
+        List<Map.Entry<Revision, MvccKeyValue>> records = new ArrayList<>();
+        contents.scan(
+                0, Long.MAX_VALUE, (main, sub, record) -> records.add(Map.entry(new Revision(main, sub), record)));
+        writer.startTree(Trees.RECORDS);
+        for (Map.Entry<Revision, MvccKeyValue> record : records) {
+            Trees.write(record.getKey(), KeyValueCodec.encode(record.getKey(), record.getValue()), writer);
+        }
         for (Table table : Table.REPLICATED) {
-            List<Map.Entry<byte[], byte[]>> entries = new ArrayList<>();
-            copy.forEach(table, (key, value) -> entries.add(Map.entry(key, value)));
-            for (Map.Entry<byte[], byte[]> entry : entries) {
-                visitor.onEntry(table, entry.getKey(), entry.getValue());
+            List<TableEntry> entries = new ArrayList<>();
+            contents.forEach(table, (key, value) -> entries.add(new TableEntry(key, value)));
+            writer.startTree(Trees.nameOf(table));
+            for (TableEntry entry : entries) {
+                writer.accept(TableEntry.databaseKey(entry.key()), entry.encode());
             }
         }
-    }
-
-    private static int checksum(byte[] bytes, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, length);
-        return (int) crc.getValue();
+        writer.finish();
     }
 
     private static final class Copy extends CopyStream {
@@ -134,9 +108,24 @@ final class SimulatedSnapshots {
 
     record Received(MemoryBackend contents, AppliedPosition applied) implements ReceivedSnapshot {}
 
+    /** Fills a database in memory. */
+    private record Builder(MemoryBackend contents) implements TreeDecoder.Target {
+        @Override
+        public void addRecord(Revision at, byte[] stored) {
+            contents.append(at.main(), at.sub(), KeyValueCodec.decode(at, stored));
+        }
+
+        @Override
+        public void addEntry(Table table, TableEntry entry) {
+            contents.put(table, entry.key(), entry.value());
+        }
+    }
+
     static final class Receiver implements SnapshotReceiver {
         private final BooleanSupplier fails;
-        private final ByteArrayOutputStream received = new ByteArrayOutputStream();
+        private MemoryBackend contents = new MemoryBackend();
+        private SnapshotReader reader = new SnapshotReader(new TreeDecoder(new Builder(contents)));
+        private long receivedBytes;
 
         Receiver(BooleanSupplier fails) {
             this.fails = fails;
@@ -147,11 +136,12 @@ final class SimulatedSnapshots {
             if (offset == 0) {
                 discard();
             }
-            if (offset == received.size()) {
+            if (offset == receivedBytes) {
                 requireSpace(bytes.length);
-                received.writeBytes(bytes);
+                reader.accept(bytes);
+                receivedBytes += bytes.length;
             }
-            return received.size();
+            return receivedBytes;
         }
 
         @Override
@@ -164,32 +154,27 @@ final class SimulatedSnapshots {
 
         @Override
         public @Nullable SnapshotHeader header() {
-            ByteBuffer bytes = ByteBuffer.wrap(received.toByteArray());
-            if (bytes.limit() < HEADER_BYTES || bytes.limit() < HEADER_BYTES + bytes.getInt(2 * Long.BYTES)) {
-                return null;
-            }
-            byte[] membership = new byte[bytes.getInt(2 * Long.BYTES)];
-            bytes.get(HEADER_BYTES, membership);
-            return new SnapshotHeader(new AppliedPosition(bytes.getLong(), bytes.getLong(), 0), membership);
+            return reader.header();
         }
 
         @Override
         public ReceivedSnapshot finish() throws IOException {
-            SnapshotHeader header = header();
-            byte[] bytes = received.toByteArray();
+            SnapshotHeader header = reader.isComplete() ? header() : null;
+            MemoryBackend received = contents;
             discard();
-            int end = bytes.length - Integer.BYTES;
-            if (header == null || ByteBuffer.wrap(bytes).getInt(end) != checksum(bytes, end)) {
-                throw new SnapshotException("is damaged or truncated");
+            if (header == null) {
+                throw new SnapshotException("is truncated");
             }
-            byte[] image = Arrays.copyOfRange(bytes, HEADER_BYTES + header.membership().length, end);
-            AppliedPosition applied = header.applied();
-            return new Received(BackendSnapshotCodec.restore(image, applied.index(), applied.term()), applied);
+            received.markApplied(header.applied().index(), header.applied().term());
+            received.flush();
+            return new Received(received, header.applied());
         }
 
         @Override
         public void discard() {
-            received.reset();
+            contents = new MemoryBackend();
+            reader = new SnapshotReader(new TreeDecoder(new Builder(contents)));
+            receivedBytes = 0;
         }
 
         @Override

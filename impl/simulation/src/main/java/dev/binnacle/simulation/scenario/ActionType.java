@@ -12,89 +12,99 @@ import java.util.List;
  */
 public enum ActionType {
     // faults
-    CRASH("crash", "member", "down-ms"),
+    CRASH(Kind.FAULT, "crash", "member", "down-ms"),
     /** A crash during a step, right before output number {@code outputs} is handled. */
-    CRASH_DURING_STEP("trip", "member", "outputs", "down-ms"),
+    CRASH_DURING_STEP(Kind.FAULT, "trip", "member", "outputs", "down-ms"),
     /** A crash during a write, the one with number {@code writes} from now. */
-    CRASH_DURING_WRITE("tear", "member", "writes", "down-ms"),
+    CRASH_DURING_WRITE(Kind.FAULT, "tear", "member", "writes", "down-ms"),
     /** The member gets SIGTERM. */
-    STOP("stop", "member", "down-ms"),
-    POWER_CUT("power-cut", "down-ms"),
-    PAUSE("pause", "member", "ms"),
-    CUT_LINK("cut", "from", "to"),
-    RECONNECT("mend"),
+    STOP(Kind.FAULT, "stop", "member", "down-ms"),
+    POWER_CUT(Kind.FAULT, "power-cut", "down-ms"),
+    PAUSE(Kind.FAULT, "pause", "member", "ms"),
+    CUT_LINK(Kind.FAULT, "cut", "from", "to"),
+    RECONNECT(Kind.FAULT, "mend"),
     /** All links of the member are cut for a while. */
-    ISOLATE("isolate", "member", "ms"),
+    ISOLATE(Kind.FAULT, "isolate", "member", "ms"),
     /** The member's connection to the other one breaks, although both could go on. */
-    REPORT_UNREACHABLE("hang-up", "member", "other"),
+    REPORT_UNREACHABLE(Kind.FAULT, "hang-up", "member", "other"),
     /** The member's clock jumps ahead. */
-    JUMP_CLOCK("clock", "member", "ms"),
+    JUMP_CLOCK(Kind.FAULT, "clock", "member", "ms"),
     /** No write to the member's disk returns for a while. */
-    HANG_DISK("hang", "member", "ms"),
+    HANG_DISK(Kind.FAULT, "hang", "member", "ms"),
+    /** The thread that applies entries does not run for a while. Only scenario files have this action. */
+    STALL_STORE(Kind.FAULT, "stall", "member", "ms"),
     /** The member's disk is full for a while. */
-    FILL_DISK("fill", "member", "ms"),
+    FILL_DISK(Kind.FAULT, "fill", "member", "ms"),
     /** The force with number {@code forces} from now fails and treats the lost data as written. */
-    FAIL_FORCE("fail-force", "member", "forces"),
+    FAIL_FORCE(Kind.FAULT, "fail-force", "member", "forces"),
     /** Flips a bit of confirmed data in the log. This and the next two actions affect only a minority at a time. */
-    FLIP_BIT("flip", "member", "bit"),
-    DAMAGE_DATABASE("damage", "member"),
+    FLIP_BIT(Kind.FAULT, "flip", "member", "bit"),
+    DAMAGE_DATABASE(Kind.FAULT, "damage", "member"),
     /** {@code what}: 0 for the data dir, 1 for its log, 2 for its database, 3 for its record; 4 damages the record. */
-    WIPE("wipe", "member", "what", "down-ms"),
+    WIPE(Kind.FAULT, "wipe", "member", "what", "down-ms"),
     /**
      * The machine boots without a volume, which returns later with its old content. {@code what}: 0 for the data dir, 1
      * for its log, 2 for the logs of all machines.
      */
-    UNMOUNT("unmount", "member", "what", "ms"),
+    UNMOUNT(Kind.FAULT, "unmount", "member", "what", "ms"),
     /** The member starts again, and for a while some of its calls to the file system fail. */
-    FAIL_CALLS("fail-calls", "member", "ms"),
+    FAIL_CALLS(Kind.FAULT, "fail-calls", "member", "ms"),
     /** The member cannot reach the target of the backup for a while; some of its writes arrive all the same. */
-    FAIL_BACKUP("fail-backup", "member", "ms"),
+    FAIL_BACKUP(Kind.FAULT, "fail-backup", "member", "ms"),
 
     // operators
-    ADD_LEARNER("add-learner", "member"),
-    ADD_VOTER("add-voter", "member"),
-    PROMOTE("promote", "member", "which"),
-    REMOVE_VOTER("remove-voter", "member", "which"),
-    REMOVE_LEARNER("remove-learner", "member", "which"),
-    TRANSFER("transfer", "member", "which"),
+    ADD_LEARNER(Kind.MEMBERSHIP, "add-learner", "member"),
+    ADD_VOTER(Kind.MEMBERSHIP, "add-voter", "member"),
+    PROMOTE(Kind.MEMBERSHIP, "promote", "member", "which"),
+    REMOVE_VOTER(Kind.MEMBERSHIP, "remove-voter", "member", "which"),
+    REMOVE_LEARNER(Kind.MEMBERSHIP, "remove-learner", "member", "which"),
+    TRANSFER(Kind.REQUEST, "transfer", "member", "which"),
     /** Saves a backup. {@code keep} has no effect. */
-    SNAPSHOT("snapshot", "member", "keep"),
+    SNAPSHOT(Kind.REQUEST, "snapshot", "member", "keep"),
     /**
      * The members have a continuous backup from their start on, whenever this action comes.
      * {@code limits}: 0 for the usual ones, 1 for a short retention, 2 for a tiny journal.
      */
-    BACK_UP("back-up", "limits"),
+    BACK_UP(Kind.REQUEST, "back-up", "limits"),
     /** A request that changes no key, such as a hash, a defragmentation or the list of members. */
-    MAINTAIN("maintain", "member", "which"),
+    MAINTAIN(Kind.REQUEST, "maintain", "member", "which"),
     /** Turns authentication on, or changes users and permissions. */
-    ADMINISTER_USERS("users", "member", "which"),
+    ADMINISTER_USERS(Kind.REQUEST, "users", "member", "which"),
     // client requests; keys are numbered; a lease is identified by its age: 1 is the newest, 0 is none
-    PUT("put", "member", "key", "lease"),
-    DELETE("delete", "member", "key", "wide"),
-    CONDITIONAL_TXN("swap", "member", "key", "other", "lease"),
+    PUT(Kind.REQUEST, "put", "member", "key", "lease"),
+    DELETE(Kind.REQUEST, "delete", "member", "key", "wide"),
+    CONDITIONAL_TXN(Kind.REQUEST, "swap", "member", "key", "other", "lease"),
     /** A transaction whose compares and steps the number decides. */
-    ANY_TXN("txn", "member", "shape"),
+    ANY_TXN(Kind.REQUEST, "txn", "member", "shape"),
     /** {@code wide}: 0 for one key, 1 for all from it on, 2 for a page of them, 3 for all of them as a stream. */
-    RANGE("range", "member", "key", "wide"),
+    RANGE(Kind.REQUEST, "range", "member", "key", "wide"),
     /** A serializable read at {@code back} revisions before the current one. */
-    SERIALIZABLE_READ("peek", "member", "key", "back"),
-    GRANT_LEASE("grant", "member", "ttl-s"),
-    REVOKE_LEASE("revoke", "member", "lease"),
-    KEEP_ALIVE("keep-alive", "member", "lease"),
-    TIME_TO_LIVE("ttl", "member", "lease"),
-    LOCK("lock", "member", "hold-ms"),
-    CAMPAIGN("campaign", "member", "hold-ms"),
+    SERIALIZABLE_READ(Kind.REQUEST, "peek", "member", "key", "back"),
+    GRANT_LEASE(Kind.REQUEST, "grant", "member", "ttl-s"),
+    REVOKE_LEASE(Kind.REQUEST, "revoke", "member", "lease"),
+    KEEP_ALIVE(Kind.REQUEST, "keep-alive", "member", "lease"),
+    TIME_TO_LIVE(Kind.REQUEST, "ttl", "member", "lease"),
+    LOCK(Kind.REQUEST, "lock", "member", "hold-ms"),
+    CAMPAIGN(Kind.REQUEST, "campaign", "member", "hold-ms"),
     /** A read or write of a user with few permissions. */
-    ACCESS_AS_USER("access", "member", "which"),
-    COMPACT("compact", "member", "back"),
-    WATCH("watch", "member", "key", "back");
+    ACCESS_AS_USER(Kind.REQUEST, "access", "member", "which"),
+    COMPACT(Kind.REQUEST, "compact", "member", "back"),
+    WATCH(Kind.REQUEST, "watch", "member", "key", "back");
 
+    private enum Kind {
+        FAULT,
+        MEMBERSHIP,
+        REQUEST
+    }
+
+    private final Kind kind;
     private final String word;
 
     @SuppressWarnings("ImmutableEnumChecker") // an immutable list
     private final List<String> argumentNames;
 
-    ActionType(String word, String... argumentNames) {
+    ActionType(Kind kind, String word, String... argumentNames) {
+        this.kind = kind;
         this.word = word;
         this.argumentNames = List.of(argumentNames);
     }
@@ -108,16 +118,16 @@ public enum ActionType {
     }
 
     public boolean changesMembers() {
-        return !isFault() && compareTo(TRANSFER) < 0;
+        return kind == Kind.MEMBERSHIP;
     }
 
     public boolean isFault() {
-        return compareTo(ADD_LEARNER) < 0;
+        return kind == Kind.FAULT;
     }
 
     /** Whether requests to other members may fail for a while. They may not when a member stops in order. */
     public boolean disturbsClients() {
-        return compareTo(TRANSFER) <= 0 && this != STOP && this != FAIL_BACKUP;
+        return (kind != Kind.REQUEST || this == TRANSFER) && this != STOP && this != FAIL_BACKUP;
     }
 
     /** The name of this action in scenario files. */

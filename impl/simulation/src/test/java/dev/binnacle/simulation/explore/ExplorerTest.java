@@ -8,8 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Every schedule within small bounds. The numbers of states depend only on the core and on what {@link StateFingerprint}
- * includes.
+ * Every schedule within small bounds. The numbers of states depend only on the core and on what {@link
+ * StateFingerprint} includes.
  */
 class ExplorerTest {
     private static final int STATE_COUNT_MAX = 30_000;

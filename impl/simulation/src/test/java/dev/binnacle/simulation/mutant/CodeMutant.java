@@ -1,7 +1,5 @@
 package dev.binnacle.simulation.mutant;
 
-import java.nio.file.Path;
-
 /**
  * A mutant: a bug made by changing the source of production code. The original text must occur in the file exactly
  * once, so that a mutant that no longer matches the code fails the build.
@@ -262,7 +260,14 @@ enum CodeMutant {
             "node/consensus/ConsensusClient",
             "sequence != PendingProposals.FULL && !inbox.offerProposal(payload(sequence, command))",
             "!inbox.offerProposal(payload(sequence, command))"),
-    FORWARDED_PROPOSALS_DROPPED("node/consensus/agent/ProposalQueue", "        next.addAll(forwarded);\n", ""),
+    FORWARDED_PROPOSALS_DROPPED(
+            "node/consensus/agent/ProposalQueue",
+            "if (!pendingProposals.isOwn(payload) || ",
+            "if (pendingProposals.isOwn(payload) && "),
+    CONSENSUS_WAITS_FOR_THE_STORE(
+            "node/runtime/TaskQueue",
+            "        count.incrementAndGet();",
+            "while (isFull()) { java.util.concurrent.locks.LockSupport.park(); } count.incrementAndGet();"),
     COMPARE_ONLY_TXN_IS_STALE("etcd/kv/KvService", "return !hasOnlyCompares && ", "return "),
     RANGE_IS_STALE(
             "etcd/kv/KvService",
@@ -304,35 +309,14 @@ enum CodeMutant {
             ".takeWhile(base -> true)"),
     COMPACTED_RECORD_NOT_BACKED_UP("backup/journal/JournaledBackend", "journal.keep(sub, record);", "");
 
-    private final String file;
-    private final String original;
-    private final String replacement;
+    @SuppressWarnings("ImmutableEnumChecker") // a record of strings
+    private final SourceChange change;
 
     CodeMutant(String file, String original, String replacement) {
-        this.file = file;
-        this.original = original;
-        this.replacement = replacement;
+        this.change = new SourceChange(file, original, replacement);
     }
 
-    /** The module in {@code impl}. */
-    String module() {
-        return file.substring(0, file.indexOf('/'));
-    }
-
-    /** The fully qualified name of the changed class. */
-    String className() {
-        return "dev.binnacle." + file.replace('/', '.');
-    }
-
-    Path sourceFile() {
-        return Path.of("..", module(), "src", "main", "java", "dev", "binnacle", file + ".java");
-    }
-
-    String applyTo(String source) {
-        int at = source.indexOf(original);
-        if (at < 0 || source.indexOf(original, at + 1) >= 0) {
-            throw new IllegalStateException(this + ": " + file + " must hold exactly once: " + original);
-        }
-        return source.substring(0, at) + replacement + source.substring(at + original.length());
+    SourceChange change() {
+        return change;
     }
 }

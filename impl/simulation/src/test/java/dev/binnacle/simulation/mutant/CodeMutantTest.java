@@ -35,9 +35,9 @@ class CodeMutantTest {
     @ParameterizedTest
     @EnumSource
     void the_text_to_change_is_in_the_source(CodeMutant mutant) throws IOException {
-        String source = Files.readString(mutant.sourceFile());
+        String source = Files.readString(mutant.change().sourceFile());
 
-        assertThat(mutant.applyTo(source)).isNotEqualTo(source);
+        assertThat(mutant.change().applyTo(source)).isNotEqualTo(source);
     }
 
     /** One for each module, and those that the member once had. */
@@ -88,7 +88,7 @@ class CodeMutantTest {
     void a_test_of_its_own_fails_with(CodeMutant mutant) throws ReflectiveOperationException {
         String[] names =
                 Objects.requireNonNull(MutantTable.OWN_TESTS.get(mutant)).split("#", 2);
-        Class<?> type = new MutantClassLoader(mutant).loadClass("dev.binnacle." + names[0]);
+        Class<?> type = new MutantClassLoader(List.of(mutant.change())).loadClass("dev.binnacle." + names[0]);
         Object instance = ReflectionSupport.newInstance(type);
         Method test = type.getDeclaredMethod(names[1]);
 

@@ -5,7 +5,6 @@ import dev.binnacle.simulation.mutant.MutantTable.MutantRow;
 import dev.binnacle.simulation.mutant.MutantTable.TraceRejection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,10 +12,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
@@ -24,8 +19,8 @@ import org.junit.jupiter.api.Test;
  * Measures which methods detect each mutant, and writes the table. It is not part of the build, which only verifies the
  * table. Run it with {@code ./mvnw -pl impl/simulation -am test -Dtest=MutantBenchmark
  * -Dsurefire.failIfNoSpecifiedTests=false}. {@code -Dmutants.only=PART_OF_A_NAME} selects rows; a text that is part of
- * no name selects the missing ones. {@code -Dmutants.threads=2} measures two at a time. Times are CPU times of the
- * searching thread, so other load on the machine has little effect.
+ * no name selects the missing ones. Times are CPU times of the process, so other load on the
+ * machine has little effect.
  */
 class MutantBenchmark {
     private static final Path TABLE = Path.of("src", "test", "resources", MutantTable.FILE);
@@ -37,7 +32,7 @@ class MutantBenchmark {
     private final Map<CodeMutant, MutantRow> rows = new EnumMap<>(CodeMutant.class);
 
     @Test
-    void measure() throws IOException, InterruptedException {
+    void measure() throws IOException {
         String only = System.getProperty("mutants.only", "");
         if (Files.exists(TABLE)) {
             Files.readAllLines(TABLE).stream()
@@ -45,26 +40,15 @@ class MutantBenchmark {
                     .map(MutantRow::parse)
                     .forEach(row -> rows.put(row.mutant(), row));
         }
-        ExecutorService executor = Executors.newFixedThreadPool(Integer.getInteger("mutants.threads", 1));
-        try {
-            List<Future<?>> measurements = new ArrayList<>();
-            for (CodeMutant mutant : CodeMutant.values()) {
-                if (!rows.containsKey(mutant) || mutant.name().contains(only)) {
-                    measurements.add(executor.submit(() -> keep(measured(mutant))));
-                }
+        for (CodeMutant mutant : CodeMutant.values()) {
+            if (!rows.containsKey(mutant) || mutant.name().contains(only)) {
+                keep(measured(mutant));
             }
-            for (Future<?> measurement : measurements) {
-                measurement.get();
-            }
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("the measurement of a mutant failed", e.getCause());
-        } finally {
-            executor.shutdownNow();
         }
     }
 
     /** Written after each measurement, so that results survive an interruption. */
-    private synchronized void keep(MutantRow measured) {
+    private void keep(MutantRow measured) {
         rows.put(measured.mutant(), measured);
         System.out.println(measured.line());
         List<String> lines = new ArrayList<>(List.of(MutantTable.HEADER));
@@ -80,7 +64,7 @@ class MutantBenchmark {
         MutantSearch search = searchFor(mutant);
         Detection bySimulation = search(search::violationInSimulation);
         // Trace.tla and the explorer cover only the core.
-        boolean isInCore = mutant.module().equals("raft");
+        boolean isInCore = mutant.change().module().equals("raft");
         TraceRejection byTrace = isInCore ? rejection(search, bySimulation.seed()) : TraceRejection.NEVER;
         String explored = isInCore ? search.violationInExploration().orElse(MutantTable.NONE) : MutantTable.NONE;
         return new MutantRow(mutant, bySimulation, byTrace, explored);
@@ -106,12 +90,12 @@ class MutantBenchmark {
     }
 
     private static Detection search(LongFunction<Optional<String>> test) {
-        long startNs = threadNs();
+        long startNs = processNs();
         double seconds = 0;
         for (int count = 1; seconds <= MutantTable.SECONDS_MAX; count++) {
             long seed = FIRST_START + count - 1;
             Optional<String> property = test.apply(seed);
-            seconds = (threadNs() - startNs) / NS_PER_SECOND;
+            seconds = (processNs() - startNs) / NS_PER_SECOND;
             if (property.isPresent()) {
                 return new Detection(property.get(), count, seconds, seed);
             }
@@ -119,7 +103,7 @@ class MutantBenchmark {
         return Detection.NEVER;
     }
 
-    private static long threadNs() {
-        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+    private static long processNs() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
     }
 }

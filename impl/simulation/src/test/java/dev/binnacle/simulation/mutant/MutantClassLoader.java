@@ -48,15 +48,15 @@ final class MutantClassLoader extends ClassLoader {
     private final Path testClasses;
 
     /** It also finds the tests of the mutant's module, which the build has compiled before. */
-    MutantClassLoader(CodeMutant mutant) {
+    MutantClassLoader(List<SourceChange> changes) {
         super(MutantClassLoader.class.getClassLoader());
-        this.mutated = compile(mutant);
-        this.testClasses = Path.of("..", mutant.module(), "target", "test-classes");
+        this.mutated = compile(changes);
+        this.testClasses = Path.of("..", changes.get(0).module(), "target", "test-classes");
     }
 
     /** The entry point of the simulation, linked to the changed class. */
-    static Class<?> simulationWith(CodeMutant mutant) throws ClassNotFoundException {
-        return new MutantClassLoader(mutant).loadClass(SIMULATION + "Simulation");
+    static Class<?> simulationWith(List<SourceChange> changes) throws ClassNotFoundException {
+        return new MutantClassLoader(changes).loadClass(SIMULATION + "Simulation");
     }
 
     @Override
@@ -85,17 +85,23 @@ final class MutantClassLoader extends ClassLoader {
         }
     }
 
-    private static Map<String, byte[]> compile(CodeMutant mutant) {
-        Path file = mutant.sourceFile();
+    private static Map<String, byte[]> compile(List<SourceChange> changes) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         Map<String, ByteArrayOutputStream> classes = new HashMap<>();
         try (StandardJavaFileManager standard = compiler.getStandardFileManager(null, null, null)) {
-            JavaFileObject source = new Source(file, mutant.applyTo(Files.readString(file)));
+            Map<Path, String> texts = new HashMap<>();
+            for (SourceChange change : changes) {
+                Path file = change.sourceFile();
+                texts.put(file, change.applyTo(texts.getOrDefault(file, Files.readString(file))));
+            }
+            List<Source> sources = texts.entrySet().stream()
+                    .map(each -> new Source(each.getKey(), each.getValue()))
+                    .toList();
             var options = List.of(
                     "-proc:none", "-nowarn", "-Xlint:none", "-classpath", System.getProperty("java.class.path"));
-            if (!compiler.getTask(null, new InMemory(standard, classes), null, options, null, List.of(source))
+            if (!compiler.getTask(null, new InMemory(standard, classes), null, options, null, sources)
                     .call()) {
-                throw new IllegalStateException(mutant.className() + " with " + mutant + " does not compile");
+                throw new IllegalStateException("the code does not compile with " + changes);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -13,7 +13,16 @@ final class MutantSearch {
     private final Class<?> simulation;
 
     MutantSearch(CodeMutant mutant) throws ClassNotFoundException {
-        this.simulation = MutantClassLoader.simulationWith(mutant);
+        this(List.of(mutant.change()));
+    }
+
+    MutantSearch(List<SourceChange> changes) throws ClassNotFoundException {
+        this.simulation = MutantClassLoader.simulationWith(changes);
+    }
+
+    /** The property that the scenario with this text violates, if any. */
+    Optional<String> violationInScenario(String text) {
+        return Optional.of(call("run", List.of(String.class), text)).filter(property -> !property.isEmpty());
     }
 
     /** The property that this seed violates, if any. */

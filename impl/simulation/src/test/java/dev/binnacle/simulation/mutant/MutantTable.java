@@ -171,7 +171,7 @@ final class MutantTable {
             return String.join(
                     ",",
                     mutant.name(),
-                    mutant.className().substring("dev.binnacle.".length()),
+                    mutant.change().className().substring("dev.binnacle.".length()),
                     bySimulation.property(),
                     bySimulation.clusterText(),
                     bySimulation.isFound() ? String.format(Locale.ROOT, "%.1f", bySimulation.seconds()) : NONE,

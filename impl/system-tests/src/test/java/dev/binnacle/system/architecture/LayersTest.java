@@ -121,11 +121,11 @@ class LayersTest {
                 .check(MAIN);
     }
 
-    /** It implements the executors and futures of a member, but on its one thread. */
+    /** It implements the executors and futures of a member, but on one thread, which {@code WaitDetector} watches. */
     @Test
     void the_simulation_starts_no_thread() {
         DeterminismRules.mustNotAccess(DeterminismRules.startsThreads(), Layer.SIMULATION)
-                .check(MAIN);
+                .check(MAIN.that(DescribedPredicate.not(nameMatching(".*\\.WaitDetector"))));
     }
 
     /** Its queues refuse work or take it at once, so that a stalled disk or store stops no other thread. */

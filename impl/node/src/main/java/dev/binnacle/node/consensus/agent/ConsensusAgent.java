@@ -7,6 +7,7 @@ import dev.binnacle.node.consensus.RaftTiming;
 import dev.binnacle.node.consensus.ReadRequest;
 import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.node.runtime.Agent;
+import dev.binnacle.node.runtime.Clock;
 import dev.binnacle.node.runtime.WaitingList;
 import dev.binnacle.node.snapshot.SnapshotWorker;
 import dev.binnacle.raft.ConfigurationChange;
@@ -27,7 +28,9 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
     private final ConsensusInbox inbox;
     private final ConsensusState state;
     private final DiskStallDetector stalls;
-    private final TickTimer timer;
+    private final Clock clock;
+    private final long tickNs;
+    private long nextTickNs;
 
     public ConsensusAgent(
             NodeContext node, Consensus raft, PendingProposals pendingProposals, SnapshotWorker snapshots) {
@@ -36,7 +39,9 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
         this.state = node.state();
         this.requests = new RequestQueues(node, pendingProposals);
         this.stalls = new DiskStallDetector(state, timing.electionTicks(), node.condition()::setDiskHanging);
-        this.timer = new TickTimer(node.clock(), timing.tickNs());
+        this.clock = node.clock();
+        this.tickNs = timing.tickNs();
+        this.nextTickNs = clock.nowNs() + tickNs;
         Consumer<Message> transport = requests.keepingRequests(node.peers()::isConnected, transportOf(node));
         OutputDispatcher outputs =
                 new OutputDispatcher(node.wal(), node.store(), snapshots, transport, state, requests);
@@ -62,20 +67,24 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
 
     @Override
     public int doWork() {
-        int workCount = tickIfDue(timer.nowNs()) + core.reportProgress();
+        int workCount = tickIfDue(clock.nowNs()) + core.reportProgress();
         workCount += inbox.drain(this, DRAIN_COUNT_MAX);
         requests.flush(core);
         return workCount;
     }
 
+    /** Ticks missed in a pause are not repeated: many at once would look like a leader that sends nothing. */
     private int tickIfDue(long nowNs) {
-        if (!timer.takeTick(nowNs)) {
+        if (idleNs(nowNs) > 0) {
             return 0;
         }
+        nextTickNs = Math.max(nextTickNs + tickNs, nowNs + tickNs / 2);
         core.tick();
         stalls.onTick(core).ifPresent(successor -> onInput(new Input.TransferRequested(successor)));
         requests.reads().retryStale(nowNs);
-        requests.proposals().onTick(state.leadership().isLeaderKnown(), nowNs);
+        if (state.leadership().isLeaderKnown()) {
+            requests.proposals().retry(); // a transfer of leadership may have ended without a new leader
+        }
         return 1;
     }
 
@@ -89,16 +98,6 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
         if (state.isLeaderIn(term)) {
             core.step(new Input.Proposed(List.of(payload)));
         }
-    }
-
-    @Override
-    public void onRefusal(long sequence) {
-        requests.proposals().refuseOwn(sequence);
-    }
-
-    @Override
-    public void onChangeRefusal(long sequence, RequestFailure failure) {
-        requests.changes().failOwn(sequence, failure);
     }
 
     @Override
@@ -150,7 +149,7 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
 
     @Override
     public long idleNs(long nowNs) {
-        return timer.remainingNs(nowNs);
+        return nextTickNs - nowNs;
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
 import dev.binnacle.node.log.WalAgent;
 import dev.binnacle.raft.Consensus;
 import dev.binnacle.raft.Input;
+import dev.binnacle.raft.Invariant;
 import dev.binnacle.raft.Output;
 import java.util.function.Consumer;
 
@@ -70,6 +71,7 @@ final class CoreDriver {
         int inputCount = 0;
         long newPersistedId = wal.persistedId();
         if (newPersistedId > persistedId) {
+            Invariant.check(newPersistedId <= requestedPersistId, "the log confirms only what the core has requested");
             persistedId = newPersistedId;
             step(new Input.Persisted(persistedId));
             inputCount++;

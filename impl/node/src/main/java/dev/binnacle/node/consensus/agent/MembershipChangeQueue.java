@@ -8,12 +8,11 @@ import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.node.membership.ReconfigurationRules;
 import dev.binnacle.node.peer.PeerRequest;
 import dev.binnacle.node.peer.PeerRpcCodec;
+import dev.binnacle.node.runtime.WaitingList;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.store.request.RequestFailure;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +25,7 @@ final class MembershipChangeQueue {
     private static final PeerRequest<Refusal, Boolean> CHANGE_REFUSED =
             new PeerRequest<>(9, new PeerRequest.Codec<>(Refusal::encode, Refusal::decode), PeerRpcCodec.NOTHING);
 
-    private final Deque<ChangeRequest> requests = new ArrayDeque<>();
+    private final WaitingList<ConfigurationChange> requests;
     private final ConsensusState state;
 
     private final PendingProposals pendingProposals;
@@ -34,8 +33,6 @@ final class MembershipChangeQueue {
 
     private final NodeContext node;
     private long lastChangeIndex;
-
-    private record ChangeRequest(ConfigurationChange change, long deadlineNs) {}
 
     /** The sequence number of a change (8), then the name of the failure. */
     private record Refusal(long sequence, RequestFailure failure) {
@@ -60,15 +57,19 @@ final class MembershipChangeQueue {
         this.node = node;
         this.state = node.state();
         this.pendingProposals = pendingProposals;
+        // The proposer reports the timeout.
+        this.requests = new WaitingList<>(node.timers(), node.limits().queuedCountMax(), change -> {});
         this.rules = new ReconfigurationRules(node.config().cluster().learnersMax());
         node.peers().serve(CHANGE_REFUSED, (refusal, callback) -> {
-            node.inbox().offerChangeRefusal(refusal.sequence, refusal.failure);
+            pendingProposals.fail(refusal.sequence, refusal.failure);
             callback.succeed(true);
         });
     }
 
     void add(ConfigurationChange change) {
-        requests.add(new ChangeRequest(change, node.nextDeadlineNs()));
+        if (requests.add(change, node.nextDeadlineNs()) == WaitingList.FULL) {
+            fail(change, RequestFailure.TOO_MANY_REQUESTS);
+        }
     }
 
     /** Adds a change that the core rejected for now, unless its client has got a timeout. */
@@ -82,14 +83,10 @@ final class MembershipChangeQueue {
         long proposerId = ProposalHeader.proposerId(change.context());
         long sequence = ProposalHeader.sequence(change.context());
         if (proposerId == pendingProposals.memberId()) {
-            failOwn(sequence, failure);
+            pendingProposals.fail(sequence, failure);
         } else if (proposerId != ProposalHeader.NO_PROPOSER) {
             node.peers().request(proposerId, CHANGE_REFUSED, new Refusal(sequence, failure), (reply, lost) -> {});
         }
-    }
-
-    void failOwn(long sequence, RequestFailure failure) {
-        pendingProposals.fail(sequence, failure);
     }
 
     /** The entry at {@code index} changes the membership. */
@@ -103,29 +100,20 @@ final class MembershipChangeQueue {
      * @param appliedIndex that was reported to the core; a leader waits until it includes the last change
      */
     @Nullable
-    ConfigurationChange poll(long nowNs, long appliedIndex) {
-        ChangeRequest next = requests.peek();
-        if (next == null) {
-            return null;
-        }
-        if (next.deadlineNs - nowNs <= 0) {
-            requests.remove(); // PendingProposals reports the timeout
-            return null;
-        }
+    ConfigurationChange poll(long appliedIndex) {
         LeadershipStatus leadership = state.leadership();
         boolean isLeader = leadership.leaderId() == pendingProposals.memberId();
         if (!leadership.isLeaderKnown() || (isLeader && appliedIndex < lastChangeIndex)) {
             return null;
         }
-        requests.remove();
-        if (isLeader && isRejected(next.change)) {
-            return null;
+        ConfigurationChange next = requests.pollIf(change -> true);
+        if (next == null || !isLeader) {
+            return next;
         }
         // Only the leader is sure to know the generation of the member.
-        return isLeader
-                ? new ConfigurationChange(
-                        next.change.kind(), state.serverIdOf(next.change.memberId()), next.change.context())
-                : next.change;
+        return isRejected(next)
+                ? null
+                : new ConfigurationChange(next.kind(), state.serverIdOf(next.memberId()), next.context());
     }
 
     private boolean isRejected(ConfigurationChange change) {

@@ -71,9 +71,7 @@ final class OutputDispatcher implements Output.Handler {
     public void onReadFailed(Output.ReadFailed readFailed) {
         if (readFailed.reason() == RejectionReason.LEADER_CHANGED) {
             requests.reads().fail(readFailed.readId(), RequestFailure.LEADER_CHANGED);
-        } else {
-            requests.reads().awaitLeader(readFailed.readId());
-        }
+        } // otherwise the reads wait for a leader
     }
 
     @Override

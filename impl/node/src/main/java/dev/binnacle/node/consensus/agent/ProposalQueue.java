@@ -2,29 +2,37 @@ package dev.binnacle.node.consensus.agent;
 
 import dev.binnacle.datadir.ProposalHeader;
 import dev.binnacle.node.consensus.PendingProposals;
+import dev.binnacle.node.runtime.Timers;
+import dev.binnacle.node.runtime.WaitingList;
 import dev.binnacle.store.request.RequestFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 
 /** Proposals that the core gets in the next batch, and those that wait for a leader. Consensus thread only. */
 final class ProposalQueue {
-    private static final int FORWARDED_COUNT_MAX = 1 << 15;
-
     private final PendingProposals pendingProposals;
     private final List<byte[]> next = new ArrayList<>();
-    private final List<byte[]> awaitingLeader = new ArrayList<>(); // of this member
-    private final List<byte[]> forwarded = new ArrayList<>(); // of other members, which took this one for the leader
-    private final RequestQueues.RefusalSender refusals;
-    private final long requestTimeoutNs;
-    private long forwardedBytes;
-    private long leaderKnownNs;
+    private final WaitingList<byte[]> awaitingLeader;
+    private final BiConsumer<Long, List<Long>> refusals;
+    private final LongSupplier nextDeadlineNs;
+    private final AtomicLong forwardedBytes = new AtomicLong(); // of other members, which took this one for the leader
 
-    ProposalQueue(PendingProposals pendingProposals, RequestQueues.RefusalSender refusals, long requestTimeoutNs) {
-        this.refusals = refusals;
-        this.requestTimeoutNs = requestTimeoutNs;
+    /** @param refusals tells another member the sequence numbers of its proposals that will not enter the log */
+    ProposalQueue(
+            PendingProposals pendingProposals,
+            BiConsumer<Long, List<Long>> refusals,
+            Timers timers,
+            int countMax,
+            LongSupplier nextDeadlineNs) {
         this.pendingProposals = pendingProposals;
+        this.refusals = refusals;
+        this.nextDeadlineNs = nextDeadlineNs;
+        this.awaitingLeader = new WaitingList<>(timers, countMax, this::release); // the proposer reports the timeout
     }
 
     void add(byte[] payload) {
@@ -54,16 +62,16 @@ final class ProposalQueue {
     void awaitLeader(List<byte[]> payloads) {
         List<byte[]> excess = new ArrayList<>();
         for (byte[] payload : payloads) {
-            if (pendingProposals.isOwn(payload)) {
-                awaitingLeader.add(payload);
-                pendingProposals.setTerm(ProposalHeader.sequence(payload), PendingProposals.NOT_PROPOSED);
-            } else if (ProposalHeader.proposerId(payload) != ProposalHeader.NO_PROPOSER
-                    && forwarded.size() < FORWARDED_COUNT_MAX
-                    && forwardedBytes < pendingProposals.sizeBytesMax()) {
-                forwarded.add(payload);
-                forwardedBytes += payload.length;
-            } else {
+            boolean isOwn = pendingProposals.isOwn(payload);
+            boolean mayWait = isOwn
+                    || (ProposalHeader.proposerId(payload) != ProposalHeader.NO_PROPOSER
+                            && forwardedBytes.get() < pendingProposals.sizeBytesMax());
+            if (!mayWait || awaitingLeader.add(payload, nextDeadlineNs.getAsLong()) == WaitingList.FULL) {
                 excess.add(payload);
+            } else if (isOwn) {
+                pendingProposals.setTerm(ProposalHeader.sequence(payload), PendingProposals.NOT_PROPOSED);
+            } else {
+                forwardedBytes.addAndGet(payload.length);
             }
         }
         refuse(excess);
@@ -78,55 +86,27 @@ final class ProposalQueue {
         for (byte[] payload : payloads) {
             long proposerId = ProposalHeader.proposerId(payload);
             if (pendingProposals.isOwn(payload)) {
-                refuseOwn(ProposalHeader.sequence(payload));
+                pendingProposals.fail(payload, RequestFailure.TOO_MANY_REQUESTS);
             } else if (proposerId != ProposalHeader.NO_PROPOSER) {
                 sequencesByProposer
                         .computeIfAbsent(proposerId, id -> new ArrayList<>())
                         .add(ProposalHeader.sequence(payload));
             }
         }
-        sequencesByProposer.forEach(refusals::send);
-    }
-
-    void refuseOwn(long sequence) {
-        pendingProposals.fail(sequence, RequestFailure.TOO_MANY_REQUESTS);
-    }
-
-    /**
-     * With a leader, the waiting proposals are tried again: a leadership transfer may have ended without a new leader.
-     * Without one, those that have timed out are released.
-     */
-    void onTick(boolean isLeaderKnown, long nowNs) {
-        if (isLeaderKnown) {
-            leaderKnownNs = nowNs;
-            retry();
-        } else {
-            removeTimedOut();
-            if (nowNs - leaderKnownNs >= requestTimeoutNs) {
-                clearForwarded();
-            }
-        }
+        sequencesByProposer.forEach(refusals);
     }
 
     /** Adds the proposals that waited for a leader to the next batch, without those that have timed out. */
     void retry() {
-        removeTimedOut();
-        next.addAll(awaitingLeader);
-        next.addAll(forwarded);
-        awaitingLeader.clear();
-        clearForwarded();
+        awaitingLeader.removeAll(payload -> {
+            release(payload);
+            if (!pendingProposals.isOwn(payload) || pendingProposals.isPending(ProposalHeader.sequence(payload))) {
+                next.add(payload);
+            }
+        });
     }
 
-    int waitingCount() {
-        return awaitingLeader.size() + forwarded.size();
-    }
-
-    private void removeTimedOut() {
-        awaitingLeader.removeIf(payload -> !pendingProposals.isPending(ProposalHeader.sequence(payload)));
-    }
-
-    private void clearForwarded() {
-        forwarded.clear();
-        forwardedBytes = 0;
+    private void release(byte[] payload) {
+        forwardedBytes.addAndGet(pendingProposals.isOwn(payload) ? 0 : -payload.length);
     }
 }

@@ -1,109 +1,83 @@
 package dev.binnacle.node.consensus.agent;
 
 import dev.binnacle.node.consensus.ReadRequest;
+import dev.binnacle.node.runtime.Timers;
+import dev.binnacle.node.runtime.WaitingList;
+import dev.binnacle.raft.Invariant;
 import dev.binnacle.store.request.RequestFailure;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
-import org.agrona.collections.Long2ObjectHashMap;
+import java.util.function.Predicate;
 
 /**
- * Linearizable reads that wait for a read index (Raft thesis §6.4). Reads that arrive together share one round.
- * Consensus thread only.
+ * Linearizable reads that wait for a read index (Raft thesis §6.4). The result of a round counts for every read that
+ * arrived before the round began, so a lost round needs nothing but a new one. Consensus thread only.
  */
 final class ReadQueue {
-    /** Returned by {@link #startRound} when no read waits. */
+    /** Returned by {@link #startRound} when no read needs a round. */
     static final long NO_ROUND = 0;
 
     /** A round without a result is repeated after this time, as in etcd. */
     private static final long RETRY_NS = 500_000_000L;
 
-    private static final int AWAITING_LEADER_COUNT_MAX = 1 << 15;
-
-    private final List<ReadRequest> next = new ArrayList<>();
-    private final Long2ObjectHashMap<Round> rounds = new Long2ObjectHashMap<>();
-    private final Deque<ReadRequest> awaitingLeader = new ArrayDeque<>();
+    private final WaitingList<Read> waiting;
     private long nextReadId = NO_ROUND + 1;
-    private long nextRetryNs;
+    private long lastRoundNs;
+    private boolean needsRound;
 
-    private record Round(List<ReadRequest> requests, long startNs) {}
+    /** @param firstReadId of the first round that begins after the request has arrived */
+    private record Read(long firstReadId, ReadRequest request) {}
+
+    ReadQueue(Timers timers, int countMax) {
+        this.waiting = new WaitingList<>(
+                timers, countMax, read -> read.request.callback().fail(RequestFailure.TIMEOUT));
+    }
 
     void add(ReadRequest request) {
-        next.add(request);
+        if (waiting.add(new Read(nextReadId, request), request.deadlineNs()) == WaitingList.FULL) {
+            request.callback().fail(RequestFailure.TOO_MANY_REQUESTS);
+        } else {
+            needsRound = true;
+        }
     }
 
-    /** Starts one round for all reads that have none; returns its id. */
+    /** Starts one round for all reads; returns its id. */
     long startRound(long nowNs) {
-        if (next.isEmpty()) {
+        if (!needsRound) {
             return NO_ROUND;
         }
-        long readId = nextReadId++;
-        rounds.put(readId, new Round(List.copyOf(next), nowNs));
-        next.clear();
-        return readId;
+        needsRound = false;
+        lastRoundNs = nowNs;
+        return nextReadId++;
     }
 
-    /** Removes the reads of a round; empty if they were moved to another round. */
+    /** Removes the reads that arrived before a round began, the oldest first. */
     List<ReadRequest> remove(long readId) {
-        Round round = rounds.remove(readId);
-        return round == null ? List.of() : round.requests;
-    }
-
-    /** Keeps the reads of a failed round until a leader is known. */
-    void awaitLeader(long readId) {
-        for (ReadRequest request : remove(readId)) {
-            if (awaitingLeader.size() < AWAITING_LEADER_COUNT_MAX) {
-                awaitingLeader.add(request);
-            } else {
-                request.callback().fail(RequestFailure.LEADER_CHANGED);
-            }
+        Invariant.check(readId < nextReadId, "only a round that has begun has a result");
+        List<ReadRequest> requests = new ArrayList<>();
+        Predicate<Read> isServed = read -> read.firstReadId <= readId;
+        for (Read read = waiting.pollIf(isServed); read != null; read = waiting.pollIf(isServed)) {
+            requests.add(read.request);
         }
+        return requests;
     }
 
     void fail(long readId, RequestFailure failure) {
         remove(readId).forEach(request -> request.callback().fail(failure));
     }
 
-    /**
-     * Starts again for reads whose round was lost with its leader or in the network, and for those that wait for a
-     * leader.
-     */
+    /** The last round may have been lost with its leader or in the network, or may have found no leader. */
     void retryStale(long nowNs) {
-        if (nowNs - nextRetryNs < 0 || (rounds.isEmpty() && awaitingLeader.isEmpty())) {
-            return;
+        if (nowNs - lastRoundNs >= RETRY_NS) {
+            retry();
         }
-        nextRetryNs = nowNs + RETRY_NS;
-        List<Long> staleIds = new ArrayList<>();
-        rounds.forEach((readId, round) -> {
-            if (nowNs - round.startNs >= RETRY_NS) {
-                staleIds.add(readId);
-            }
-        });
-        staleIds.forEach(readId -> retry(remove(readId), nowNs));
-        onLeaderKnown(nowNs);
     }
 
-    void onLeaderKnown(long nowNs) {
-        List<ReadRequest> requests = List.copyOf(awaitingLeader);
-        awaitingLeader.clear();
-        retry(requests, nowNs);
-    }
-
-    private void retry(List<ReadRequest> requests, long nowNs) {
-        for (ReadRequest request : requests) {
-            if (request.deadlineNs() - nowNs <= 0) {
-                request.callback().fail(RequestFailure.TIMEOUT);
-            } else {
-                next.add(request);
-            }
-        }
+    void retry() {
+        needsRound = !waiting.isEmpty();
     }
 
     void failAll(RequestFailure failure) {
-        rounds.forEach((readId, round) ->
-                round.requests.forEach(request -> request.callback().fail(failure)));
-        awaitingLeader.forEach(request -> request.callback().fail(failure));
-        next.forEach(request -> request.callback().fail(failure));
+        waiting.removeAll(read -> read.request.callback().fail(failure));
     }
 }

@@ -9,7 +9,9 @@ import dev.binnacle.node.runtime.Clock;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.Input;
 import dev.binnacle.raft.Message;
+import dev.binnacle.store.request.RequestFailure;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
@@ -22,24 +24,23 @@ final class RequestQueues {
     private final ConsensusState state;
     private final Clock clock;
     private final ProposalQueue proposals;
-    private final ReadQueue reads = new ReadQueue();
+    private final ReadQueue reads;
     private final MembershipChangeQueue changes;
-
-    /** Tells another member that the proposals that it has forwarded will not enter the log. */
-    interface RefusalSender {
-        void send(long proposerId, List<Long> sequences);
-    }
 
     RequestQueues(NodeContext node, PendingProposals pendingProposals) {
         this.clock = node.clock();
         this.state = node.state();
         // If a refusal gets lost, its proposals time out.
-        RefusalSender refusals = (proposerId, sequences) ->
+        BiConsumer<Long, List<Long>> refusals = (proposerId, sequences) ->
                 node.peers().request(proposerId, PROPOSALS_REFUSED, sequences, (reply, failure) -> {});
-        this.proposals = new ProposalQueue(pendingProposals, refusals, node.requestTimeoutNs());
+        int countMax = node.limits().queuedCountMax();
+        // Each member may have twice as many pending proposals, and the leader also keeps those of others.
+        this.proposals =
+                new ProposalQueue(pendingProposals, refusals, node.timers(), 3 * countMax, node::nextDeadlineNs);
+        this.reads = new ReadQueue(node.timers(), countMax);
         this.changes = new MembershipChangeQueue(node, pendingProposals);
         node.peers().serve(PROPOSALS_REFUSED, (sequences, callback) -> {
-            sequences.forEach(node.inbox()::offerRefusal);
+            sequences.forEach(sequence -> pendingProposals.fail(sequence, RequestFailure.TOO_MANY_REQUESTS));
             callback.succeed(true);
         });
     }
@@ -74,16 +75,16 @@ final class RequestQueues {
 
     /** Passes to the core all proposals as one batch, one round for all reads, and one membership change. */
     void flush(CoreDriver core) {
-        long nowNs = clock.nowNs();
+
         List<byte[]> batch = proposals.removeBatch(state.leadership().term());
         if (!batch.isEmpty()) {
             core.step(new Input.Proposed(batch));
         }
-        long readId = reads.startRound(nowNs);
+        long readId = reads.startRound(clock.nowNs());
         if (readId != ReadQueue.NO_ROUND) {
             core.step(new Input.ReadRequested(readId));
         }
-        ConfigurationChange change = changes.poll(nowNs, core.appliedIndex());
+        ConfigurationChange change = changes.poll(core.appliedIndex());
         if (change != null) {
             core.step(new Input.ChangeProposed(change));
         }
@@ -92,6 +93,6 @@ final class RequestQueues {
     /** Requests that waited for a leader are passed to the core with the next {@link #flush}. */
     void onLeaderKnown() {
         proposals.retry();
-        reads.onLeaderKnown(clock.nowNs());
+        reads.retry();
     }
 }

@@ -1,6 +1,7 @@
 package dev.binnacle.node.consensus.agent;
 
 import dev.binnacle.raft.Entry;
+import dev.binnacle.raft.Invariant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -29,6 +30,7 @@ final class UnappliedEntries {
         while (first != null && first.lastIndex() <= appliedIndex) {
             batches.remove();
             sizeBytes -= first.sizeBytes();
+            Invariant.check(batches.isEmpty() == (sizeBytes == 0), "exactly the unapplied entries are counted");
             first = batches.peek();
         }
     }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.datadir.ProposalHeader;
 import dev.binnacle.node.consensus.PendingProposals;
+import dev.binnacle.node.runtime.ManualClock;
+import dev.binnacle.node.runtime.WaitingList;
 import dev.binnacle.store.request.RequestFailure;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +18,9 @@ class ProposalQueueTest {
 
     private final PendingProposals pending = new PendingProposals(MEMBER_ID, 1, 1 << 16, 1_000);
     private final Map<Long, List<Long>> refusals = new HashMap<>();
-    private final ProposalQueue queue = new ProposalQueue(pending, refusals::put, TIMEOUT_NS);
+    private final ManualClock clock = new ManualClock();
+    private final ProposalQueue queue =
+            new ProposalQueue(pending, refusals::put, clock.timers(), 4, () -> clock.nowNs() + TIMEOUT_NS);
 
     private byte[] own() {
         return ProposalHeader.prepend(
@@ -29,14 +33,14 @@ class ProposalQueueTest {
 
     @Test
     void without_a_leader_proposals_leave_the_memory_when_they_time_out() {
-        queue.awaitLeader(List.of(own(), forwarded(7)));
-        queue.onTick(false, TIMEOUT_NS - 1);
-        assertThat(queue.waitingCount()).isEqualTo(2);
+        queue.awaitLeader(List.of(own(), forwarded(7), forwarded(8)));
+        clock.advance(WaitingList.CHECK_INTERVAL);
+        List<byte[]> later = List.of(forwarded(9));
+        queue.awaitLeader(later);
 
-        pending.failAll(RequestFailure.TIMEOUT);
-        queue.onTick(false, TIMEOUT_NS);
+        queue.retry();
 
-        assertThat(queue.waitingCount()).isZero();
+        assertThat(queue.removeBatch(1)).isEqualTo(later);
     }
 
     @Test
@@ -44,7 +48,7 @@ class ProposalQueueTest {
         List<byte[]> rejected = List.of(own(), forwarded(7));
         queue.awaitLeader(rejected);
 
-        queue.onTick(true, 1);
+        queue.retry();
 
         assertThat(queue.removeBatch(1)).isEqualTo(rejected);
     }
@@ -54,7 +58,25 @@ class ProposalQueueTest {
         queue.awaitLeader(List.of(forwarded(7), forwarded(8), forwarded(9)));
 
         assertThat(refusals).isEqualTo(Map.of(MEMBER_ID + 1, List.of(9L)));
-        assertThat(queue.waitingCount()).isEqualTo(2);
+        queue.retry();
+        assertThat(queue.removeBatch(1)).hasSize(2);
+    }
+
+    @Test
+    void waiting_proposals_are_limited_in_number() {
+        queue.awaitLeader(List.of(own(), own(), own(), own(), own()));
+
+        assertThat(pending.count()).isEqualTo(4);
+    }
+
+    @Test
+    void a_proposal_whose_client_has_got_a_timeout_is_not_tried_again() {
+        queue.awaitLeader(List.of(own()));
+        pending.failAll(RequestFailure.TIMEOUT);
+
+        queue.retry();
+
+        assertThat(queue.removeBatch(1)).isEmpty();
     }
 
     @Test
