@@ -72,7 +72,7 @@ enum Layer {
             case FAULTS -> List.of(CLI, LOCAL, STORE, BACKUP, SIMULATION, HISTORY, CHECKER, REPORTS);
             case TESTING ->
                 List.of(CLI, HISTORY, CHECKER, TLS, TRANSPORT, ETCD, LOCAL, CONFIG, DATADIR, NODE, SERVER, RECOVERY);
-            case CONFIG -> List.of(RAFT, BACKUP, TRANSPORT, ETCD);
+            case CONFIG -> List.of(TLS, RAFT, BACKUP, TRANSPORT, ETCD);
             case DATADIR -> List.of(RAFT, STORE, WAL_FORMAT, WAL_LOG, WAL_CHRONICLE, BACKEND, ETCD, CONFIG);
             case NODE ->
                 List.of(CLI, RAFT, STORE, WAL_FORMAT, WAL_LOG, BACKEND, BACKUP, TRANSPORT, ETCD, CONFIG, DATADIR);
