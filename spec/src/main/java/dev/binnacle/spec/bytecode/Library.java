@@ -110,6 +110,7 @@ public final class Library {
         }
         return switch (owner) {
             case "Arrays" -> ofArrays(name, arguments, state, frame);
+            case "stream/Stream" -> new Streams(executor, this).call(call, arguments, state, frame);
             case "List", "Collections", "Iterator" -> ofLists(name, arguments, state, frame);
             default ->
                 switch (name) {
@@ -165,6 +166,7 @@ public final class Library {
             case "List.isEmpty" -> truth(equal(sizeOf(list), ZERO));
             case "List.get" -> get(list, arguments.get(1).expr(), state);
             case "List.iterator" -> heap.createCursor(state, list);
+            case "List.stream" -> new Streams(executor, this).of(list, boundOf(sizeOf(list), state, frame));
             case "List.contains" -> truth(atMost(ZERO, indexOf(list, arguments.get(1), state, frame)));
             case "List.indexOf" -> new Value.Scalar(indexOf(list, arguments.get(1), state, frame), Type.INT_TYPE);
             case "List.subList" -> {
@@ -301,7 +303,7 @@ public final class Library {
         return truth(and(parts));
     }
 
-    private static UnknownCodeException unknown(String name, Frame frame) {
+    static UnknownCodeException unknown(String name, Frame frame) {
         return new UnknownCodeException(
                 "the call of " + name + " in " + frame.trace().get(0));
     }

@@ -1,6 +1,7 @@
 package dev.binnacle.spec.bytecode;
 
 import dev.binnacle.spec.smt.Expr;
+import dev.binnacle.spec.smt.Exprs;
 import java.util.List;
 import java.util.Map;
 import org.objectweb.asm.Handle;
@@ -33,6 +34,16 @@ public sealed interface Value {
 
     /** A lambda, or a reference to a method. */
     record Lambda(Handle target, List<Value> captured) implements Value {}
+
+    /** A stream of the JDK, with a bounded number of elements. */
+    record Stream(List<Element> elements) implements Value {
+        /** An object that the stream has under a condition. */
+        public record Element(Expr isPresent, Expr object) {
+            Element onlyIf(Expr condition) {
+                return new Element(Exprs.and(isPresent, condition), object);
+            }
+        }
+    }
 
     /** No value: the result of a void method, or a variable that has different kinds of values on two paths. */
     record Nothing() implements Value {}

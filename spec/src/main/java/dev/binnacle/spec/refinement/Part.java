@@ -163,10 +163,7 @@ final class Part implements Annotations {
         if (contract.isPresent()) {
             result = applyContract(contract.get(), frame, at);
         } else if (specification.has("pure", method.name()) || specification.has("function", method.name())) {
-            Purity.check(specification.program(), method);
-            result = specification.has("pure", method.name())
-                    ? executor.heap().unknown("result", method.resultType())
-                    : evaluator.call(method.name(), arguments, Scope.of(Map.of(), at, frame));
+            result = resultOfOmitted(frame, at);
         } else {
             result = executor.execute(frame, at);
         }
@@ -198,9 +195,21 @@ final class Part implements Annotations {
         for (Location location : changesOfMethod.apply(frame.method().name())) {
             at.set(location, executor.heap().unknown(location));
         }
-        Value result = executor.heap().unknown("result", frame.method().resultType());
+        Value result = resultOfOmitted(frame, at);
         statements.assumeClauses(contract, "ensures", scope.with("result", result));
         return result;
+    }
+
+    /** The result of a call that is not executed. */
+    private Value resultOfOmitted(Frame frame, State at) {
+        Method method = frame.method();
+        boolean isFunction = specification.has("function", method.name());
+        if (isFunction || specification.has("pure", method.name())) {
+            Purity.check(specification.program(), method);
+        }
+        return isFunction
+                ? evaluator.call(method.name(), List.copyOf(frame.arguments().values()), Scope.of(Map.of(), at, frame))
+                : executor.heap().unknown("result", method.resultType());
     }
 
     @Override
