@@ -257,18 +257,19 @@ public final class TracePlayer {
         return true;
     }
 
+    /** A trace does not name the round, and one without reads may have the same index. So all confirmed ones end. */
     private boolean finishRead(int server, int index) {
-        List<Read> reads = readsByTerm.getOrDefault(model.termOf(server), List.of());
-        for (Read read : reads) {
+        boolean hasFinished = false;
+        for (Read read : readsByTerm.getOrDefault(model.termOf(server), List.of())) {
             if (read.index() == index && model.holds("reading", server, read.number(), index)) {
                 model.take("ReceiveRound", "s", server, "d", read.number());
                 if (model.take("FinishRead", "s", server, "d", read.number())) {
                     newestReadAtIndex.merge(index, read.number(), Math::max);
-                    return true;
+                    hasFinished = true;
                 }
             }
         }
-        return false;
+        return hasFinished;
     }
 
     private boolean requestRead(int server, int request) {

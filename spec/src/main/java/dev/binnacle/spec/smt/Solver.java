@@ -76,7 +76,7 @@ public final class Solver implements AutoCloseable {
 
     /** This is no part of the transcript. */
     public boolean isPossible(Question question) {
-        Verdict verdict = check(script.ask(formulasOf(question, DEPTHS.get(DEPTHS.size() - 2))));
+        Verdict verdict = check(script.ask(formulasOf(question, DEPTHS.get(DEPTHS.size() - 1))));
         evaluate(END_OF_QUESTION);
         return verdict == Verdict.POSSIBLE;
     }
