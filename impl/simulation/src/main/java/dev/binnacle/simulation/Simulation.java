@@ -10,6 +10,7 @@ import dev.binnacle.simulation.machine.LostCluster;
 import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.machine.ReplicatedState;
 import dev.binnacle.simulation.machine.RestoredCluster;
+import dev.binnacle.simulation.machine.ShadowCores;
 import dev.binnacle.simulation.machine.SimulatedBackup;
 import dev.binnacle.simulation.machine.SimulatedNetwork;
 import dev.binnacle.simulation.machine.SimulationContext;
@@ -20,7 +21,6 @@ import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.simulation.scenario.SimulationScenario;
 import dev.binnacle.store.ClusterMember;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -31,7 +31,6 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One run: a phase with faults and operations (safety), then a phase without faults in which the cluster must make
@@ -58,22 +57,16 @@ public final class Simulation {
     private final ReplicatedState state;
     private final SimulatedBackup backup;
     private final SimulatedCluster cluster;
-    private final boolean isTraced;
 
-    private Simulation(
-            SimulationScenario scenario,
-            CheckedInvariants checked,
-            Timeline timeline,
-            @Nullable Consumer<String> traceLines) {
+    private Simulation(SimulationScenario scenario, CheckedInvariants checked, Timeline timeline, ShadowCores shadows) {
         this.scenario = scenario;
-        this.isTraced = traceLines != null;
         this.state = new ReplicatedState(checked);
         this.backup = new SimulatedBackup(scenario, events, state);
         SimulationRandom random = new SimulationRandom(scenario.seed());
         var network = new SimulatedNetwork(
                 events, random.nextLong(), scenario.config().network());
         this.cluster = new SimulatedCluster(
-                scenario, new SimulationContext(events, network, state, backup, timeline, traceLines), random.split());
+                scenario, new SimulationContext(events, network, state, backup, timeline, shadows), random.split());
     }
 
     /** Member ids have 19 digits, which nobody can tell apart. */
@@ -97,41 +90,53 @@ public final class Simulation {
         return run(scenario, new Timeline(false));
     }
 
-    /** Checking the invariant of Raft's proof takes several times as long as a run, so only some seeds have it. */
+    /** Checking the invariant of Raft's proof and the trace takes longer than a run, so only some seeds have both. */
     static SimulationResult run(SimulationScenario scenario, Timeline timeline) {
-        boolean isProofChecked = scenario.seed() % SEEDS_PER_PROOF_CHECK == 0;
-        return new Simulation(
-                        scenario, isProofChecked ? CheckedInvariants.ALL : CheckedInvariants.PROPERTIES, timeline, null)
-                .run();
+        if (scenario.seed() % SEEDS_PER_PROOF_CHECK != 0) {
+            return new Simulation(scenario, CheckedInvariants.PROPERTIES, timeline, ShadowCores.NONE).run(() -> {});
+        }
+        var trace = new SimulatedTrace();
+        return new Simulation(scenario, CheckedInvariants.ALL, timeline, trace).run(trace::play);
     }
 
     /** The same run, with only the invariant of Raft's proof and the client history checked. */
     public static SimulationResult runWithProofOnly(long seed) {
-        return new Simulation(SimulationScenario.generate(seed), CheckedInvariants.PROOF, new Timeline(false), null)
-                .run();
+        return new Simulation(
+                        SimulationScenario.generate(seed),
+                        CheckedInvariants.PROOF,
+                        new Timeline(false),
+                        ShadowCores.NONE)
+                .run(() -> {});
     }
 
     /**
-     * Runs the scenario of the seed without invariant checks, and without the loss of data, which a trace cannot show.
-     * {@code traceLines} gets one line for each step of each core, in the order of the steps.
+     * Runs the scenario of the seed without invariant checks, and without the loss of data, so that the number of a
+     * machine can stand for its server. {@code traceLines} gets one line for each step of each core, in their order.
      */
     public static SimulationResult runTraced(long seed, Consumer<String> traceLines) {
         SimulationScenario generated = SimulationScenario.generate(seed);
         List<ScenarioAction> actions = generated.actions().stream()
                 .filter(action -> !action.type().losesData())
                 .toList();
-        List<String> lines = new ArrayList<>();
+        var trace = new SimulatedTrace();
         var simulation =
-                new Simulation(generated.withActions(actions), CheckedInvariants.NONE, new Timeline(false), lines::add);
-        SimulationResult result = simulation.run();
-        lines.stream().map(simulation::withMachineNumbers).forEach(traceLines);
+                new Simulation(generated.withActions(actions), CheckedInvariants.NONE, new Timeline(false), trace);
+        SimulationResult result = simulation.run(() -> {});
+        trace.lines().stream().map(simulation::withMachineNumbers).forEach(traceLines);
         return result;
     }
 
-    private SimulationResult run() {
+    /** Runs the scenario of the seed without invariant checks, but with a second core beside each server. */
+    static SimulationResult runWithShadows(long seed, ShadowCores shadows) {
+        return new Simulation(SimulationScenario.generate(seed), CheckedInvariants.NONE, new Timeline(false), shadows)
+                .run(() -> {});
+    }
+
+    private SimulationResult run(Runnable lastCheck) {
         Throwable violation = null;
         try {
             WaitDetector.supervise(events, this::runPhases);
+            lastCheck.run();
         } catch (RuntimeException | AssertionError e) {
             violation = e; // a violation, a failed invariant of the core, or a bug that would stop a member
         }
@@ -162,9 +167,9 @@ public final class Simulation {
             await("the backup lacks changes", () -> backup.canRestore(index));
             backup.check();
         }
-        if (scenario.seed() % SEEDS_PER_RECOVERY == 1 && !isTraced) {
+        if (scenario.seed() % SEEDS_PER_RECOVERY == 1) {
             recoverFromOneMember();
-        } else if (scenario.seed() % SEEDS_PER_RECOVERY == 3 && !isTraced && !backup.isUsed()) {
+        } else if (scenario.seed() % SEEDS_PER_RECOVERY == 3 && !backup.isUsed()) {
             restoreInAnyOrder();
         }
     }

@@ -1,7 +1,10 @@
 package dev.binnacle.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.raft.ServerIds;
+import dev.binnacle.simulation.scenario.SimulationScenario;
 import dev.binnacle.spec.TraceCheck;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,19 +69,52 @@ class TraceTest {
         assertAccepted(traceWith(pattern));
     }
 
-    /** In the first six, a joining member restarts before its first snapshot. The others are every sixteenth. */
+    /** These were rejected once: a joining member restarted before its first snapshot, or a removed leader read. */
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(longs = {39, 41, 58, 92, 110, 118, 16, 32, 48, 64, 80, 96, 112, 128})
+    @ValueSource(longs = {39, 41, 58, 92, 110, 118})
     void the_model_of_the_proof_accepts_a_whole_run(long seed) {
-        List<String> lines = new ArrayList<>();
-        Simulation.runTraced(seed, lines::add);
+        wholeTraceOf(seed).play();
+    }
 
-        assertThat(TraceCheck.play("seed", lines).rejectedLine()).isEmpty();
+    @Tag("slow")
+    @Test
+    void the_model_of_the_proof_accepts_whole_runs_in_which_a_member_loses_its_disk_and_returns() {
+        List<SimulatedTrace> traces = LongStream.rangeClosed(1, SEED_COUNT_MAX)
+                .filter(seed -> SimulationScenario.generate(seed).actions().stream()
+                        .anyMatch(action -> action.type().losesData()))
+                .mapToObj(TraceTest::wholeTraceOf)
+                .filter(TraceTest::hasTwoServersOfOneMember)
+                .limit(3)
+                .toList();
+
+        assertThat(traces).hasSize(3).allSatisfy(SimulatedTrace::play);
+    }
+
+    @Test
+    void a_line_that_no_action_explains_is_a_violation() {
+        var trace = new SimulatedTrace();
+        trace.lines().add("1 tick = LEADER 1 1 0 0 1");
+
+        assertThatThrownBy(trace::play).hasMessageContainingAll("TraceAccepted", "trace:1: no action of raft.proof");
+    }
+
+    private static SimulatedTrace wholeTraceOf(long seed) {
+        var trace = new SimulatedTrace();
+        SimulationResult result = Simulation.runWithShadows(seed, trace);
+        assertThat(result.isOk()).as(result::summary).isTrue();
+        return trace;
+    }
+
+    private static boolean hasTwoServersOfOneMember(SimulatedTrace trace) {
+        List<Long> servers = trace.lines().stream()
+                .map(line -> Long.valueOf(line.split(" ", 2)[0]))
+                .distinct()
+                .toList();
+        return servers.stream().anyMatch(server -> ServerIds.find(server, servers) != server);
     }
 
     private static void assertAccepted(List<String> lines) {
-
         TraceCheck.TraceCheckResult result = TraceCheck.check("seed", lines);
 
         assertThat(result.rejectedLine()).isEmpty();

@@ -7,7 +7,6 @@ import dev.binnacle.raft.RaftConfig;
 import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.raft.RoleName;
 import dev.binnacle.raft.core.RaftCore;
-import dev.binnacle.raft.trace.TracedConsensus;
 import dev.binnacle.simulation.invariant.InvariantChecker;
 import dev.binnacle.simulation.invariant.InvariantViolation;
 import dev.binnacle.simulation.invariant.LogContents;
@@ -41,16 +40,14 @@ final class ObservedServer implements MemberView {
         id = config.memberId();
         restoringIndex = 0;
         referenceLog = new ReferenceLog(recovered.snapshot(), recovered.entries());
-        Consumer<String> lines = context.traceLines();
-        Consensus started = lines == null
-                ? RaftCore.start(config, recovered.hardState(), recovered.snapshot(), recovered.entries(), appliedIndex)
-                : TracedConsensus.start(
-                        config, recovered.hardState(), recovered.snapshot(), recovered.entries(), appliedIndex, lines);
+        Consensus started =
+                RaftCore.start(config, recovered.hardState(), recovered.snapshot(), recovered.entries(), appliedIndex);
         isForgetful = !context.state().register(this, process.machine().number(), recovered);
         if (isForgetful) {
             return started;
         }
         core = started;
+        Consumer<Input> shadow = context.shadows().start(config, recovered, appliedIndex);
         context.events().check(() -> invariants.onStart(this));
         return new Consensus() {
             @Override
@@ -58,7 +55,10 @@ final class ObservedServer implements MemberView {
                 if (core == started && context.state().hasEnded()) {
                     started.step(input, outputs);
                 } else if (core == started) {
-                    context.events().check(() -> observeStep(process, started, input, outputs));
+                    context.events().check(() -> {
+                        shadow.accept(input);
+                        observeStep(process, started, input, outputs);
+                    });
                 }
             }
 
