@@ -4,8 +4,11 @@ import static dev.binnacle.spec.smt.Exprs.number;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.raft.ConfigurationChange;
+import dev.binnacle.raft.ConfigurationChange.Kind;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
+import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.log.PersistQueue;
 import dev.binnacle.raft.log.RaftLog;
 import dev.binnacle.raft.quorum.Quorum;
@@ -74,6 +77,18 @@ class ExecutorTest {
             return copy[0] + copy[1] * 10 + copy[2] * 100 + copy[3]++ + Math.max(a, b) - Math.min(b, c);
         }
 
+        static long members(long a, long b, long c) {
+            var membership = new Membership(List.of(a - 2, b - 2), List.of(9L));
+            var kind = c < 2 ? Kind.REMOVE : Kind.ADD_VOTER;
+            long sum = 0;
+            for (long voter : membership
+                    .with(new ConfigurationChange(kind, c - 1, new byte[0]))
+                    .voters()) {
+                sum = sum * 10 + voter + 3;
+            }
+            return sum;
+        }
+
         static long parse(long a, long b, long c) {
             return Long.parseLong("1") + a + b + c;
         }
@@ -108,7 +123,7 @@ class ExecutorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"majority", "votes", "queue", "log", "arrays"})
+    @ValueSource(strings = {"majority", "votes", "queue", "log", "arrays", "members"})
     void the_result_is_that_of_the_jvm(String sample) throws ReflectiveOperationException {
         List<Value> arguments = new ArrayList<>();
         Expr result = execute(sample, arguments);

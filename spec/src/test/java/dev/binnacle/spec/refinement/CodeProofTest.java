@@ -50,14 +50,53 @@ class CodeProofTest {
         assertThat(report.failures()).containsExactly("VACUOUS: no path of restore-before-crash reaches its end");
     }
 
+    @ParameterizedTest(name = "{1}: {2}")
+    @CsvFileSource(resources = "/planted-bugs.txt", delimiterString = " ## ")
+    void a_planted_bug_has_one_place(String part, String file, String text) throws IOException {
+        assertThat(Files.readString(SOURCES.resolve(file + ".java"))).containsOnlyOnce(text.translateEscapes());
+    }
+
+    /** The exercise of the manual. */
+    @Tag("slow")
+    @Test
+    void a_vote_for_a_shorter_log_fails_with_the_guard_the_line_and_values(@TempDir Path directory) throws IOException {
+        String failure = failureOf(
+                "VoteRequest",
+                "log/RaftLog",
+                "otherLastIndex >= lastIndex()",
+                "otherLastIndex >= lastIndex() - 1",
+                directory);
+
+        assertThat(failure)
+                .startsWith("VIOLATED in VoteRequest: GrantVote requires (or (< (termOf y) (termOf x))")
+                .contains("at VoteHandler.onVoteRequest(VoteHandler.java:");
+        assertThat(valueIn(failure, "message.lastTerm")).isEqualTo(valueIn(failure, "(termAt last)"));
+        assertThat(valueIn(failure, "message.lastIndex")).isEqualTo(valueIn(failure, "last") - 1);
+    }
+
+    private static long valueIn(String failure, String name) {
+        String prefix = "  " + name + " = ";
+        return failure.lines()
+                .filter(line -> line.startsWith(prefix))
+                .mapToLong(line -> Long.parseLong(line.substring(prefix.length())))
+                .findFirst()
+                .orElseThrow();
+    }
+
     @Tag("exhaustive")
     @ParameterizedTest(name = "{0}: {3}")
     @CsvFileSource(resources = "/planted-bugs.txt", delimiterString = " ## ")
     void a_planted_bug_fails_the_proof(
             String part, String file, String text, String replacement, String failure, @TempDir Path directory)
             throws IOException {
+        assertThat(failureOf(part, file, text.translateEscapes(), replacement.translateEscapes(), directory))
+                .startsWith("VIOLATED")
+                .contains(failure, ".java:", "node.term = ");
+    }
+
+    private static String failureOf(String part, String file, String text, String replacement, Path directory)
+            throws IOException {
         String source = Files.readString(SOURCES.resolve(file + ".java"));
-        assertThat(source).containsOnlyOnce(text);
         Path changed = directory.resolve(Path.of(file + ".java").getFileName());
         Files.writeString(changed, source.replace(text, replacement));
         String[] arguments = {"-g", "-proc:none", "-d", directory.toString(), changed.toString()};
@@ -67,11 +106,8 @@ class CodeProofTest {
         CodeProof.Report report = new CodeProof(name -> classFile(directory, name), CodeProof.Bounds.DEFAULT)
                 .prove(List.of(part), (name, script) -> {});
 
-        assertThat(report.failures())
-                .singleElement()
-                .asString()
-                .startsWith("VIOLATED")
-                .contains(failure, ".java:", "node.term = ");
+        assertThat(report.failures()).hasSize(1);
+        return report.failures().get(0);
     }
 
     private static byte[] classFile(Path directory, String name) {
