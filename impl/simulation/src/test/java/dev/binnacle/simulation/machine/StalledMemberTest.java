@@ -51,7 +51,12 @@ class StalledMemberTest {
         ReplicatedState state = new ReplicatedState(CheckedInvariants.PROPERTIES);
         var network = new SimulatedNetwork(events, 1, scenario.config().network());
         var context = new SimulationContext(
-                events, network, state, new SimulatedBackup(scenario, events, state), new Timeline(false), null);
+                events,
+                network,
+                state,
+                new SimulatedBackup(scenario, events, state),
+                new Timeline(false),
+                ShadowCores.NONE);
         cluster = new SimulatedCluster(scenario, context, new SimulationRandom(1));
         cluster.clients().stopProbing();
         cluster.start();
