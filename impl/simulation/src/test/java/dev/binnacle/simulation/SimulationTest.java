@@ -36,18 +36,13 @@ class SimulationTest {
         assertThat(statistics.servedReadCount()).isGreaterThan(20);
     }
 
-    /**
-     * Runs that failed before a bug was fixed. {@code regressions.txt} has a seed or the name of a scenario file for
-     * each.
-     */
+    /** Runs that failed before a bug was fixed. */
     @ParameterizedTest
     @MethodSource("regressions")
     void fixed_bugs_do_not_return(String line) throws IOException {
         String name = line.substring(0, line.indexOf(' '));
 
-        SimulationResult result = name.endsWith(".scenario")
-                ? Simulation.run(ScenarioFormat.parse(read("/regressions/" + name)))
-                : Simulation.run(Long.parseLong(name));
+        SimulationResult result = Simulation.run(read("/regressions/" + name));
 
         assertThat(result.isOk()).as(result.summary()).isTrue();
     }

@@ -9,6 +9,7 @@ import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.Output;
 import dev.binnacle.raft.RaftStatus;
+import dev.binnacle.raft.RoleName;
 import dev.binnacle.raft.SnapshotMeta;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,23 @@ class SnapshotPaperTest {
                 .isEqualTo(cluster.member(1).applied)
                 .hasSize(21);
         assertThat(cluster.delivered(Message.SnapshotChunk.class)).hasSizeGreaterThan(3);
+    }
+
+    /** The follower would answer that it has all of it, and ask for it again. */
+    @Test
+    void a_leader_that_has_applied_nothing_sends_no_snapshot() {
+        TestNode leader = TestNode.of(1, 1L, 2L, 3L);
+        while (leader.role() != RoleName.LEADER) {
+            leader.tick(1);
+            leader.receive(Messages.preVoteGranted(leader.term() + 1, 2));
+            leader.receive(Messages.voteGranted(leader.term(), 2));
+        }
+
+        List<Message> sent =
+                leader.receive(new Message.AppendReply(Messages.header(leader.term(), 2), false, 0, 0, 0, 0));
+
+        assertThat(leader.outputs(Output.ReadSnapshotChunk.class)).isNotEmpty();
+        assertThat(sent).noneMatch(Message.SnapshotChunk.class::isInstance);
     }
 
     @Test

@@ -75,6 +75,9 @@ enum CodeMutant {
             "raft/core/CampaigningRole",
             "            node.commitThrough(reply.commitIndex());",
             "            node.commitThrough(0);"),
+    ENTRIES_SENT_BEFORE_A_CHANGE_IS_COMMITTED("raft/core/Leader", "replicator.pauseAfter(newestChangeIndex);", ""),
+    SNAPSHOT_OF_NO_ENTRY_SENT(
+            "raft/core/Replicator", "if (chunk.meta().index() == 0) {", "if (chunk.meta().index() < 0) {"),
     SNAPSHOT_TRUNCATED("raft/core/IncomingSnapshot", "isComplete = chunk.isLast();", "isComplete = true;"),
     JOINER_REPLAYS_WITHOUT_SNAPSHOT(
             "raft/core/RaftNode", "return membership.voters().isEmpty() && log.lastIndex() == 0;", "return false;"),

@@ -13,20 +13,18 @@ enum FixedBug {
             "raft/core/RaftNode",
             "if (nextLeaderId != HardState.NONE) {\n            electionTimer",
             "if (true) { electionTimer")),
-    SNAPSHOT_BEFORE_FIRST_ENTRY(
-            new SourceChange("node/snapshot/SnapshotWorker", "copy.appliedPosition().index() > 0", "true")),
+
     LEADER_CRASH_AFTER_COMMIT(new SourceChange(
             "simulation/invariant/InvariantChecker",
             "isKnown = true;\n        while (isKnown && chosen.size() < commitIndex) {\n            RaftStatus status = leader",
             "isKnown = false; while (isKnown) { RaftStatus status = leader")),
-    VOTER_UNAWARE_OF_PROMOTION(new SourceChange("raft/core/Leader", "replicator.pauseAfter(newestChangeIndex);", "")),
+
     LATE_VOTE_REJECTION(new SourceChange("raft/core/RaftCore", " || message instanceof Message.VoteReply) {", ") {")),
     EMPTIED_MEMBER(CodeMutant.EMPTIED_MEMBER_VOTES.change()),
     MEMBER_WITHOUT_ITS_LOG(CodeMutant.MISSING_LOG_IGNORED.change()),
     HANGING_LEADER(CodeMutant.HANGING_LEADER_KEEPS_LEADING.change()),
     WATCH_AFTER_LEADER_CRASH(CodeMutant.WATCH_REFUSED_DURING_ELECTION.change()),
-    LEADER_STOPS_IN_ORDER(
-            new SourceChange("node/Node", "isGraceful ? leadership.release", "false ? leadership.release")),
+    LEADER_STOPS_IN_ORDER(CodeMutant.FORWARDED_PROPOSALS_DROPPED.change()),
     ALL_DISKS_HANG(CodeMutant.LEASES_EXPIRE_WHILE_ALL_DISKS_HANG.change()),
     HEALING_MEMBER_LOSES_ITS_RECORD(
             new SourceChange("datadir/StorageOpener", "log.hardState().term() > state.hardState().term()", "false")),

@@ -95,6 +95,12 @@ final class MutantTable {
                     CodeMutant.VOTE_REPLY_WITHOUT_COMMIT_INDEX,
                     "raft.core.MembershipPaperTest#the_last_voter_learns_from_a_vote_reply_that_it_is_alone"),
             Map.entry(
+                    CodeMutant.ENTRIES_SENT_BEFORE_A_CHANGE_IS_COMMITTED,
+                    "raft.core.MembershipPaperTest#entries_after_a_change_are_sent_with_its_commit_index"),
+            Map.entry(
+                    CodeMutant.SNAPSHOT_OF_NO_ENTRY_SENT,
+                    "raft.core.SnapshotPaperTest#a_leader_that_has_applied_nothing_sends_no_snapshot"),
+            Map.entry(
                     CodeMutant.FAILED_RESTORE_NOT_ENDED,
                     "raft.core.SnapshotPaperTest#a_snapshot_whose_restore_has_failed_is_accepted_again"),
             Map.entry(
