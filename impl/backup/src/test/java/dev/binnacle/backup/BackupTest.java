@@ -19,7 +19,10 @@ import dev.binnacle.backup.read.ReadOptions;
 import dev.binnacle.backup.read.Replay;
 import dev.binnacle.backup.read.Run;
 import dev.binnacle.backup.read.StateBuilder;
+import dev.binnacle.backup.read.StateFinder;
 import dev.binnacle.backup.read.Verifier;
+import dev.binnacle.backup.ship.KnownTimeline;
+import dev.binnacle.backup.ship.RetentionPolicy;
 import dev.binnacle.backup.ship.ShippingPolicy;
 import dev.binnacle.backup.ship.ShippingSetup;
 import dev.binnacle.store.KeyRange;
@@ -57,7 +60,7 @@ class BackupTest {
     private static final Duration HOUR = Duration.ofHours(1);
 
     private final List<TestStore> stores = new ArrayList<>();
-    private BackupTarget target = new MemoryTarget();
+    private BackupTarget target = new MemoryTarget(() -> BackupTarget.UNKNOWN_TIME);
 
     @TempDir
     Path directory = Path.of("set by JUnit");
@@ -68,7 +71,12 @@ class BackupTest {
     }
 
     private TestStore store(long id, Duration retention, Duration baseInterval) {
-        ShippingSetup setup = new ShippingSetup(target, KEY, new ShippingPolicy(retention, baseInterval, 500, 5_000));
+        ShippingSetup setup = new ShippingSetup(
+                target,
+                KEY,
+                new ShippingPolicy(
+                        ShippingPolicy.INTERVAL, baseInterval, RetentionPolicy.of(retention), 500, 5_000, 200),
+                KnownTimeline.inMemory());
         stores.add(new TestStore(directory.resolve("store-" + stores.size()), id, setup));
         return stores.get(stores.size() - 1);
     }
@@ -85,7 +93,9 @@ class BackupTest {
 
     private View restore(Moment moment, String timeline) throws IOException {
         MemoryBackend database = new MemoryBackend();
-        Replay.to(Catalog.read(target, KEY).find(moment, timeline), moment, ReadOptions.ON_THIS_THREAD)
+        StateFinder.find(
+                        Catalog.read(target, KEY), moment, timeline, 2 * TestStore.START_MS, ReadOptions.ON_THIS_THREAD)
+                .replay()
                 .passOn(new StateBuilder(database));
         return KeySpace.open(database, StoreConfig.DEFAULT).view();
     }
@@ -114,7 +124,7 @@ class BackupTest {
     }
 
     private List<String> files(String kind) throws IOException {
-        return target.list(Timeline.names(target).get(0) + "/" + kind, "");
+        return target.firstNames(Timeline.folderNames(target).get(0) + "/" + kind, "", Integer.MAX_VALUE);
     }
 
     private static List<Long> summaryOf(View view) {
@@ -165,7 +175,8 @@ class BackupTest {
         for (String name : files("")) {
             assertThat(new String(target.get(name), UTF_8)).doesNotContain("secret");
         }
-        Run run = Catalog.read(target, BackupKey.NONE).find(new Moment.Newest(), "");
+        Catalog catalog = Catalog.read(target, BackupKey.NONE);
+        Run run = catalog.runsOf(catalog.timelines().get(0)).get(0);
         assertThatThrownBy(() -> Replay.to(run, new Moment.Newest(), ReadOptions.ON_THIS_THREAD))
                 .hasMessageContaining("is encrypted; give its key");
     }
@@ -249,7 +260,7 @@ class BackupTest {
     @Test
     void another_cluster_with_the_same_id_is_refused_and_writes_nothing() throws IOException {
         storeWithFiles();
-        List<String> before = target.list("", "");
+        List<String> before = target.firstNames("", "", Integer.MAX_VALUE);
         TestStore other = store(2, HOUR, HOUR);
         other.skip(HOUR.toMillis());
 
@@ -258,7 +269,7 @@ class BackupTest {
 
         assertThat(other.status().refusal()).get().asString().contains("has the backup of another cluster");
         assertThat(other.status().ageSeconds()).isGreaterThanOrEqualTo(20);
-        assertThat(target.list("", "")).isEqualTo(before);
+        assertThat(target.firstNames("", "", Integer.MAX_VALUE)).isEqualTo(before);
     }
 
     @Test

@@ -51,6 +51,7 @@ class InputTest {
                 "2026-02-30 09:15 | no valid time",
                 "15:00 | in the future",
                 "4711 | only a number",
+                "3M ago | minutes or months",
                 "3 months ago | is no time"
             })
     void an_unclear_time_is_refused_with_the_cause(String text, String cause) {

@@ -42,7 +42,7 @@ final class TestStore implements BackupSource, AutoCloseable {
         journal = new ChangeJournal(setup.policy().journalBytesMax());
         database = RocksBackend.open(directory, BackendConfig.DEFAULT);
         keySpace = JournaledBackend.openKeySpace(database, journal, StoreConfig.DEFAULT);
-        journal.add(point());
+        journal.add(point(), nowMs);
         shipper = new Shipper(this, setup, new ShippingClock(() -> nowMs, () -> nowMs), Runnable::run, new Random(id));
     }
 
@@ -78,7 +78,7 @@ final class TestStore implements BackupSource, AutoCloseable {
         keySpace.apply(keySpace.appliedIndex() + 1, 1, command);
         keySpace.compactStep(1_000_000);
         nowMs += 20;
-        journal.add(point());
+        journal.add(point(), nowMs);
     }
 
     void put(String key, String value) {
@@ -105,6 +105,11 @@ final class TestStore implements BackupSource, AutoCloseable {
 
     @Override
     public boolean isReady() {
+        return true;
+    }
+
+    @Override
+    public boolean isCurrent() {
         return true;
     }
 

@@ -2,6 +2,8 @@ package dev.binnacle.config;
 
 import dev.binnacle.backup.console.Times;
 import dev.binnacle.backup.location.BackupUrl;
+import dev.binnacle.backup.ship.RetentionPolicy;
+import dev.binnacle.backup.ship.ShippingPolicy;
 import java.time.Duration;
 
 /** The flags of the continuous backup. */
@@ -13,17 +15,36 @@ final class BackupFlags {
             return new MemberConfig.BackupSettings(
                     BackupUrl.parse(values.text("backup-url")),
                     values.text("backup-key-file"),
-                    duration(values, "backup-retention"),
-                    duration(values, "backup-base-interval"));
+                    duration(values, "backup-interval", ShippingPolicy.INTERVAL_MIN),
+                    duration(values, "backup-base-interval", ShippingPolicy.DURATION_MIN),
+                    new RetentionPolicy(
+                            duration(values, "backup-retention", ShippingPolicy.DURATION_MIN),
+                            count(values, "backup-keep-daily"),
+                            count(values, "backup-keep-weekly"),
+                            count(values, "backup-keep-monthly")));
         } catch (IllegalArgumentException e) {
             throw new ConfigException(ConfigException.USAGE, "invalid value for --backup-url: " + e.getMessage());
         }
     }
 
-    private static Duration duration(FlagValues values, String name) throws ConfigException {
-        String text = values.text(name).isBlank() ? FlagTable.FLAGS.get(name).defaultValue() : values.text(name);
-        return Times.parseDuration(text)
-                .filter(duration -> duration.toSeconds() > 0)
-                .orElseThrow(() -> values.invalidValue(name, "is a duration of at least a second, such as 12h or 30d"));
+    private static String textOf(FlagValues values, String name) {
+        return values.text(name).isBlank()
+                ? FlagTable.FLAGS.get(name).defaultValue()
+                : values.text(name).strip();
+    }
+
+    private static Duration duration(FlagValues values, String name, Duration minimum) throws ConfigException {
+        try {
+            return Times.parseDuration(textOf(values, name), minimum);
+        } catch (IllegalArgumentException e) {
+            throw new ConfigException(ConfigException.USAGE, "invalid value for --" + name + ": " + e.getMessage());
+        }
+    }
+
+    private static int count(FlagValues values, String name) throws ConfigException {
+        if (!textOf(values, name).matches("[0-9]{1,6}")) {
+            throw values.invalidValue(name, "is a number of bases, such as 12");
+        }
+        return Integer.parseInt(textOf(values, name));
     }
 }

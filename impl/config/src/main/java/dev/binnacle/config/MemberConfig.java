@@ -1,6 +1,7 @@
 package dev.binnacle.config;
 
 import dev.binnacle.backup.location.BackupUrl;
+import dev.binnacle.backup.ship.RetentionPolicy;
 import dev.binnacle.etcd.MonitoringConfig;
 import dev.binnacle.etcd.ServerConfig;
 import java.net.URI;
@@ -177,8 +178,9 @@ public record MemberConfig(
             boolean isSynced,
             boolean forcesNewCluster) {}
 
-    /** {@code --backup-url --backup-key-file --backup-retention --backup-base-interval}. */
-    public record BackupSettings(BackupUrl url, String keyFile, Duration retention, Duration baseInterval) {}
+    /** The flags that begin with {@code --backup}. */
+    public record BackupSettings(
+            BackupUrl url, String keyFile, Duration interval, Duration baseInterval, RetentionPolicy retention) {}
 
     /**
      * @param atStart the feature gate InitialCorruptCheck

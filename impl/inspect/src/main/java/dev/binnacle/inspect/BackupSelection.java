@@ -5,11 +5,13 @@ import dev.binnacle.backup.read.Catalog;
 import dev.binnacle.backup.read.Moment;
 import dev.binnacle.backup.read.Replay;
 import dev.binnacle.backup.read.Run;
+import dev.binnacle.backup.read.TimeSearch;
 import dev.binnacle.inspect.source.Source;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /** The part of a continuous backup that the options select. Times become revisions here. */
 final class BackupSelection {
@@ -18,13 +20,13 @@ final class BackupSelection {
     private final String timeline;
     private final Replay state;
 
-    /** @param at a revision or a time; empty for the newest state */
+    /** @param at a revision, a time or a token; empty for the newest state */
     BackupSelection(OpenBackup backup, String timeline, String at) throws IOException {
         this.backup = backup;
         this.catalog = backup.readCatalog();
         this.timeline = timeline;
         Moment moment = at.isEmpty() ? new Moment.Newest() : momentOf("--at", at);
-        this.state = Replay.to(catalog.find(moment, timeline), moment, backup.options());
+        this.state = backup.find(catalog, moment, timeline);
     }
 
     static boolean isRevision(String text) {
@@ -32,6 +34,13 @@ final class BackupSelection {
     }
 
     private static Moment momentOf(String option, String text) throws IOException {
+        if (Moment.AtPoint.isToken(text)) {
+            try {
+                return Moment.AtPoint.parse(text);
+            } catch (IllegalArgumentException e) {
+                throw new IOException(option + ": " + e.getMessage(), e);
+            }
+        }
         return isRevision(text)
                 ? new Moment.AtRevision(Long.parseLong(text))
                 : new Moment.AtTime(OpenBackup.timeOf(option, text));
@@ -39,13 +48,22 @@ final class BackupSelection {
 
     /** The revision that the store had at a moment; before the history, the one before its first. */
     long revisionOf(String option, String text) throws IOException {
-        if (!(momentOf(option, text) instanceof Moment.AtTime wanted)) {
-            return Long.parseLong(text);
+        Moment moment = momentOf(option, text);
+        if (!(moment instanceof Moment.AtTime wanted)) {
+            return moment instanceof Moment.AtPoint point ? point.revision() : Long.parseLong(text);
         }
-        long timeMs = wanted.time().toEpochMilli();
-        return timeMs < state.run().first().timeMs()
-                ? 0
-                : Replay.pointAt(state.run(), timeMs, backup.options()).revision();
+        Optional<TimeSearch.Result> found = new TimeSearch(
+                        catalog, state.run().folder(), System.currentTimeMillis(), backup.options())
+                .find(wanted.time().toEpochMilli());
+        Optional<String> doubt = found.flatMap(TimeSearch.Result::doubt);
+        if (doubt.isPresent()) {
+            throw new IOException(option + ": " + doubt.get() + "; give a revision, such as "
+                    + found.get().point().revision());
+        }
+        return found.filter(
+                        result -> result.point().index() >= state.run().first().index())
+                .map(result -> result.point().revision())
+                .orElse(0L);
     }
 
     /** The first revision that {@code --since} includes. */

@@ -11,16 +11,13 @@ import dev.binnacle.backup.read.StateBuilder;
 import dev.binnacle.config.StartException;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.time.Duration;
-import java.time.Instant;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of {@code restore} that select a state of a backup, and the reading of that state. */
 final class BackupRestore {
-    /** A backup whose last file is this new may still grow. */
-    private static final Duration RECENT = Duration.ofSeconds(5);
-
     @Option(
             names = "--time",
             paramLabel = "<time>",
@@ -30,16 +27,25 @@ final class BackupRestore {
     @Option(names = "--revision", paramLabel = "<n>", description = "The last state with this revision.")
     private @Nullable Long revision;
 
+    @Option(
+            names = "--point",
+            paramLabel = "<token>",
+            description = "Exactly the state for which a restore or 'backup list' has printed this token.")
+    private @Nullable String point;
+
     @Option(names = "--timeline", paramLabel = "<n>", description = OpenBackup.TIMELINE_HELP)
     private String timeline = "";
 
     boolean selectsPoint() {
-        return time != null || revision != null || !timeline.isEmpty();
+        return time != null || revision != null || point != null || !timeline.isEmpty();
     }
 
     private Moment moment() throws IOException {
-        if (time != null && revision != null) {
-            throw new IOException("give either --time or --revision");
+        if (Stream.of(time, revision, point).filter(Objects::nonNull).count() > 1) {
+            throw new IOException("give only one of --time, --revision and --point");
+        }
+        if (point != null) {
+            return Moment.AtPoint.parse(point);
         }
         if (time != null) {
             return new Moment.AtTime(OpenBackup.timeOf("--time", time));
@@ -53,19 +59,14 @@ final class BackupRestore {
         try (OpenBackup backup = new OpenBackup(url, keyFile, err)) {
             Moment moment = moment();
             Catalog catalog = backup.readCatalog();
-            Run run = catalog.find(moment, timeline);
-            catalog.laterThan(run, moment)
-                    .ifPresent(later -> err.println(
-                            "warning: the backup goes on to " + later.describe() + ", but has no base for that yet"));
+            Replay replay = backup.find(catalog, moment, timeline);
+            Run run = replay.run();
             Point[] reached = {run.last()};
-            SnapshotRestore.Copied copied = replay(Replay.to(run, moment, backup.options()), output, reached, err);
+            SnapshotRestore.Copied copied = replay(replay, output, reached, err);
             out.println("timeline " + catalog.labelOf(run.folder()) + " of " + catalog.url() + " at "
                     + reached[0].describe());
-            if (revision == null
-                    && Instant.ofEpochMilli(reached[0].timeMs()).plus(RECENT).isAfter(backup.openedAt())) {
-                err.println("The backup may still grow. For the other members, use --revision " + reached[0].revision()
-                        + ".");
-            }
+            out.println("For the other members, use --point "
+                    + Moment.AtPoint.of(run.folder(), reached[0]).token() + ".");
             return copied;
         } catch (IOException | IllegalArgumentException e) {
             throw new StartException(String.valueOf(e.getMessage()), e);

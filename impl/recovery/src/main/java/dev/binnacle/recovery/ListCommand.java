@@ -2,11 +2,11 @@ package dev.binnacle.recovery;
 
 import dev.binnacle.backup.console.OpenBackup;
 import dev.binnacle.backup.format.BackupFile;
-import dev.binnacle.backup.format.EffectReader;
 import dev.binnacle.backup.format.FileKind;
 import dev.binnacle.backup.format.Timeline;
 import dev.binnacle.backup.format.TimelineFolder;
 import dev.binnacle.backup.read.Catalog;
+import dev.binnacle.backup.read.Moment;
 import dev.binnacle.backup.read.Run;
 import dev.binnacle.cli.ExitCodes;
 import java.io.IOException;
@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
 /** {@code binnacle backup list}. */
@@ -26,13 +25,11 @@ final class ListCommand extends BackupTask {
         Catalog catalog = backup.readCatalog();
         for (TimelineFolder folder : catalog.timelines()) {
             Timeline timeline = folder.timeline();
-            out.println("timeline " + catalog.labelOf(folder) + ": cluster " + Long.toHexString(timeline.clusterId())
-                    + " of " + (timeline.isOfEtcd() ? "etcd" : "Binnacle") + ", begun "
-                    + Instant.ofEpochMilli(timeline.createdAtMs())
+            out.println("timeline " + catalog.labelOf(folder) + ": " + originOf(timeline)
                     + (timeline.keyId() == 0 ? ", not encrypted" : ", encrypted"));
             List<Run> runs = catalog.runsOf(folder);
             for (int i = 0; i < runs.size(); i++) {
-                if (i > 0) {
+                if (i > 0 && runs.get(i - 1).last().index() >= catalog.keptFromIndex(folder)) {
                     out.println("  "
                             + runs.get(i)
                                     .missingFiles()
@@ -51,14 +48,28 @@ final class ListCommand extends BackupTask {
         return ExitCodes.SUCCESS;
     }
 
+    private static String originOf(Timeline timeline) {
+        return !timeline.isDescribed()
+                ? "without a description"
+                : "cluster " + Long.toHexString(timeline.clusterId()) + " of "
+                        + (timeline.isOfEtcd() ? "etcd" : "Binnacle") + ", begun "
+                        + Instant.ofEpochMilli(timeline.createdAtMs());
+    }
+
     private static String describe(Run run) {
         String range = run.first().describe() + " to " + run.last().describe();
         if (!run.isRestorable()) {
             return "without a base, so not restorable: " + range;
         }
-        long sizeBytes = Stream.concat(run.bases().stream(), run.changes().stream())
-                .mapToLong(EffectReader::sizeOf)
-                .sum();
+        if (run.changes().isEmpty()) {
+            return "restorable: " + run.first().describe() + " alone, with --point "
+                    + Moment.AtPoint.of(run.folder(), run.first()).token();
+        }
+        long sizeBytes =
+                run.bases().stream().mapToLong(BackupFile.Base::sizeBytes).sum()
+                        + run.changes().stream()
+                                .mapToLong(BackupFile.Changes::sizeBytes)
+                                .sum();
         return String.format(
                 Locale.ROOT,
                 "restorable: %s; bases: %d, files of changes: %d, %,.1f MB before compression",

@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
             "Creates the data dir of a member of a new cluster from a backup or a snapshot, of Binnacle or of etcd.",
             "It reads a continuous backup, a file of 'etcdctl snapshot save', or the database of a stopped member"
                     + " (DATA_DIR/member/kv).",
-            "Restore the same file or revision for each member, then start the members with the same flags.",
+            "Restore the same file or --point for each member, then start the members with the same flags.",
             ""
         },
         footer = {
@@ -136,7 +136,7 @@ public final class RestoreCommand extends DataDirCommand {
         }
         if (fromBackup.selectsPoint()) {
             throw usageError(
-                    "--time, --revision and --timeline need the URL of a backup; a snapshot has only one state");
+                    "--time, --revision, --point and --timeline need the URL of a backup; a snapshot has only one state");
         }
         return restoreFile(Path.of(source), skipsHashCheck, output);
     }

@@ -3,6 +3,9 @@ package dev.binnacle.recovery;
 import dev.binnacle.backup.console.OpenBackup;
 import dev.binnacle.backup.console.Times;
 import dev.binnacle.backup.journal.ChangeJournal;
+import dev.binnacle.backup.ship.KnownTimeline;
+import dev.binnacle.backup.ship.RefusedTargetException;
+import dev.binnacle.backup.ship.RetentionPolicy;
 import dev.binnacle.backup.ship.Shipper;
 import dev.binnacle.backup.ship.ShippingClock;
 import dev.binnacle.backup.ship.ShippingPolicy;
@@ -52,6 +55,30 @@ final class RunCommand extends BackupTask {
     private @Nullable String baseInterval;
 
     @Option(
+            names = "--backup-interval",
+            paramLabel = "<duration>",
+            description = "Time between two files of changes (default: 1s).")
+    private @Nullable String interval;
+
+    @Option(
+            names = "--backup-keep-daily",
+            paramLabel = "<n>",
+            description = "Number of days whose first snapshot is kept beyond the retention.")
+    private int dailyCount;
+
+    @Option(
+            names = "--backup-keep-weekly",
+            paramLabel = "<n>",
+            description = "Number of weeks whose first snapshot is kept beyond the retention.")
+    private int weeklyCount;
+
+    @Option(
+            names = "--backup-keep-monthly",
+            paramLabel = "<n>",
+            description = "Number of months whose first snapshot is kept beyond the retention.")
+    private int monthlyCount;
+
+    @Option(
             names = "--new-timeline",
             description = "The cluster was restored, and may go on at the URL of the former one.")
     private boolean isRestored;
@@ -64,36 +91,34 @@ final class RunCommand extends BackupTask {
 
     @Override
     int run(OpenBackup backup, PrintStream out, PrintStream err) throws IOException, InterruptedException {
-        ShippingPolicy policy = ShippingPolicy.of(
-                durationOf("--backup-retention", retention, ShippingPolicy.RETENTION),
-                durationOf("--backup-base-interval", baseInterval, ShippingPolicy.BASE_INTERVAL),
-                Runtime.getRuntime().maxMemory());
+        ShippingPolicy policy = policy();
+        ShippingClock clock =
+                new ShippingClock(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), System::currentTimeMillis);
         LogSetup.apply(new MemberConfig.LogSettings("info", false, List.of("stderr"), Optional.empty()));
         ExecutorService slowThread = Executors.newSingleThreadExecutor();
         try (EtcdSource source = EtcdSource.connect(
                 connection.client(System.getenv(), null),
                 new ChangeJournal(policy.journalBytesMax()),
+                clock,
                 isRestored,
                 slowThread)) {
-            ShippingClock clock = new ShippingClock(
-                    () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), System::currentTimeMillis);
             Shipper shipper = new Shipper(
                     source,
-                    new ShippingSetup(backup.target(), backup.key(), policy),
+                    new ShippingSetup(backup.target(), backup.key(), policy, KnownTimeline.inMemory()),
                     clock,
                     slowThread,
                     new SecureRandom());
             if (metricsAddress != null) {
                 MetricsPort.open(metricsAddress, shipper.status(), source::silentSeconds);
             }
-            ship(shipper);
+            ship(shipper, source);
             return ExitCodes.SUCCESS;
         } finally {
             slowThread.shutdownNow();
         }
     }
 
-    private static void ship(Shipper shipper) throws IOException, InterruptedException {
+    private static void ship(Shipper shipper, EtcdSource source) throws IOException, InterruptedException {
         CountDownLatch stop = new CountDownLatch(1);
         CompletableFuture<Boolean> stopped = new CompletableFuture<>();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
@@ -104,7 +129,11 @@ final class RunCommand extends BackupTask {
         try {
             int refusalCount = 0;
             while (!stop.await(shipper.round().toMillis(), TimeUnit.MILLISECONDS)) {
-                Optional<IOException> refusal = shipper.status().refusal();
+                source.beginOtherHistory(shipper::leaveTimeline);
+                // A target that has lost the timeline may be mounted again, so that is only an error in the log.
+                Optional<RefusedTargetException> refusal = shipper.status()
+                        .refusal()
+                        .filter(each -> each.reason() == RefusedTargetException.Reason.FOREIGN);
                 refusalCount = refusal.isPresent() ? refusalCount + 1 : 0;
                 if (refusal.isPresent() && refusalCount == REFUSALS_MAX) {
                     throw refusal.get();
@@ -117,12 +146,29 @@ final class RunCommand extends BackupTask {
         }
     }
 
-    private static Duration durationOf(String option, @Nullable String text, Duration fallback) throws IOException {
-        return text == null
-                ? fallback
-                : Times.parseDuration(text)
-                        .filter(duration -> duration.toSeconds() > 0)
-                        .orElseThrow(() ->
-                                new IOException(option + " takes a duration such as 12h or 30d, not '" + text + "'"));
+    private ShippingPolicy policy() throws IOException {
+        if (dailyCount < 0 || weeklyCount < 0 || monthlyCount < 0) {
+            throw new IOException("the number of daily, weekly or monthly snapshots cannot be negative");
+        }
+        Duration window = durationOf(
+                "--backup-retention", retention, RetentionPolicy.DEFAULT.window(), ShippingPolicy.DURATION_MIN);
+        return ShippingPolicy.of(
+                durationOf("--backup-interval", interval, ShippingPolicy.INTERVAL, ShippingPolicy.INTERVAL_MIN),
+                durationOf(
+                        "--backup-base-interval",
+                        baseInterval,
+                        ShippingPolicy.BASE_INTERVAL,
+                        ShippingPolicy.DURATION_MIN),
+                new RetentionPolicy(window, dailyCount, weeklyCount, monthlyCount),
+                Runtime.getRuntime().maxMemory());
+    }
+
+    private static Duration durationOf(String option, @Nullable String text, Duration fallback, Duration minimum)
+            throws IOException {
+        try {
+            return text == null ? fallback : Times.parseDuration(text, minimum);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(option + ": " + e.getMessage(), e);
+        }
     }
 }

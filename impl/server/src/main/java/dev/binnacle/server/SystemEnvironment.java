@@ -1,6 +1,7 @@
 package dev.binnacle.server;
 
 import dev.binnacle.backup.format.BackupKey;
+import dev.binnacle.backup.ship.KnownTimeline;
 import dev.binnacle.backup.ship.ShippingPolicy;
 import dev.binnacle.backup.ship.ShippingSetup;
 import dev.binnacle.config.MemberConfig;
@@ -44,18 +45,20 @@ public final class SystemEnvironment implements MemberEnvironment {
         this.files = new DiskFiles(config);
         this.coreFactory = TraceFile.open();
         Optional<MemberConfig.BackupSettings> settings = config.backup();
-        this.backup = settings.isPresent() ? Optional.of(setupOf(settings.get())) : Optional.empty();
+        this.backup = settings.isPresent() ? Optional.of(setupOf(settings.get(), DataDir.of(config))) : Optional.empty();
     }
 
-    private static ShippingSetup setupOf(MemberConfig.BackupSettings settings) throws StartException {
+    private static ShippingSetup setupOf(MemberConfig.BackupSettings settings, DataDir dataDir) throws StartException {
         try {
             return new ShippingSetup(
                     settings.url().open(),
                     BackupKey.read(settings.keyFile()),
                     ShippingPolicy.of(
-                            settings.retention(),
+                            settings.interval(),
                             settings.baseInterval(),
-                            Runtime.getRuntime().maxMemory()));
+                            settings.retention(),
+                            Runtime.getRuntime().maxMemory()),
+                    KnownTimeline.inFile(dataDir.member().resolve("backup-timeline")));
         } catch (IOException e) {
             throw new StartException("--backup-key-file: " + e.getMessage(), e);
         }

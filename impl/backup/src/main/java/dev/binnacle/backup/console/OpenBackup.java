@@ -1,10 +1,14 @@
 package dev.binnacle.backup.console;
 
 import dev.binnacle.backup.format.BackupKey;
+import dev.binnacle.backup.format.Timeline;
 import dev.binnacle.backup.location.BackupTarget;
 import dev.binnacle.backup.location.BackupUrl;
 import dev.binnacle.backup.read.Catalog;
+import dev.binnacle.backup.read.Moment;
 import dev.binnacle.backup.read.ReadOptions;
+import dev.binnacle.backup.read.Replay;
+import dev.binnacle.backup.read.StateFinder;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -28,13 +32,14 @@ public final class OpenBackup implements AutoCloseable {
     private final BackupKey key;
     private final ExecutorService threads;
     private final ReadOptions options;
-    private final Instant openedAt = Instant.now();
+    private final PrintStream messages;
 
     /**
      * @param keyFile empty for that of the variable that members read, too
-     * @param progress gets a line now and then while files are read
+     * @param progress gets a line now and then while files are read, and warnings
      */
     public OpenBackup(String url, String keyFile, PrintStream progress) throws IOException {
+        messages = progress;
         key = keyOf(keyFile);
         target = urlOf(url).open();
         threads = Executors.newFixedThreadPool(THREAD_COUNT, task -> {
@@ -52,7 +57,12 @@ public final class OpenBackup implements AutoCloseable {
 
     /** Whether the argument is the URL of a backup, or the path of a directory with one. */
     public static boolean isBackup(String argument) {
-        return BackupUrl.isUrl(argument) || new File(argument, "timelines").isDirectory();
+        return BackupUrl.isUrl(argument) || new File(argument, "timelines").isDirectory() || hasTimeline(argument);
+    }
+
+    private static boolean hasTimeline(String directory) {
+        String[] names = new File(directory).list((parent, name) -> Timeline.isName(name));
+        return names != null && names.length > 0;
     }
 
     /** On the command line, a directory may also have a relative path. */
@@ -73,10 +83,6 @@ public final class OpenBackup implements AutoCloseable {
         }
     }
 
-    public Instant openedAt() {
-        return openedAt;
-    }
-
     public BackupTarget target() {
         return target;
     }
@@ -91,6 +97,13 @@ public final class OpenBackup implements AutoCloseable {
 
     public Catalog readCatalog() throws IOException {
         return Catalog.read(target, key);
+    }
+
+    /** Finds a state, and prints the warnings about it. */
+    public Replay find(Catalog catalog, Moment moment, String timeline) throws IOException {
+        StateFinder.Found found = StateFinder.find(catalog, moment, timeline, System.currentTimeMillis(), options);
+        found.warnings().forEach(warning -> messages.println("warning: " + warning));
+        return found.replay();
     }
 
     @Override

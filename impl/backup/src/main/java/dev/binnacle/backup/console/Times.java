@@ -38,12 +38,38 @@ public final class Times {
             "h|hrs?|hours?", 3_600_000L,
             "d|days?", 86_400_000L,
             "w|weeks?", 604_800_000L);
+    private static final Pattern CAPITAL_M = Pattern.compile("(?<![A-Za-z])M(?![A-Za-z])");
     private static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(1);
 
     private Times() {}
 
-    /** Such as {@code 90s}, {@code 1h30m}, {@code 14d} or {@code 2 weeks}; empty if the text is none. */
-    public static Optional<Duration> parseDuration(String text) {
+    /**
+     * Such as {@code 90s}, {@code 1h30m}, {@code 14d} or {@code 2 weeks}.
+     *
+     * @throws IllegalArgumentException if the text is no such duration, is ambiguous, or is shorter than the minimum
+     */
+    public static Duration parseDuration(String text, Duration minimum) {
+        Duration duration = durationOf(text)
+                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is no duration; write one such as 90s,"
+                        + " 12h, 30d or 8w. Months and years differ in length, so write them as days"));
+        if (duration.compareTo(minimum) < 0) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' is too short; the minimum is " + minimum.toMillis() + "ms");
+        }
+        return duration;
+    }
+
+    /** Empty if the text is no duration. */
+    private static Optional<Duration> durationOf(String text) {
+        Optional<Duration> duration = anyDurationOf(text);
+        if (duration.isPresent() && CAPITAL_M.matcher(text).find()) {
+            throw new IllegalArgumentException("the unit M in '" + text.strip() + "' can mean minutes or months; write"
+                    + " minutes as in 30min, and months as days, as in 90d");
+        }
+        return duration;
+    }
+
+    private static Optional<Duration> anyDurationOf(String text) {
         String rest = text.strip().toLowerCase(Locale.ROOT);
         Matcher amount = AMOUNT.matcher(rest);
         double totalMs = 0;
@@ -84,7 +110,7 @@ public final class Times {
 
     private static Instant parseAny(String words, Instant now, ZoneId localZone) {
         String lowerCase = words.toLowerCase(Locale.ROOT);
-        Optional<Duration> age = parseDuration(lowerCase.replaceFirst("^(now ?)?- ?| ago$", ""));
+        Optional<Duration> age = durationOf(words.replaceFirst("(?i)^(now ?)?- ?| ago$", ""));
         if (age.isPresent() || lowerCase.equals("now")) {
             return now.minus(age.orElse(Duration.ZERO));
         }

@@ -1,7 +1,7 @@
 package dev.binnacle.backup.format;
 
 /**
- * A file of a timeline, as far as its name describes it. So a listing tells what can be restored, and no file is ever
+ * A file of a timeline, as far as its name describes it. So a listing tells what can be restored, and no such file is ever
  * changed. A name is the folder of its kind, then numbers with underscores between them; the first three are a point.
  */
 public sealed interface BackupFile {
@@ -30,12 +30,19 @@ public sealed interface BackupFile {
      * @param sizeBytes before compression
      * @param startIndex where the unbroken run of changes began to which it belongs. An empty file marks that point
      * @param fingerprint of the first record of its revision; 0 if that was not known
+     * @param isMerged whether it holds other files of changes, which were deleted for it
      */
-    record Changes(Point point, long sizeBytes, long fromIndex, long startIndex, long fingerprint)
+    record Changes(Point point, long sizeBytes, long fromIndex, long startIndex, long fingerprint, boolean isMerged)
             implements BackupFile {
+        /** The empty file that begins a run. */
+        public static Changes startAt(Point point, long fingerprint) {
+            return new Changes(point, 0, point.index(), point.index(), fingerprint, false);
+        }
+
         @Override
         public String name() {
-            return FileKind.CHANGES.name(point, sizeBytes, fromIndex, startIndex, fingerprint);
+            return (isMerged ? FileKind.MERGED : FileKind.CHANGES)
+                    .name(point, sizeBytes, fromIndex, startIndex, fingerprint);
         }
 
         public boolean isStart() {
@@ -52,6 +59,14 @@ public sealed interface BackupFile {
         @Override
         public String name() {
             return FileKind.HASHES.name(point, baseIndex);
+        }
+    }
+
+    /** Notes that retention keeps everything from this point on, so what is missing before it was deleted on purpose. */
+    record KeptFrom(Point point) implements BackupFile {
+        @Override
+        public String name() {
+            return FileKind.KEPT.name(point);
         }
     }
 

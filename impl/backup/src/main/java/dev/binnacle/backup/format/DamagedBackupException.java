@@ -3,7 +3,7 @@ package dev.binnacle.backup.format;
 import java.io.IOException;
 
 /** A file of a backup is missing, or has not the bytes that were written under its name. */
-public final class DamagedBackupException extends IOException {
+public sealed class DamagedBackupException extends IOException permits MissingFileException {
     private static final long serialVersionUID = 1L;
 
     private final String fileName;

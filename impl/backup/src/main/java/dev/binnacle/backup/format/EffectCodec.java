@@ -13,6 +13,7 @@ public final class EffectCodec implements EffectVisitor {
     private static final byte RECORD = 1;
     private static final byte TABLE_CHANGE = 2;
     private static final byte POINT = 3;
+    private static final byte INEXACT_POINT = 4;
     private static final int FIXED_BYTES_MAX = 64;
     private static final int ABSENT = -1;
 
@@ -39,7 +40,12 @@ public final class EffectCodec implements EffectVisitor {
     @Override
     public void onPoint(Point point) {
         reserve(0);
-        buffer.put(POINT).putLong(point.index()).putLong(point.revision()).putLong(point.timeMs());
+        boolean isExact = point.timing() == Point.Timing.EXACT;
+        buffer.put(isExact ? POINT : INEXACT_POINT);
+        buffer.putLong(point.index()).putLong(point.revision()).putLong(point.timeMs());
+        if (!isExact) {
+            buffer.put((byte) (point.timing() == Point.Timing.LATE ? 1 : 2));
+        }
     }
 
     private void put(byte @Nullable [] bytes) {
@@ -75,13 +81,20 @@ public final class EffectCodec implements EffectVisitor {
                 switch (bytes.get()) {
                     case RECORD -> decodeRecord(bytes, visitor);
                     case TABLE_CHANGE -> visitor.onTableChange(decodeTableChange(name, bytes));
-                    case POINT -> visitor.onPoint(new Point(bytes.getLong(), bytes.getLong(), bytes.getLong()));
+                    case POINT -> visitor.onPoint(decodePoint(bytes));
+                    case INEXACT_POINT ->
+                        visitor.onPoint(
+                                decodePoint(bytes).with(bytes.get() == 1 ? Point.Timing.LATE : Point.Timing.DOUBTED));
                     default -> throw new DamagedBackupException(name, "contains an item of an unknown type");
                 }
             }
         } catch (BufferUnderflowException e) {
             throw new DamagedBackupException(name, "ends within an item");
         }
+    }
+
+    private static Point decodePoint(ByteBuffer bytes) {
+        return new Point(bytes.getLong(), bytes.getLong(), bytes.getLong());
     }
 
     private static void decodeRecord(ByteBuffer bytes, EffectVisitor visitor) throws IOException {

@@ -3,12 +3,11 @@ package dev.binnacle.backup.format;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /** Reads bases and files of changes in their order, while it fetches the next ones on other threads. */
@@ -18,6 +17,11 @@ public final class EffectReader {
 
     private static final int PARTS_AHEAD = 4;
     private static final long BYTES_AHEAD = 32 << 20;
+
+    /** In this order, each file of a run begins at or before the end of those before it. */
+    public static final Comparator<BackupFile.Changes> ORDER = Comparator.comparingLong(BackupFile.Changes::fromIndex)
+            .thenComparing(file -> !file.isStart())
+            .thenComparingLong(file -> -file.point().index());
 
     private final TimelineFolder folder;
     private final Executor executor;
@@ -30,46 +34,80 @@ public final class EffectReader {
         this.progress = progress;
     }
 
+    /** @throws DamagedBackupException if the base or one of its parts is missing or damaged */
+    public void readBase(BackupFile.Base base, EffectVisitor visitor) throws IOException {
+        readFile(base.name(), folder.read(base.name()), visitor);
+    }
+
     /**
-     * @param onFinished called after each file
+     * @param afterIndex files that end at or before it are left out, and so are those that earlier ones cover
      * @throws DamagedBackupException for the first file that is missing or damaged
      */
-    public <F extends BackupFile> void read(List<F> files, EffectVisitor visitor, Consumer<F> onFinished)
+    public void readChanges(List<BackupFile.Changes> files, long afterIndex, ChangesVisitor visitor)
             throws IOException {
-        Deque<CompletableFuture<ByteBuffer>> ahead = new ArrayDeque<>();
+        Deque<CompletableFuture<List<SealedChanges>>> ahead = new ArrayDeque<>();
         long bytesAhead = 0;
+        long doneIndex = afterIndex;
         int next = 0;
-        for (F file : files) {
+        for (BackupFile.Changes file : files) {
             while (next < files.size() && ahead.size() < FILES_AHEAD && bytesAhead < BYTES_AHEAD) {
-                bytesAhead += sizeOf(files.get(next));
-                ahead.add(fetch(files.get(next++).name()));
+                BackupFile.Changes fetched = files.get(next++);
+                bytesAhead += fetched.sizeBytes();
+                ahead.add(
+                        fetched.point().index() <= doneIndex
+                                ? CompletableFuture.completedFuture(List.of())
+                                : IoFutures.start(() -> folder.readSealed(fetched), executor));
             }
-            readFile(file.name(), await(ahead.remove()), visitor);
-            bytesAhead -= sizeOf(file);
-            onFinished.accept(file);
+            CompletableFuture<List<SealedChanges>> content = ahead.remove();
+            bytesAhead -= file.sizeBytes();
+            while (doneIndex < file.point().index()) {
+                long beforeIndex = doneIndex;
+                for (SealedChanges each : await(content, file, doneIndex)) {
+                    if (each.file().point().index() > doneIndex) {
+                        if (!visitor.onFile(each.file())) {
+                            return;
+                        }
+                        readFile(each.file().name(), folder.unseal(each.file().name(), each.bytes()), visitor);
+                        visitor.onFinished(each.file());
+                        doneIndex = each.file().point().index();
+                    }
+                }
+                if (doneIndex == beforeIndex) {
+                    throw new DamagedBackupException(folder.pathOf(file.name()), "lacks its last changes");
+                }
+            }
         }
     }
 
-    public static long sizeOf(BackupFile file) {
-        if (file instanceof BackupFile.Base base) {
-            return base.sizeBytes();
+    /** A file that was merged since the listing is read from the merged one. */
+    private List<SealedChanges> await(
+            CompletableFuture<List<SealedChanges>> content, BackupFile.Changes file, long doneIndex)
+            throws IOException {
+        List<SealedChanges> files;
+        try {
+            files = IoFutures.await(content);
+        } catch (MissingFileException e) {
+            files = folder.readSealed(
+                    folder.mergedAfter(Math.max(doneIndex, file.fromIndex())).orElseThrow(() -> e));
         }
-        return file instanceof BackupFile.Changes changes ? changes.sizeBytes() : 0;
+        return files.stream()
+                .sorted(Comparator.comparing(SealedChanges::file, ORDER))
+                .toList();
     }
 
     private void readFile(String name, ByteBuffer content, EffectVisitor visitor) throws IOException {
         if (content.remaining() < EffectWriter.HEADER_BYTES || content.getLong(0) < 0) {
             throw new DamagedBackupException(folder.pathOf(name), "has no valid header");
         }
-        long partsIndex = content.getLong();
-        long partsId = content.getLong();
+        PartFolder parts = new PartFolder(content.getLong(), content.getLong());
         int partCount = content.getInt();
         Deque<CompletableFuture<ByteBuffer>> ahead = new ArrayDeque<>();
         for (int number = 0; number < partCount; number++) {
             while (ahead.size() < PARTS_AHEAD && number + ahead.size() < partCount) {
-                ahead.add(fetch(EffectWriter.nameOfPart(partsIndex, partsId, number + ahead.size())));
+                String part = parts.nameOf(number + ahead.size());
+                ahead.add(IoFutures.start(() -> folder.read(part), executor));
             }
-            decode(EffectWriter.nameOfPart(partsIndex, partsId, number), await(ahead.remove()), visitor);
+            decode(parts.nameOf(number), IoFutures.await(ahead.remove()), visitor);
         }
         decode(name, content, visitor);
     }
@@ -78,28 +116,5 @@ public final class EffectReader {
         int sizeBytes = effects.remaining();
         EffectCodec.decode(folder.pathOf(name), effects, visitor);
         progress.accept(sizeBytes);
-    }
-
-    private CompletableFuture<ByteBuffer> fetch(String name) {
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    try {
-                        return folder.read(name);
-                    } catch (IOException e) {
-                        throw new CompletionException(e);
-                    }
-                },
-                executor);
-    }
-
-    private static ByteBuffer await(CompletableFuture<ByteBuffer> content) throws IOException {
-        try {
-            return content.join();
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof IOException cause) {
-                throw cause;
-            }
-            throw e;
-        }
     }
 }

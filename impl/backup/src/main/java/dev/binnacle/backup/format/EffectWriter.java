@@ -16,8 +16,7 @@ public final class EffectWriter implements EffectVisitor {
     private final TimelineFolder folder;
     private final RandomGenerator random;
     private final int partBytes;
-    private final long partsIndex;
-    private final long partsId;
+    private final PartFolder parts;
     private final EffectCodec codec;
     private int partCount;
     private long writtenBytes;
@@ -31,14 +30,9 @@ public final class EffectWriter implements EffectVisitor {
         this.folder = folder;
         this.random = random;
         this.partBytes = partBytes;
-        this.partsIndex = partsIndex;
-        this.partsId = random.nextLong();
+        this.parts = new PartFolder(partsIndex, random.nextLong());
         this.codec = buffer;
         codec.take();
-    }
-
-    static String nameOfPart(long partsIndex, long partsId, int number) {
-        return TimelineFolder.PARTS + FileKind.digits(partsIndex) + "_" + Long.toHexString(partsId) + "/" + number;
     }
 
     @Override
@@ -61,7 +55,7 @@ public final class EffectWriter implements EffectVisitor {
     private void writePartIfFull() throws IOException {
         if (codec.sizeBytes() >= partBytes) {
             writtenBytes += codec.sizeBytes();
-            folder.write(nameOfPart(partsIndex, partsId, partCount++), codec.take(), random);
+            folder.write(parts.nameOf(partCount++), codec.take(), random);
         }
     }
 
@@ -70,23 +64,21 @@ public final class EffectWriter implements EffectVisitor {
         return writtenBytes + codec.sizeBytes();
     }
 
-    /** After a failure the file may exist all the same, so its parts must then stay. */
-    public void finish(BackupFile file) throws IOException {
+    /** Returns the bytes of the file. After a failure the file may exist all the same, so its parts must then stay. */
+    public byte[] finish(BackupFile file) throws IOException {
         ByteBuffer content = ByteBuffer.allocate(HEADER_BYTES + codec.sizeBytes())
-                .putLong(partsIndex)
-                .putLong(partsId)
+                .putLong(parts.index())
+                .putLong(parts.id())
                 .putInt(partCount)
                 .put(codec.take());
         partCount = 0;
-        folder.write(file.name(), content.flip(), random);
+        return folder.write(file.name(), content.flip(), random);
     }
 
     /** Deletes the parts of a file that will not be finished. If that fails, too, retention deletes them one day. */
     public void discard(Exception cause) {
         try {
-            folder.delete(IntStream.range(0, partCount)
-                    .mapToObj(number -> nameOfPart(partsIndex, partsId, number))
-                    .toList());
+            folder.delete(IntStream.range(0, partCount).mapToObj(parts::nameOf).toList());
         } catch (IOException e) {
             cause.addSuppressed(e);
         }

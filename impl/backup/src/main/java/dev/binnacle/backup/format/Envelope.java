@@ -11,6 +11,9 @@ import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.ProviderException;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 import java.util.zip.CRC32C;
 import javax.crypto.Cipher;
@@ -28,7 +31,14 @@ final class Envelope {
     static final int SALT_BYTES = 16;
 
     private static final long MAGIC = 0x42494E4E_424B5550L; // BINNBKUP
-    private static final byte VERSION = 1;
+    private static final byte VERSION = 2;
+
+    /** Members of earlier releases read the descriptions of timelines during an upgrade, so these keep format 1. */
+    private static final byte VERSION_OF_NOTES = 1;
+
+    /** In place of the size of the content: the payload is a sequence of {@code size:4 | file}. */
+    private static final int MERGED = -1;
+
     private static final int FIXED_BYTES = Long.BYTES + 1 + Short.BYTES + Integer.BYTES + 1;
     private static final int TAG_BYTES = 16;
 
@@ -37,23 +47,36 @@ final class Envelope {
 
     private Envelope() {}
 
+    /** Seals a file that has no secret, and the same content in all formats. */
+    static byte[] sealNote(String name, ByteBuffer content) {
+        return seal(VERSION_OF_NOTES, name, content, BackupKey.NONE, new byte[0]);
+    }
+
     /** @param content backed by an array */
     static byte[] seal(String name, ByteBuffer content, BackupKey key, RandomGenerator random) {
-        byte[] nameBytes = name.getBytes(UTF_8);
         byte[] salt = new byte[key.encrypts() ? SALT_BYTES : 0];
         random.nextBytes(salt);
+        return seal(VERSION, name, content, key, salt);
+    }
+
+    private static ByteBuffer putHeader(byte[] file, byte version, byte[] name, int contentBytes, byte[] salt) {
+        return ByteBuffer.wrap(file)
+                .putLong(MAGIC)
+                .put(version)
+                .putShort((short) name.length)
+                .put(name)
+                .putInt(contentBytes)
+                .put((byte) salt.length)
+                .put(salt);
+    }
+
+    private static byte[] seal(byte version, String name, ByteBuffer content, BackupKey key, byte[] salt) {
+        byte[] nameBytes = name.getBytes(UTF_8);
         int headerBytes = FIXED_BYTES + nameBytes.length + salt.length;
         ZstdCompressor compressor = new ZstdCompressor();
         int payloadBytesMax = compressor.maxCompressedLength(content.remaining());
         byte[] file = new byte[headerBytes + payloadBytesMax + TAG_BYTES + Integer.BYTES];
-        ByteBuffer.wrap(file)
-                .putLong(MAGIC)
-                .put(VERSION)
-                .putShort((short) nameBytes.length)
-                .put(nameBytes)
-                .putInt(content.remaining())
-                .put((byte) salt.length)
-                .put(salt);
+        putHeader(file, version, nameBytes, content.remaining(), salt);
         int end = headerBytes
                 + compressor.compress(
                         content.array(),
@@ -73,6 +96,36 @@ final class Envelope {
         return Arrays.copyOf(file, end + Integer.BYTES);
     }
 
+    /** Puts sealed files into one, as they are. */
+    static byte[] merge(String name, List<byte[]> files) {
+        byte[] nameBytes = name.getBytes(UTF_8);
+        int payloadBytes =
+                files.stream().mapToInt(each -> Integer.BYTES + each.length).sum();
+        byte[] file = new byte[FIXED_BYTES + nameBytes.length + payloadBytes + Integer.BYTES];
+        ByteBuffer bytes = putHeader(file, VERSION, nameBytes, MERGED, new byte[0]);
+        files.forEach(each -> bytes.putInt(each.length).put(each));
+        bytes.putInt(checksum(file, bytes.position()));
+        return file;
+    }
+
+    /** The files in a merged one, by the names under which they were sealed and in their order. */
+    static Map<String, byte[]> split(String name, byte[] file) throws IOException {
+        ByteBuffer bytes = afterName(name, file);
+        Map<String, byte[]> files = new LinkedHashMap<>();
+        try {
+            if (bytes.getInt() != MERGED || bytes.get() != 0) {
+                throw new DamagedBackupException(name, "is no merged file");
+            }
+            while (bytes.hasRemaining()) {
+                byte[] each = get(bytes, bytes.getInt());
+                files.put(getName(ByteBuffer.wrap(each).position(Long.BYTES + 1)), each);
+            }
+        } catch (BufferUnderflowException | IllegalArgumentException e) {
+            throw new DamagedBackupException(name, "ends within one of its files");
+        }
+        return files;
+    }
+
     /** Works in place, and returns the new end. Each file has a key of its own, so the nonce can be constant. */
     private static int crypt(int mode, SecretKeySpec key, byte[] file, int headerBytes, int end)
             throws GeneralSecurityException {
@@ -82,8 +135,12 @@ final class Envelope {
         return headerBytes + cipher.doFinal(file, headerBytes, end - headerBytes, file, headerBytes);
     }
 
-    /** @throws DamagedBackupException unless these bytes were sealed under this name and with this key */
-    static ByteBuffer open(String name, byte[] file, BackupKey key) throws IOException {
+    /**
+     * Checks what needs no key, and returns the bytes between the name and the checksum.
+     *
+     * @throws DamagedBackupException unless these bytes were sealed under this name
+     */
+    static ByteBuffer afterName(String name, byte[] file) throws IOException {
         int end = file.length - Integer.BYTES;
         if (end < FIXED_BYTES || ByteBuffer.wrap(file).getInt(end) != checksum(file, end)) {
             throw new DamagedBackupException(name, "is damaged or truncated: its checksum is wrong");
@@ -93,16 +150,35 @@ final class Envelope {
             throw new DamagedBackupException(name, "is no file of a backup");
         }
         byte version = header.get();
-        if (version != VERSION) {
-            throw new IOException(name + " has format " + version + ", and this release reads format " + VERSION
-                    + "; use the release that wrote it, or a newer one");
+        if (version < 1 || version > VERSION) {
+            throw new IOException(name + " has format " + version + ", and this release reads the formats up to "
+                    + VERSION + "; use the release that wrote it, or a newer one");
         }
+        if (Short.toUnsignedInt(header.getShort(header.position())) > end - FIXED_BYTES) {
+            throw new DamagedBackupException(name, "ends within its header");
+        }
+        String writtenName = getName(header);
+        if (!writtenName.equals(name)) {
+            throw new DamagedBackupException(
+                    name, "is in the wrong place: it was written as " + writtenName.replaceAll("\\P{Graph}", "?"));
+        }
+        return header;
+    }
+
+    private static String getName(ByteBuffer header) {
+        return new String(get(header, Short.toUnsignedInt(header.getShort())), UTF_8);
+    }
+
+    static boolean isEncrypted(String name, byte[] file) throws IOException {
+        ByteBuffer header = afterName(name, file);
+        return header.get(header.position() + Integer.BYTES) != 0;
+    }
+
+    /** @throws DamagedBackupException unless these bytes were sealed under this name and with this key */
+    static ByteBuffer open(String name, byte[] file, BackupKey key) throws IOException {
+        ByteBuffer header = afterName(name, file);
+        int end = header.limit();
         try {
-            String writtenName = new String(get(header, Short.toUnsignedInt(header.getShort())), UTF_8);
-            if (!writtenName.equals(name)) {
-                throw new DamagedBackupException(
-                        name, "is in the wrong place: it was written as " + writtenName.replaceAll("\\P{Graph}", "?"));
-            }
             int contentBytes = header.getInt();
             byte[] salt = get(header, Byte.toUnsignedInt(header.get()));
             if (salt.length == 0 && !key.encrypts()) {
@@ -134,6 +210,9 @@ final class Envelope {
     }
 
     private static byte[] get(ByteBuffer bytes, int sizeBytes) {
+        if (sizeBytes < 0 || sizeBytes > bytes.remaining()) {
+            throw new BufferUnderflowException();
+        }
         byte[] result = new byte[sizeBytes];
         bytes.get(result);
         return result;

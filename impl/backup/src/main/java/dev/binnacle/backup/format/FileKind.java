@@ -4,12 +4,14 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/** The folder of one kind of file, and the numbers in its names. Names are ordered by their index. */
+/** The folder of one kind of file, and the numbers in its names. Names are ordered by their index. A doubted time has a minus sign. */
 public final class FileKind<F extends BackupFile> {
     public static final FileKind<BackupFile.Base> BASES =
             new FileKind<>("bases/", false, 2, (point, more) -> new BackupFile.Base(point, more[0], more[1]));
-    public static final FileKind<BackupFile.Changes> CHANGES = new FileKind<>(
-            "changes/", true, 4, (point, more) -> new BackupFile.Changes(point, more[0], more[1], more[2], more[3]));
+    public static final FileKind<BackupFile.Changes> CHANGES = changes("changes/", false);
+    public static final FileKind<BackupFile.Changes> MERGED = changes("merged/", true);
+    public static final FileKind<BackupFile.KeptFrom> KEPT =
+            new FileKind<>("kept/", false, 0, (point, more) -> new BackupFile.KeptFrom(point));
     public static final FileKind<BackupFile.Hash> HASHES =
             new FileKind<>("hashes/", true, 1, (point, more) -> new BackupFile.Hash(point, more[0]));
     public static final FileKind<BackupFile.Verification> VERIFICATIONS =
@@ -31,6 +33,14 @@ public final class FileKind<F extends BackupFile> {
         this.constructor = constructor;
     }
 
+    private static FileKind<BackupFile.Changes> changes(String folder, boolean isMerged) {
+        return new FileKind<>(
+                folder,
+                !isMerged,
+                4,
+                (point, more) -> new BackupFile.Changes(point, more[0], more[1], more[2], more[3], isMerged));
+    }
+
     public String folder() {
         return folder;
     }
@@ -50,7 +60,9 @@ public final class FileKind<F extends BackupFile> {
 
     String name(Point point, long... more) {
         StringBuilder name = new StringBuilder(prefix(point.index()));
-        name.append('_').append(point.revision()).append('_').append(point.timeMs());
+        name.append('_').append(point.revision()).append('_');
+        name.append(
+                point.timing() == Point.Timing.DOUBTED ? -Math.max(1, point.timeMs()) : Math.max(0, point.timeMs()));
         for (long number : more) {
             name.append('_').append(number);
         }
@@ -59,6 +71,9 @@ public final class FileKind<F extends BackupFile> {
 
     /** Returns nothing for a name that no backup has. */
     public Optional<F> parse(String name) {
+        if (!name.startsWith(folder)) {
+            return Optional.empty();
+        }
         String[] words = name.substring(name.lastIndexOf('/') + 1).split("_", -1);
         if (words.length != POINT_NUMBERS + numberCount) {
             return Optional.empty();
@@ -69,7 +84,11 @@ public final class FileKind<F extends BackupFile> {
         } catch (NumberFormatException e) {
             return Optional.empty();
         }
-        Point point = new Point(numbers[0], numbers[1], numbers[2]);
+        Point point = new Point(
+                numbers[0],
+                numbers[1],
+                Math.abs(numbers[2]),
+                numbers[2] < 0 ? Point.Timing.DOUBTED : Point.Timing.EXACT);
         return Optional.of(constructor.apply(point, Arrays.copyOfRange(numbers, POINT_NUMBERS, numbers.length)))
                 .filter(file -> point.index() >= 0 && file.name().equals(name));
     }

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
  * One history without a fork. A cluster that was restored, or forced to continue, begins another.
  *
  * @param name of its folder: a number that is one above those of the earlier timelines, and a random part
+ * @param clusterId 0 if the description of the timeline is lost; its other values then come from its first base
  * @param isOfEtcd whether it is made of the snapshots and watch events of etcd
  * @param keyId of the key of its files
  */
@@ -29,24 +30,38 @@ public record Timeline(String name, long clusterId, boolean isOfEtcd, long creat
         return Integer.parseInt(name.substring(0, name.indexOf('-')));
     }
 
+    public boolean isDescribed() {
+        return clusterId != 0;
+    }
+
     public int number() {
         return numberOf(name);
     }
 
-    /** The names of the timelines in a target, the oldest first. */
-    public static List<String> names(BackupTarget target) throws IOException {
-        return target.list(FOLDER, "").stream()
+    /** The names of the timelines that have a description, the oldest first. */
+    public static List<String> describedNames(BackupTarget target) throws IOException {
+        return target.firstNames(FOLDER, "", BackupTarget.PAGE_SIZE).stream()
                 .map(file -> file.substring(FOLDER.length()))
                 .filter(NAME.asMatchPredicate())
                 .toList();
     }
 
-    /** The file that makes the timeline exist. It is never encrypted. */
+    /** The names of the timelines that have any file in their folder, the oldest first. */
+    public static List<String> folderNames(BackupTarget target) throws IOException {
+        return target.topFolders("0").stream().filter(Timeline::isName).toList();
+    }
+
+    public static boolean isName(String text) {
+        return NAME.matcher(text).matches();
+    }
+
+    /** The file with this description. It is never encrypted. */
     public String fileName() {
         return FOLDER + name;
     }
 
-    public static Timeline read(BackupTarget target, String name) throws IOException {
+    /** @throws java.nio.file.NoSuchFileException if it has no description */
+    static Timeline read(BackupTarget target, String name) throws IOException {
         ByteBuffer bytes = Envelope.open(FOLDER + name, target.get(FOLDER + name), BackupKey.NONE);
         if (bytes.remaining() != SIZE_BYTES) {
             throw new DamagedBackupException(FOLDER + name, "describes no timeline");
@@ -54,12 +69,12 @@ public record Timeline(String name, long clusterId, boolean isOfEtcd, long creat
         return new Timeline(name, bytes.getLong(), bytes.get() != 0, bytes.getLong(), bytes.getLong());
     }
 
-    public void write(BackupTarget target, RandomGenerator random) throws IOException {
+    public void write(BackupTarget target) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(SIZE_BYTES)
                 .putLong(clusterId)
                 .put((byte) (isOfEtcd ? 1 : 0))
                 .putLong(createdAtMs)
                 .putLong(keyId);
-        target.put(fileName(), Envelope.seal(fileName(), bytes.flip(), BackupKey.NONE, random));
+        target.put(fileName(), Envelope.sealNote(fileName(), bytes.flip()));
     }
 }

@@ -12,7 +12,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The changes since the newest point that is known to be in the backup. Records stay in the database, so the journal
  * has only what cannot be read there later: changes of tables, the times of points, and the records that a compaction
- * has removed. When these exceed the limit, it forgets all of them. Thread-safe; no method waits for a disk under the
+ * has removed. When these exceed the limit, it forgets some. Thread-safe; no method waits for a disk under the
  * lock.
  */
 public final class ChangeJournal {
@@ -33,7 +33,7 @@ public final class ChangeJournal {
     private final long sizeBytesMax;
     private final Deque<TableChange> tableChanges = new ArrayDeque<>();
     private final NavigableMap<Revision, MvccKeyValue> keptRecords = new TreeMap<>();
-    private final Deque<Point> points = new ArrayDeque<>();
+    private final Deque<Applied> points = new ArrayDeque<>();
     private @Nullable StorageBackend database;
     private @Nullable Point newest;
     private long sizeBytes;
@@ -44,8 +44,17 @@ public final class ChangeJournal {
     private long startIndex;
     private long startRevision;
 
+    /** A point, and when it was added on the monotonic clock. */
+    private record Applied(Point point, long atMs) {}
+
+    /** Compares the time of a point with another clock. */
+    public interface TimeCheck {
+        /** Returns the point as it is shipped. */
+        Point check(Point point, long monotonicMs);
+    }
+
     /** What a file of changes is made of. */
-    private record Pending(List<Point> points, Deque<TableChange> tableChanges, long resetCount) {}
+    private record Pending(List<Applied> points, Deque<TableChange> tableChanges, long resetCount) {}
 
     public ChangeJournal(long sizeBytesMax) {
         this.sizeBytesMax = sizeBytesMax;
@@ -75,8 +84,9 @@ public final class ChangeJournal {
         if (keptRecords.put(new Revision(record.modRevision(), sub), record) == null) {
             sizeBytes += sizeOf(record);
         }
-        if (sizeBytes > sizeBytesMax && database != null) {
-            startRevision = keptRecords.lastKey().main() + 1;
+        while (sizeBytes > sizeBytesMax && database != null && !keptRecords.isEmpty()) {
+            // The oldest are most likely in the backup already.
+            startRevision = Math.max(startRevision, keptRecords.firstKey().main() + 1);
             dropRecordsBefore(startRevision);
         }
     }
@@ -91,11 +101,13 @@ public final class ChangeJournal {
     }
 
     /** All changes through this point were passed on. Of points that are close in time, only the last is kept. */
-    public synchronized void add(Point point) {
+    public synchronized void add(Point point, long monotonicMs) {
         if (newest != null && point.index() <= newest.index()) {
             return;
         }
-        if (!points.isEmpty() && Math.abs(point.timeMs() - pointSinceMs) < POINT_DISTANCE_MS) {
+        if (!points.isEmpty()
+                && Math.abs(point.timeMs() - pointSinceMs) < POINT_DISTANCE_MS
+                && points.getLast().point.timing() == point.timing()) {
             points.removeLast();
         } else {
             pointSinceMs = point.timeMs();
@@ -103,11 +115,17 @@ public final class ChangeJournal {
         if (points.size() >= POINTS_MAX) {
             for (int remaining = POINTS_MAX / 2; remaining > 0; remaining--) {
                 points.remove();
-                points.add(points.remove());
+                Applied second = points.remove();
+                points.add(new Applied(second.point.with(Point.Timing.LATE), second.atMs));
             }
         }
-        points.add(point);
+        points.add(new Applied(point, monotonicMs));
         newest = point;
+    }
+
+    /** Whether it should be shipped or released soon, so that it forgets nothing. */
+    public synchronized boolean isHalfFull() {
+        return sizeBytes > sizeBytesMax / 2 || points.size() > POINTS_MAX / 2;
     }
 
     /** Without a database, the journal forgets nothing, and its writer must pause while this is true. */
@@ -125,9 +143,14 @@ public final class ChangeJournal {
         return newest;
     }
 
-    /** When the oldest change was made that is not released; empty if there is none. */
-    public synchronized Optional<Point> oldest() {
-        return Optional.ofNullable(points.peek());
+    /** When the oldest change was made that is not released, on the monotonic clock; empty if there is none. */
+    public synchronized OptionalLong oldestAtMs() {
+        return points.isEmpty() ? OptionalLong.empty() : OptionalLong.of(points.element().atMs);
+    }
+
+    /** Of the oldest point that is not released; {@link Long#MAX_VALUE} if there is none. */
+    public synchronized long oldestIndex() {
+        return points.isEmpty() ? Long.MAX_VALUE : points.element().point.index();
     }
 
     public synchronized boolean hasChangesAfter(Point point) {
@@ -140,7 +163,7 @@ public final class ChangeJournal {
         startRevision = Math.max(startRevision, point.revision());
         dropTableChangesThrough(startIndex);
         dropRecordsBefore(startRevision);
-        while (!points.isEmpty() && points.element().index() <= point.index()) {
+        while (!points.isEmpty() && points.element().point.index() <= point.index()) {
             points.remove();
         }
     }
@@ -182,22 +205,28 @@ public final class ChangeJournal {
     }
 
     /**
-     * Passes on the changes after {@code from}, point by point, until there are no more or {@code isEnough}.
+     * Passes on the changes after {@code from}, point by point, until there are no more or {@code isEnough}. A
+     * point at which the clock steps back is passed on alone, so that the names of files show the step.
      *
      * @param throughIndex no later point is passed on
      * @return the last point
      * @throws IOException also if the journal has forgotten some of them in the meantime
      */
-    public Point copy(Point from, long throughIndex, EffectVisitor target, BooleanSupplier isEnough)
+    public Point copy(Point from, long throughIndex, TimeCheck times, EffectVisitor target, BooleanSupplier isEnough)
             throws IOException {
         Pending pending = pendingAfter(from, throughIndex);
         RecordQueue records = new RecordQueue(
                 from.revision(),
                 pending.points.isEmpty()
                         ? 0
-                        : pending.points.get(pending.points.size() - 1).revision());
+                        : pending.points.get(pending.points.size() - 1).point.revision());
         Point reached = from;
-        for (Point point : pending.points) {
+        for (Applied applied : pending.points) {
+            Point point = times.check(applied.point, applied.atMs);
+            boolean stepsBack = point.stepsBackFrom(reached);
+            if (stepsBack && reached.index() > from.index()) {
+                break;
+            }
             records.passOn(point.revision(), target);
             while (!pending.tableChanges.isEmpty()
                     && pending.tableChanges.element().index() <= point.index()) {
@@ -205,7 +234,7 @@ public final class ChangeJournal {
             }
             target.onPoint(point);
             reached = point;
-            if (isEnough.getAsBoolean()) {
+            if (stepsBack || isEnough.getAsBoolean()) {
                 break;
             }
         }
@@ -216,7 +245,7 @@ public final class ChangeJournal {
     private synchronized Pending pendingAfter(Point from, long throughIndex) {
         return new Pending(
                 points.stream()
-                        .filter(point -> point.index() > from.index() && point.index() <= throughIndex)
+                        .filter(each -> each.point.index() > from.index() && each.point.index() <= throughIndex)
                         .toList(),
                 tableChanges.stream()
                         .filter(change -> change.index() > from.index())

@@ -1,6 +1,7 @@
 package dev.binnacle.backup.location;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -11,21 +12,51 @@ public interface BackupTarget extends AutoCloseable {
     /** What S3 returns for one listing, and deletes with one request. */
     int PAGE_SIZE = 1000;
 
+    /** The result of {@link #put} if the target does not report its time. */
+    long UNKNOWN_TIME = 0;
+
+    /** Receives the names of a listing, and may delete files meanwhile. */
+    interface NameVisitor {
+        /** Returns false to end the listing. */
+        boolean visit(String name) throws IOException;
+    }
+
     String url();
 
-    /** Creates or replaces a file, atomically and durably. */
-    void put(String name, byte[] bytes) throws IOException;
+    /** Whether each request may cost money, so that members should send few. */
+    boolean isBilled();
+
+    /**
+     * Creates or replaces a file, atomically and durably.
+     *
+     * @return the time of the write by the clock of the target, in milliseconds since 1970, or {@link #UNKNOWN_TIME}
+     */
+    long put(String name, byte[] bytes) throws IOException;
 
     /** @throws java.nio.file.NoSuchFileException if there is no such file */
     byte[] get(String name) throws IOException;
 
     /**
-     * The names of all files in a folder and below it, in ascending order.
+     * Visits the names of the files in a folder and below it, in ascending order. It needs a bounded amount of memory,
+     * however many there are.
      *
-     * @param folder ends with a slash
-     * @param startAfter only greater names are returned
+     * @param folder is empty, or ends with a slash
+     * @param startAfter only greater names are visited
      */
-    List<String> list(String folder, String startAfter) throws IOException;
+    void list(String folder, String startAfter, NameVisitor visitor) throws IOException;
+
+    /** The first names of such a listing. */
+    default List<String> firstNames(String folder, String startAfter, int countMax) throws IOException {
+        List<String> names = new ArrayList<>();
+        list(folder, startAfter, name -> names.add(name) && names.size() < countMax);
+        return names;
+    }
+
+    /**
+     * The folders at the top whose names begin with this text, without a slash and in ascending order. At most
+     * {@link #PAGE_SIZE} are returned.
+     */
+    List<String> topFolders(String start) throws IOException;
 
     /** Files that do not exist are no error. After a failure, any of the files may be gone. */
     void delete(List<String> names) throws IOException;

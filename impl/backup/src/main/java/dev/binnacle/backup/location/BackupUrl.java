@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.net.URLDecoder;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
@@ -78,7 +79,12 @@ public record BackupUrl(String bucket, String path) {
 
     /** Returns at once: the first request connects. */
     public BackupTarget open() {
-        return bucket.isEmpty() ? new DirectoryTarget(this) : S3Target.at(this);
+        return open(System.getenv());
+    }
+
+    /** @param variables of the environment; the SDK of AWS reads those that it knows from the process */
+    BackupTarget open(Map<String, String> variables) {
+        return bucket.isEmpty() ? new DirectoryTarget(this) : S3Target.at(this, variables);
     }
 
     @Override

@@ -12,17 +12,21 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** A directory whose files only their owner may read. Several machines may share it. */
 final class DirectoryTarget implements BackupTarget {
     /** More than a member needs on its own disk, which may be this one. */
     private static final long RESERVE_BYTES_MAX = 2L << 30;
+
+    /** A directory is read in no order, so a listing reads a larger one several times. */
+    private static final int SORTED_NAMES_MAX = 1 << 15;
 
     private static final String UNFINISHED = ".unfinished";
     private static final Duration UNFINISHED_AGE_MAX = Duration.ofHours(1);
@@ -32,6 +36,7 @@ final class DirectoryTarget implements BackupTarget {
     private final BackupUrl url;
     private final Path root;
     private volatile boolean hasExisted;
+    private volatile boolean hasWritten;
 
     DirectoryTarget(BackupUrl url) {
         this.url = url;
@@ -41,6 +46,11 @@ final class DirectoryTarget implements BackupTarget {
     @Override
     public String url() {
         return url.toString();
+    }
+
+    @Override
+    public boolean isBilled() {
+        return false;
     }
 
     /** A directory that disappears is most likely a disk that is no longer mounted, so it is not created again. */
@@ -54,13 +64,24 @@ final class DirectoryTarget implements BackupTarget {
         }
     }
 
+    /** A disk that is unmounted leaves its mount point behind, without the folders that writes have created. */
+    private void requireMounted(String name) throws IOException {
+        if (hasWritten
+                && !Files.isDirectory(root.resolve(UNFINISHED))
+                && !Files.exists(root.resolve(name.split("/", 2)[0]))) {
+            throw new IOException("the directory " + root + " has lost the files of the backup; mount it again");
+        }
+    }
+
     @Override
-    public void put(String name, byte[] bytes) throws IOException {
+    public long put(String name, byte[] bytes) throws IOException {
         requireRoot();
+        requireMounted(name);
         try {
             DurableFiles.DISK.createDirectories(root.resolve(UNFINISHED), PRIVATE);
+            hasWritten = true;
             requireSpace(bytes.length);
-            write(root.resolve(name), bytes);
+            return write(root.resolve(name), bytes);
         } catch (FileSystemException e) {
             throw explain("write", e);
         }
@@ -74,15 +95,17 @@ final class DirectoryTarget implements BackupTarget {
         }
     }
 
-    private void write(Path file, byte[] bytes) throws IOException {
+    private long write(Path file, byte[] bytes) throws IOException {
         Path unfinished = Files.createTempFile(root.resolve(UNFINISHED), null, null); // private from the start
         try {
             Files.write(unfinished, bytes);
             DurableFiles.DISK.force(unfinished);
+            long writtenAtMs = Files.getLastModifiedTime(unfinished).toMillis();
             Path folder = Objects.requireNonNull(file.getParent());
             DurableFiles.DISK.createDirectories(folder, PRIVATE);
             DurableFiles.DISK.rename(unfinished, file);
             DurableFiles.DISK.forceDirectory(folder);
+            return writtenAtMs;
         } finally {
             Files.deleteIfExists(unfinished);
         }
@@ -101,36 +124,64 @@ final class DirectoryTarget implements BackupTarget {
     }
 
     @Override
-    public List<String> list(String folder, String startAfter) throws IOException {
+    public void list(String folder, String startAfter, NameVisitor visitor) throws IOException {
         requireRoot();
-        List<String> names = new ArrayList<>();
-        try {
-            collect(folder, startAfter, names);
-        } catch (FileSystemException e) {
-            throw explain("read", e);
-        }
-        names.sort(null);
-        return names;
+        visitFolder(folder, startAfter, visitor);
     }
 
-    private void collect(String folder, String startAfter, List<String> names) throws IOException {
+    /** Returns false if the visitor has ended the listing. */
+    private boolean visitFolder(String folder, String startAfter, NameVisitor visitor) throws IOException {
+        String done = "";
+        NavigableSet<String> entries;
+        do {
+            String after = done;
+            entries = firstEntries(
+                    folder,
+                    name -> name.compareTo(after) > 0
+                            && (name.compareTo(startAfter) > 0 || startAfter.startsWith(name)));
+            // The slash counts for the order: "a-b" comes before "a/b".
+            NavigableSet<String> names = new TreeSet<>();
+            entries.forEach(name -> names.add(Files.isDirectory(root.resolve(name)) ? name + "/" : name));
+            for (String name : names) {
+                boolean goesOn = name.endsWith("/")
+                        ? name.equals(UNFINISHED + "/") || visitFolder(name, startAfter, visitor)
+                        : name.compareTo(startAfter) <= 0 || visitor.visit(name);
+                if (!goesOn) {
+                    return false;
+                }
+            }
+            done = entries.isEmpty() ? done : entries.last();
+        } while (entries.size() == SORTED_NAMES_MAX);
+        return true;
+    }
+
+    private NavigableSet<String> firstEntries(String folder, Predicate<String> isWanted) throws IOException {
+        NavigableSet<String> names = new TreeSet<>();
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(root.resolve(folder))) {
             for (Path entry : entries) {
                 String name = folder + entry.getFileName();
-                if (name.compareTo(startAfter) <= 0 && !startAfter.startsWith(name + "/")) {
-                    continue;
-                }
-                if (Files.isDirectory(entry)) {
-                    collect(name + "/", startAfter, names);
-                } else {
-                    names.add(name);
+                boolean isFull = names.size() == SORTED_NAMES_MAX;
+                if ((!isFull || name.compareTo(names.last()) < 0) && isWanted.test(name) && names.add(name) && isFull) {
+                    names.pollLast();
                 }
             }
         } catch (NoSuchFileException e) {
             requireRoot(); // otherwise the folder has no files yet, or no more
+        } catch (FileSystemException e) {
+            throw explain("read", e);
         } catch (DirectoryIteratorException e) {
             throw e.getCause();
         }
+        return names;
+    }
+
+    @Override
+    public List<String> topFolders(String start) throws IOException {
+        requireRoot();
+        return firstEntries("", name -> name.startsWith(start) && !name.equals(UNFINISHED)).stream()
+                .filter(name -> Files.isDirectory(root.resolve(name)))
+                .limit(PAGE_SIZE)
+                .toList();
     }
 
     @Override
@@ -158,7 +209,7 @@ final class DirectoryTarget implements BackupTarget {
     /** A writer that is killed leaves its file behind. */
     private void deleteUnfinished() throws IOException {
         long limitMs = System.currentTimeMillis() - UNFINISHED_AGE_MAX.toMillis();
-        for (String name : list(UNFINISHED + "/", "")) {
+        for (String name : firstNames(UNFINISHED + "/", "", PAGE_SIZE)) {
             if (root.resolve(name).toFile().lastModified() < limitMs) {
                 Files.deleteIfExists(root.resolve(name));
             }

@@ -1,13 +1,22 @@
 package dev.binnacle.backup.location;
 
+import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.LongSupplier;
 
-/** A target in memory, for simulation and tests. */
+/** A target in memory, for simulation and tests. It stands for S3, so it counts as billed. */
 public final class MemoryTarget implements BackupTarget {
-    private final NavigableMap<String, byte[]> files = new TreeMap<>();
+    private final NavigableMap<String, byte[]> files = new ConcurrentSkipListMap<>();
+    private final LongSupplier clockMs;
+
+    /** @param clockMs the time of the target since 1970, or {@link #UNKNOWN_TIME} */
+    public MemoryTarget(LongSupplier clockMs) {
+        this.clockMs = clockMs;
+    }
 
     @Override
     public String url() {
@@ -15,12 +24,18 @@ public final class MemoryTarget implements BackupTarget {
     }
 
     @Override
-    public synchronized void put(String name, byte[] bytes) {
-        files.put(name, bytes);
+    public boolean isBilled() {
+        return true;
     }
 
     @Override
-    public synchronized byte[] get(String name) throws NoSuchFileException {
+    public long put(String name, byte[] bytes) {
+        files.put(name, bytes);
+        return clockMs.getAsLong();
+    }
+
+    @Override
+    public byte[] get(String name) throws NoSuchFileException {
         byte[] bytes = files.get(name);
         if (bytes == null) {
             throw new NoSuchFileException(name);
@@ -29,14 +44,29 @@ public final class MemoryTarget implements BackupTarget {
     }
 
     @Override
-    public synchronized List<String> list(String folder, String startAfter) {
-        return files.tailMap(startAfter.compareTo(folder) > 0 ? startAfter : folder, false).keySet().stream()
-                .takeWhile(name -> name.startsWith(folder))
-                .toList();
+    public void list(String folder, String startAfter, NameVisitor visitor) throws IOException {
+        String name = files.higherKey(startAfter.compareTo(folder) > 0 ? startAfter : folder);
+        while (name != null && name.startsWith(folder) && visitor.visit(name)) {
+            name = files.higherKey(name);
+        }
     }
 
     @Override
-    public synchronized void delete(List<String> names) {
+    public List<String> topFolders(String start) {
+        List<String> folders = new ArrayList<>();
+        String name = files.ceilingKey(start);
+        while (name != null && name.startsWith(start) && folders.size() < PAGE_SIZE) {
+            int slash = name.indexOf('/');
+            if (slash >= 0) {
+                folders.add(name.substring(0, slash));
+            }
+            name = files.higherKey(slash < 0 ? name : name.substring(0, slash + 1) + Character.MAX_VALUE);
+        }
+        return folders;
+    }
+
+    @Override
+    public void delete(List<String> names) {
         names.forEach(files::remove);
     }
 }

@@ -1,6 +1,7 @@
 package dev.binnacle.backup.read;
 
 import dev.binnacle.backup.format.BackupFile;
+import dev.binnacle.backup.format.ChangesVisitor;
 import dev.binnacle.backup.format.DamagedBackupException;
 import dev.binnacle.backup.format.EffectReader;
 import dev.binnacle.backup.format.EffectVisitor;
@@ -27,10 +28,14 @@ public final class Replay {
         this.options = options;
     }
 
-    /** From the newest base that is not after the moment. */
+    /**
+     * From the newest base that is not after the moment.
+     *
+     * @param moment one that the run has, and no time: {@link StateFinder} turns that into a point
+     */
     public static Replay to(Run run, Moment moment, ReadOptions options) throws IOException {
         run.folder().requireKey();
-        Point limit = limitOf(run, moment, options);
+        Point limit = limitOf(run, moment);
         BackupFile.Base base = run.bases().stream()
                 .filter(each -> isWithin(each.point(), limit))
                 .reduce((older, newer) -> newer)
@@ -42,43 +47,23 @@ public final class Replay {
         return point.index() <= limit.index() && point.revision() <= limit.revision();
     }
 
-    private static Point limitOf(Run run, Moment moment, ReadOptions options) throws IOException {
+    private static Point limitOf(Run run, Moment moment) {
         if (moment instanceof Moment.AtRevision wanted) {
             return new Point(Long.MAX_VALUE, wanted.revision(), 0);
         }
-        return moment instanceof Moment.AtTime wanted
-                ? pointAt(run, wanted.time().toEpochMilli(), options)
-                : run.last();
+        if (moment instanceof Moment.AtPoint wanted) {
+            return new Point(wanted.index(), wanted.revision(), 0);
+        }
+        if (moment instanceof Moment.AtTime) {
+            throw new IllegalArgumentException("a replay needs a point or a revision, not a time");
+        }
+        return run.last();
     }
 
-    /** The last point before the first one that is later than this time, and at least the first of the run. */
-    public static Point pointAt(Run run, long timeMs, ReadOptions options) throws IOException {
-        Point first = run.bases().stream()
-                .map(BackupFile.Base::point)
-                .takeWhile(point -> point.timeMs() <= timeMs)
-                .reduce(run.first(), (older, newer) -> newer);
-        Point[] found = {first};
-        for (BackupFile.Changes file : run.changes()) {
-            if (file.point().index() > found[0].index() && file.point().timeMs() <= timeMs) {
-                found[0] = file.point();
-            } else if (file.point().index() > found[0].index()) {
-                options.reader(run.folder(), sizeBytes -> {})
-                        .read(
-                                List.of(file),
-                                new EffectVisitor() {
-                                    private boolean isPast;
-
-                                    @Override
-                                    public void onPoint(Point point) {
-                                        isPast |= point.timeMs() > timeMs;
-                                        found[0] = !isPast && point.index() > found[0].index() ? point : found[0];
-                                    }
-                                },
-                                finished -> {});
-                break;
-            }
-        }
-        return found[0];
+    /** Whether a file after this point may have some of the state. */
+    private boolean needsMoreThan(Point point) {
+        return point.revision() < limit.revision()
+                || (point.revision() == limit.revision() && point.index() < limit.index());
     }
 
     public Run run() {
@@ -110,7 +95,7 @@ public final class Replay {
         List<BackupFile.Changes> needed = new ArrayList<>();
         Point reached = base.point();
         for (BackupFile.Changes file : run.changes()) {
-            if (file.point().index() > reached.index() && reached.index() < limit.index() && isWithin(reached, limit)) {
+            if (file.point().index() > reached.index() && needsMoreThan(reached)) {
                 needed.add(file);
                 reached = file.point();
             }
@@ -132,31 +117,41 @@ public final class Replay {
     public Point passOn(EffectVisitor target) throws IOException {
         EffectReader reader = options.reader(run.folder(), options.progress().begin("reading", sizeBytes()));
         try {
-            reader.read(List.of(base), target, finished -> {});
+            reader.readBase(base, target);
         } catch (DamagedBackupException e) {
-            throw new ReplayException(e, base, null);
+            throw new ReplayException(e, base, run.folder(), null);
         }
         target.onPoint(base.point());
         Filter filter = new Filter(target);
         try {
-            reader.read(changes(), filter, filter::onFinished);
+            reader.readChanges(changes(), base.point().index(), filter);
         } catch (DamagedBackupException e) {
             // A file after the wanted revision can only add leases and the like, so that revision does not need it.
             boolean hasRevision = limit.index() == Long.MAX_VALUE && filter.done.revision() == limit.revision();
             if (!hasRevision || filter.hasPassedOn) {
-                throw new ReplayException(e, changes().get(filter.fileCount), filter.done);
+                throw new ReplayException(e, fileAfter(filter.done), run.folder(), filter.done);
             }
         }
         return filter.reached();
     }
 
+    /** The file that has the changes after this point, or else the last one. */
+    private BackupFile fileAfter(Point point) {
+        BackupFile found = base;
+        for (BackupFile.Changes file : changes()) {
+            found = found.point().index() > point.index() ? found : file;
+        }
+        return found;
+    }
+
     /** Leaves out what an earlier file had, and what is after the limit. */
-    private final class Filter implements EffectVisitor {
+    private final class Filter implements ChangesVisitor {
         private final EffectVisitor target;
         private Point done = base.point();
         private Point reached = base.point();
         private long revision = base.point().revision();
-        private int fileCount;
+        private long changedIndex; // of the last change of a table
+        private BackupFile file = base;
         private boolean hasPassedOn; // of the current file
 
         Filter(EffectVisitor target) {
@@ -168,7 +163,7 @@ public final class Replay {
             if (record.modRevision() > done.revision() && record.modRevision() <= limit.revision()) {
                 if (record.modRevision() != revision + (sub == 0 ? 1 : 0)) {
                     throw new DamagedBackupException(
-                            run.folder().pathOf(changes().get(fileCount).name()),
+                            run.folder().pathOf(file.name()),
                             "goes from revision " + revision + " to " + record.modRevision());
                 }
                 revision = record.modRevision();
@@ -183,6 +178,7 @@ public final class Replay {
                     && change.index() <= limit.index()
                     && change.revision() <= limit.revision()) {
                 hasPassedOn = true;
+                changedIndex = change.index();
                 target.onTableChange(change);
             }
         }
@@ -198,22 +194,30 @@ public final class Replay {
             }
         }
 
-        void onFinished(BackupFile.Changes file) {
-            done = file.point();
-            fileCount++;
+        @Override
+        public boolean onFile(BackupFile.Changes next) {
+            file = next;
+            return needsMoreThan(done);
+        }
+
+        @Override
+        public void onFinished(BackupFile.Changes finished) {
+            done = finished.point();
             hasPassedOn = false;
         }
 
+        /** Its index and its revision select the same state again, whichever files and points are read then. */
         Point reached() throws ReplayException {
             if (revision != limit.revision()) {
-                BackupFile.Changes last = changes().get(fileCount - 1);
                 throw new ReplayException(
                         new DamagedBackupException(
-                                run.folder().pathOf(last.name()), "lacks revision " + limit.revision()),
-                        last,
+                                run.folder().pathOf(file.name()), "lacks revision " + limit.revision()),
+                        fileAfter(reached),
+                        run.folder(),
                         null);
             }
-            return reached;
+            long index = limit.index() != Long.MAX_VALUE ? limit.index() : Math.max(reached.index(), changedIndex);
+            return new Point(index, revision, reached.timeMs(), reached.timing());
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.binnacle.backup.read;
 import dev.binnacle.backup.format.BackupFile;
 import dev.binnacle.backup.format.DamagedBackupException;
 import dev.binnacle.backup.format.Point;
+import dev.binnacle.backup.format.TimelineFolder;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -15,13 +16,13 @@ public final class ReplayException extends IOException {
     private final transient BackupFile file;
 
     /** @param lastIntact null if it is not known */
-    ReplayException(DamagedBackupException damage, BackupFile file, @Nullable Point lastIntact) {
+    ReplayException(DamagedBackupException damage, BackupFile file, TimelineFolder folder, @Nullable Point lastIntact) {
         super(
                 damage.getMessage()
                         + (lastIntact == null
                                 ? ""
-                                : "; the last state before it is " + lastIntact.describe() + ", which --revision "
-                                        + lastIntact.revision() + " selects"),
+                                : "; the last state before it is " + StateFinder.offer(folder, lastIntact)
+                                        + " (or --revision " + lastIntact.revision() + ")"),
                 damage);
         this.file = file;
     }

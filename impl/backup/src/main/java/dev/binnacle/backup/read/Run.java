@@ -1,13 +1,11 @@
 package dev.binnacle.backup.read;
 
 import dev.binnacle.backup.format.BackupFile;
-import dev.binnacle.backup.format.FileKind;
+import dev.binnacle.backup.format.EffectReader;
 import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.TimelineFolder;
-import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -44,18 +42,29 @@ public record Run(
                 : changes.get(changes.size() - 1).point();
     }
 
-    /** The runs of a timeline, in ascending order. */
-    static List<Run> listAll(TimelineFolder folder) throws IOException {
-        // A base that is written meanwhile is not listed, and one that is listed has its changes, if they come at all.
-        Deque<BackupFile.Base> bases = new ArrayDeque<>(folder.list(FileKind.BASES));
+    boolean has(long revision) {
+        return first().revision() <= revision && revision <= last().revision();
+    }
+
+    /**
+     * The runs of a timeline, in ascending order.
+     *
+     * @param keptFromIndex what is missing before it was deleted on purpose
+     */
+    static List<Run> of(
+            TimelineFolder folder,
+            List<BackupFile.Base> allBases,
+            List<BackupFile.Changes> changes,
+            long keptFromIndex) {
+        Deque<BackupFile.Base> bases = new ArrayDeque<>(allBases);
         List<Run> runs = new ArrayList<>();
         BackupFile.Changes before = null;
-        for (List<BackupFile.Changes> chain : chains(folder.list(FileKind.CHANGES))) {
+        for (List<BackupFile.Changes> chain : chains(changes)) {
             BackupFile.Changes first = chain.get(0);
             BackupFile.Base alone = null;
             while (!bases.isEmpty() && bases.element().point().index() < first.fromIndex()) {
                 alone = bases.remove();
-                runs.add(new Run(folder, List.of(alone), List.of(), Optional.empty()));
+                addAlone(folder, alone, runs);
             }
             BackupFile previous = alone != null ? alone : before;
             before = chain.get(chain.size() - 1);
@@ -69,20 +78,31 @@ public record Run(
                     own,
                     chain,
                     Optional.ofNullable(previous)
-                            .filter(file ->
-                                    !first.isStart() && (first.fromIndex() > first.startIndex() || own.isEmpty()))
+                            .filter(file -> first.fromIndex() > keptFromIndex
+                                    && !first.isStart()
+                                    && (first.fromIndex() > first.startIndex() || own.isEmpty()))
                             .map(file -> "the files between " + folder.pathOf(file.name()) + " and "
                                     + folder.pathOf(first.name()) + " are missing")));
         }
-        bases.forEach(base -> runs.add(new Run(folder, List.of(base), List.of(), Optional.empty())));
+        bases.forEach(base -> addAlone(folder, base, runs));
         return runs;
+    }
+
+    /** The bases of an idle store have the same state, so they are one run. */
+    private static void addAlone(TimelineFolder folder, BackupFile.Base base, List<Run> runs) {
+        List<BackupFile.Base> same = new ArrayList<>();
+        if (!runs.isEmpty()
+                && runs.get(runs.size() - 1).last().index() == base.point().index()) {
+            same.addAll(runs.remove(runs.size() - 1).bases());
+        }
+        same.add(base);
+        runs.add(new Run(folder, same, List.of(), Optional.empty()));
     }
 
     /** Leaves out the files that others cover. */
     private static List<List<BackupFile.Changes>> chains(List<BackupFile.Changes> files) {
         List<BackupFile.Changes> sorted = new ArrayList<>(files);
-        sorted.sort(Comparator.comparingLong(BackupFile.Changes::fromIndex)
-                .thenComparingLong(file -> file.point().index()));
+        sorted.sort(EffectReader.ORDER);
         List<List<BackupFile.Changes>> chains = new ArrayList<>();
         long endIndex = -1;
         for (BackupFile.Changes file : sorted) {

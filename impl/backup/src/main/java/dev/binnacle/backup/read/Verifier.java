@@ -1,10 +1,12 @@
 package dev.binnacle.backup.read;
 
 import dev.binnacle.backup.format.BackupFile;
+import dev.binnacle.backup.format.ChangesVisitor;
 import dev.binnacle.backup.format.DamagedBackupException;
 import dev.binnacle.backup.format.EffectReader;
 import dev.binnacle.backup.format.EffectVisitor;
 import dev.binnacle.backup.format.FileKind;
+import dev.binnacle.backup.format.MissingFileException;
 import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.StateHash;
 import dev.binnacle.backup.format.TableChange;
@@ -16,11 +18,12 @@ import dev.binnacle.store.storage.StorageBackend;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Verifies a timeline. It reads every file, restores each base with the changes up to the last hash before the next
@@ -33,6 +36,7 @@ public final class Verifier {
     private final ReadOptions options;
     private final Set<String> problems = new LinkedHashSet<>();
     private final Set<BackupFile> read = new HashSet<>();
+    private final Map<BackupFile.Hash, StateHash> contents = new HashMap<>();
     private final List<Point> matches = new ArrayList<>();
 
     /** Lends an empty database. */
@@ -65,14 +69,15 @@ public final class Verifier {
         folder.requireKey();
         List<BackupFile.Hash> hashes = catalog.hashesOf(folder);
         Verifier verifier = new Verifier(catalog, folder, scratch, options);
-        verifier.findMissing(hashes, sinceMs);
+        verifier.readNewestHash(hashes);
+        verifier.findMissing(sinceMs);
         for (Run run : catalog.runsOf(folder)) {
             verifier.verify(run, hashes, sinceMs);
         }
         return new Result(List.copyOf(verifier.problems), verifier.matches, verifier.read.size());
     }
 
-    private void findMissing(List<BackupFile.Hash> hashes, long sinceMs) {
+    private void findMissing(long sinceMs) {
         catalog.unreadable().stream()
                 .filter(damage -> damage.fileName().equals(folder.timeline().fileName()))
                 .forEach(damage -> problems.add(String.valueOf(damage.getMessage())));
@@ -80,12 +85,8 @@ public final class Verifier {
         runs.stream()
                 .filter(run -> run.first().timeMs() >= sinceMs)
                 .forEach(run -> run.missingFiles().ifPresent(problems::add));
-        Set<Long> baseIndexes = runs.stream()
-                .flatMap(run -> run.bases().stream())
-                .map(base -> base.point().index())
-                .collect(Collectors.toSet());
-        for (BackupFile.Hash hash : hashes) {
-            if (hash.point().timeMs() >= sinceMs && !baseIndexes.contains(hash.baseIndex())) {
+        for (BackupFile.Hash hash : catalog.hashesWithoutBase(folder)) {
+            if (hash.point().timeMs() >= sinceMs) {
                 problems.add(folder.pathOf(FileKind.BASES.prefix(hash.baseIndex())) + "_* is missing");
             }
         }
@@ -93,29 +94,25 @@ public final class Verifier {
     }
 
     private void verify(Run run, List<BackupFile.Hash> hashes, long sinceMs) throws IOException {
-        List<BackupFile> files = new ArrayList<>();
         for (int i = 0; i < run.bases().size(); i++) {
             BackupFile.Base base = run.bases().get(i);
             boolean isLast = i == run.bases().size() - 1;
             Point end = isLast ? run.last() : run.bases().get(i + 1).point();
             if (end.timeMs() >= sinceMs || isLast) {
-                compare(
-                        run,
-                        base,
-                        hashes.stream()
-                                .filter(hash ->
-                                        hash.point().index() >= base.point().index()
-                                                && hash.point().index() < end.index() + (isLast ? 1 : 0))
-                                .toList());
-                files.add(base);
-                files.addAll(new Replay(run, base, end, options).changes());
+                List<BackupFile.Hash> own = hashes.stream()
+                        .filter(hash -> hash.point().index() >= base.point().index()
+                                && hash.point().index() <= end.index())
+                        .toList();
+                Replay whole = new Replay(run, base, end, options);
+                readRemaining(whole, compare(run, base, own), end.index());
+                read.add(base);
+                read.addAll(whole.changes());
             }
         }
-        readRemaining(files);
     }
 
-    /** With the newest of these hashes whose state can be read. */
-    private void compare(Run run, BackupFile.Base base, List<BackupFile.Hash> hashes) throws IOException {
+    /** With the newest of these hashes whose state can be read. Returns the index of that state, or -1. */
+    private long compare(Run run, BackupFile.Base base, List<BackupFile.Hash> hashes) throws IOException {
         long indexMax = Long.MAX_VALUE;
         for (int i = hashes.size() - 1; i >= 0; i--) {
             BackupFile.Hash file = hashes.get(i);
@@ -123,23 +120,34 @@ public final class Verifier {
                 continue;
             }
             try {
-                StateHash recorded = folder.readHash(file);
+                StateHash recorded = contents.containsKey(file) ? contents.get(file) : folder.readHash(file);
                 Replay replay = new Replay(run, base, recorded.point(), options);
-                if (scratch.withDatabase(database -> hasHash(replay, recorded, database))) {
-                    matches.add(recorded.point());
-                } else {
+                if (!scratch.withDatabase(database -> hasHash(replay, recorded, database))) {
                     problems.add("the state at " + recorded.point().describe() + ", restored from "
                             + folder.pathOf(base.name()) + ", has not the hash in " + folder.pathOf(file.name()));
+                } else if (!matches.contains(recorded.point())) {
+                    matches.add(recorded.point());
                 }
-                read.add(base);
-                read.addAll(replay.changes());
-                return;
+                return recorded.point().index();
+            } catch (MissingFileException e) {
+                // A member has deleted it for a newer hash, so the one before it is taken.
             } catch (DamagedBackupException e) {
                 problems.add(String.valueOf(e.getMessage()));
             } catch (ReplayException e) {
                 problems.add(String.valueOf(e.getMessage()));
-                read.add(e.file());
                 indexMax = e.file() instanceof BackupFile.Changes changes ? changes.fromIndex() : -1;
+            }
+        }
+        return -1;
+    }
+
+    /** A busy cluster replaces its newest hash long before a large backup is read. */
+    private void readNewestHash(List<BackupFile.Hash> hashes) throws IOException {
+        if (!hashes.isEmpty()) {
+            try {
+                contents.put(hashes.get(hashes.size() - 1), folder.readHash(hashes.get(hashes.size() - 1)));
+            } catch (DamagedBackupException e) {
+                contents.clear(); // the comparison reports it
             }
         }
     }
@@ -160,24 +168,63 @@ public final class Verifier {
                 && (isOfEtcd || actual.tableHash() == recorded.tableHash());
     }
 
-    private void readRemaining(List<BackupFile> files) throws IOException {
-        List<BackupFile> unread =
-                files.stream().distinct().filter(file -> !read.contains(file)).toList();
+    /** Reads what the comparison has not: all after {@code comparedIndex}, or all if that is -1. */
+    private void readRemaining(Replay whole, long comparedIndex, long endIndex) throws IOException {
         EffectReader reader = options.reader(
-                folder,
-                options.progress()
-                        .begin(
-                                "reading",
-                                unread.stream().mapToLong(EffectReader::sizeOf).sum()));
-        int[] next = {0};
-        while (next[0] < unread.size()) {
+                folder, comparedIndex < 0 ? options.progress().begin("reading", whole.sizeBytes()) : sizeBytes -> {});
+        try {
+            if (comparedIndex < 0) {
+                reader.readBase(whole.base(), EffectVisitor.NONE);
+            }
+        } catch (DamagedBackupException e) {
+            addUnlessKnown(e);
+        }
+        Position position =
+                new Position(Math.max(comparedIndex, whole.base().point().index()), endIndex);
+        List<BackupFile.Changes> files = whole.changes();
+        while (true) {
             try {
-                reader.read(unread.subList(next[0], unread.size()), EffectVisitor.NONE, file -> next[0]++);
+                reader.readChanges(files, position.index, position);
+                return;
             } catch (DamagedBackupException e) {
-                problems.add(String.valueOf(e.getMessage()));
-                next[0]++;
+                addUnlessKnown(e);
+                position.skipDamaged(files);
             }
         }
-        read.addAll(unread);
+    }
+
+    private void addUnlessKnown(DamagedBackupException damage) {
+        if (problems.stream().noneMatch(problem -> problem.startsWith(damage.fileName() + " "))) {
+            problems.add(String.valueOf(damage.getMessage()));
+        }
+    }
+
+    /** How far files of changes were read. */
+    private static final class Position implements ChangesVisitor {
+        private final long endIndex;
+        private long index;
+
+        Position(long index, long endIndex) {
+            this.index = index;
+            this.endIndex = endIndex;
+        }
+
+        @Override
+        public boolean onFile(BackupFile.Changes file) {
+            return index < endIndex;
+        }
+
+        @Override
+        public void onFinished(BackupFile.Changes file) {
+            index = file.point().index();
+        }
+
+        void skipDamaged(List<BackupFile.Changes> files) {
+            index = files.stream()
+                    .mapToLong(file -> file.point().index())
+                    .filter(end -> end > index)
+                    .findFirst()
+                    .orElse(Long.MAX_VALUE);
+        }
     }
 }

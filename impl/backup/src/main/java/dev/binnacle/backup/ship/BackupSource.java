@@ -33,6 +33,14 @@ public interface BackupSource {
     /** The leader ships first. The others do so when the backup falls behind them. */
     boolean isLeader();
 
+    /** Whether it is known to lack no more than the changes of the last seconds; see {@link PointRecorder}. */
+    boolean isCurrent();
+
+    /** The result of {@link Shipper#report} on the leader. It fails or has no bytes if the leader cannot tell. */
+    default CompletableFuture<byte[]> askLeader() {
+        return CompletableFuture.completedFuture(new byte[0]);
+    }
+
     /** Whether the journal has the changes after this point, or will get them. */
     default boolean continueAfter(Point point) throws IOException {
         return journal().hasChangesAfter(point);

@@ -5,13 +5,15 @@ import dev.binnacle.backup.format.EffectCodec;
 import dev.binnacle.backup.format.EffectWriter;
 import dev.binnacle.backup.format.FileKind;
 import dev.binnacle.backup.format.Point;
+import dev.binnacle.backup.format.SealedChanges;
 import dev.binnacle.backup.format.TimelineFolder;
 import dev.binnacle.store.MvccKeyValue;
 import java.io.IOException;
-import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,7 @@ final class ChangeChain {
 
     private final ShippingContext context;
     private final TimelineFolder folder;
+    private final Consumer<SealedChanges> onWritten;
     private final EffectCodec buffer = new EffectCodec();
     private BackupFile.@Nullable Changes head;
     private long sizeBytes;
@@ -41,12 +44,15 @@ final class ChangeChain {
         /** It has changes that this member has still to apply. */
         AHEAD,
         /** It has changes that are not in the history of this cluster. */
-        FORKED
+        FORKED,
+        /** It no longer has the head, which is unknown now. */
+        SHRUNK
     }
 
-    ChangeChain(ShippingContext context, TimelineFolder folder) {
+    ChangeChain(ShippingContext context, TimelineFolder folder, Consumer<SealedChanges> onWritten) {
         this.context = context;
         this.folder = folder;
+        this.onWritten = onWritten;
     }
 
     TimelineFolder folder() {
@@ -58,31 +64,46 @@ final class ChangeChain {
         return head;
     }
 
-    /** The sum of the files that have become the head, and of those in between. */
+    /** The sum of the files that have become the head. */
     long sizeBytes() {
         return sizeBytes;
     }
 
-    /** Looks for files after the head. */
+    /** Looks for the last file in the target. */
     Relation follow(Point newest) throws IOException {
-        List<BackupFile.Changes> later = head == null
-                ? folder.newestChanges()
-                : folder.listFrom(FileKind.CHANGES, head.point().index() + 1);
-        List<BackupFile.Changes> applied = later.stream()
-                .filter(file -> file.point().index() <= newest.index())
-                .toList();
-        if (!applied.isEmpty()) {
-            BackupFile.Changes last = applied.get(applied.size() - 1);
-            if (!isInHistory(last, newest)) {
-                return Relation.FORKED;
-            }
-            applied.forEach(this::setHead);
+        Optional<BackupFile.Changes> last = head == null
+                ? Optional.empty()
+                : folder.last(FileKind.CHANGES, head.point().index());
+        if (last.isEmpty()) {
+            last = folder.newestChanges();
         }
-        if (applied.size() < later.size()) {
-            return hasGoneBack(later.get(later.size() - 1).point().index()) ? Relation.FORKED : Relation.AHEAD;
+        if (head != null
+                && last.map(file -> file.point().index()).orElse(-1L)
+                        < head.point().index()) {
+            head = null;
+            return Relation.SHRUNK;
         }
-        read = null;
-        return later.isEmpty() ? Relation.UNCHANGED : Relation.FOLLOWED;
+        Relation relation = last.isEmpty() ? Relation.UNCHANGED : follow(last.get(), newest);
+        if (relation != Relation.AHEAD) {
+            read = null;
+            return relation;
+        }
+        return hasGoneBack(last.orElseThrow().point().index(), newest) ? Relation.FORKED : relation;
+    }
+
+    /** Takes a file that is known to be in the target as the head, if it is a later one of this history. */
+    Relation follow(BackupFile.Changes file, Point newest) throws IOException {
+        if (head != null && file.point().index() <= head.point().index()) {
+            return Relation.UNCHANGED;
+        }
+        if (file.point().index() > newest.index()) {
+            return Relation.AHEAD;
+        }
+        if (!isInHistory(file, newest)) {
+            return Relation.FORKED;
+        }
+        setHead(file);
+        return Relation.FOLLOWED;
     }
 
     private boolean isInHistory(BackupFile.Changes file, Point newest) throws IOException {
@@ -101,8 +122,11 @@ final class ChangeChain {
     }
 
     /** Only committed entries are shipped. If the cluster has committed fewer, it runs on older copies of its data. */
-    private boolean hasGoneBack(long targetIndex) {
-        if (read != null && read.isDone() && !read.isCompletedExceptionally() && read.join() < aheadIndex) {
+    private boolean hasGoneBack(long targetIndex, Point newest) {
+        if (read != null
+                && read.isDone()
+                && !read.isCompletedExceptionally()
+                && Math.max(read.join(), newest.index()) < aheadIndex) {
             return true;
         }
         if (read == null || read.isDone()) {
@@ -112,22 +136,27 @@ final class ChangeChain {
         return false;
     }
 
-    /** Writes the next file. Returns whether it was too large for all that waits. */
+    /** Writes the next file. Returns whether changes through {@code newest} still wait. */
     boolean shipNext(Point newest) throws IOException {
         BackupFile.Changes last = Objects.requireNonNull(head);
         int partBytes = context.policy().partBytes();
         EffectWriter writer = new EffectWriter(folder, newest.index(), partBytes, buffer, context.random());
         BooleanSupplier isFull = () -> writer.sizeBytes() >= (long) PARTS_PER_FILE * partBytes;
         try {
-            Point end = context.journal().copy(last.point(), newest.index(), writer, isFull);
+            Point end = context.journal().copy(last.point(), newest.index(), context.target()::check, writer, isFull);
             if (end.index() == last.point().index()) {
                 return true; // a newer point has just replaced that one
             }
-            BackupFile.Changes file = new BackupFile.Changes(
-                    end, writer.sizeBytes(), last.point().index(), last.startIndex(), fingerprintOf(end));
-            writer.finish(file);
-            setHead(file);
-            return file.sizeBytes() >= (long) PARTS_PER_FILE * partBytes;
+            finish(
+                    writer,
+                    new BackupFile.Changes(
+                            end,
+                            writer.sizeBytes(),
+                            last.point().index(),
+                            last.startIndex(),
+                            fingerprintOf(end),
+                            false));
+            return context.journal().oldestIndex() <= newest.index();
         } catch (IOException | RuntimeException e) {
             writer.discard(e);
             throw e;
@@ -136,8 +165,13 @@ final class ChangeChain {
 
     /** Begins an unbroken run of changes: the first, or one after a gap. It needs a base. */
     void startAt(Point point) throws IOException {
-        BackupFile.Changes file = new BackupFile.Changes(point, 0, point.index(), point.index(), fingerprintOf(point));
-        new EffectWriter(folder, point.index(), context.policy().partBytes(), buffer, context.random()).finish(file);
+        finish(
+                new EffectWriter(folder, point.index(), context.policy().partBytes(), buffer, context.random()),
+                BackupFile.Changes.startAt(point, fingerprintOf(point)));
+    }
+
+    private void finish(EffectWriter writer, BackupFile.Changes file) throws IOException {
+        onWritten.accept(new SealedChanges(file, writer.finish(file)));
         setHead(file);
     }
 

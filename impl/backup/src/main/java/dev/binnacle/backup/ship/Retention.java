@@ -2,66 +2,245 @@ package dev.binnacle.backup.ship;
 
 import dev.binnacle.backup.format.BackupFile;
 import dev.binnacle.backup.format.FileKind;
+import dev.binnacle.backup.format.Heartbeat;
+import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.TimelineFolder;
 import java.io.IOException;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
- * Deletes what no point after a given time needs. The state at that time needs the newest base before it, so this base
- * stays however old it is. Files go in an order in which an interruption leaves nothing that looks damaged.
+ * Decides what is too old. The state at the start of the window needs the newest base before it, so this base stays
+ * however old it is. So do the last verified point, and the daily, weekly and monthly bases.
+ *
+ * <p>No clock is believed alone. The present is the earlier of the times of the member and of the target. And time
+ * counts as having passed only where the backup has files from it, or where this process has measured it on its
+ * monotonic clock. So neither a clock that jumps nor a cluster that was stopped makes history old.
  */
 final class Retention {
-    private Retention() {}
+    private static final long HOUR_MS = 3_600_000;
+    private static final long DELAY_MS_MAX = 5_000;
+
+    private final ShippingContext context;
+    private final RetentionPolicy policy;
+    private final Deque<Pass> passes = new ArrayDeque<>();
+    private final Map<String, TimelineTrim> trims = new HashMap<>();
+
+    // of the running pass
+    private final Map<TimelineFolder, List<BackupFile.Base>> bases = new LinkedHashMap<>();
+    private long nowMs;
+
+    private record Pass(long monotonicMs, long timeMs) {}
+
+    Retention(ShippingContext context) {
+        this.context = context;
+        this.policy = context.policy().retention();
+    }
 
     /** @param timelines all, the oldest first */
-    static void apply(List<TimelineFolder> timelines, TimelineFolder current, long oldestTimeMs) throws IOException {
-        Optional<BackupFile.Base> first = firstNeededBase(current, oldestTimeMs);
-        if (first.isPresent()) {
-            deleteBefore(current, first.get().point().index());
+    void apply(List<TimelineFolder> timelines, TimelineFolder current) throws IOException {
+        nowMs = context.clock().wallTimeMs()
+                - (context.target().disagrees() ? Math.max(0, context.target().offsetMs()) : 0);
+        bases.clear();
+        for (TimelineFolder folder : timelines) {
+            bases.put(folder, folder.list(FileKind.BASES));
         }
-        boolean isReplaced = first.isPresent();
-        for (int i = timelines.indexOf(current) - 1; i >= 0; i--) {
-            TimelineFolder earlier = timelines.get(i);
-            first = firstNeededBase(earlier, oldestTimeMs);
-            if (isReplaced
-                    && earlier.newestChanges().stream()
-                            .allMatch(file -> file.point().timeMs() < oldestTimeMs)) {
-                deleteBefore(earlier, Long.MAX_VALUE);
-                earlier.deleteTimeline();
-            } else if (first.isPresent()) {
-                deleteBefore(earlier, first.get().point().index());
-                isReplaced = true;
+        trims.keySet()
+                .retainAll(timelines.stream()
+                        .map(folder -> folder.timeline().name())
+                        .toList());
+        long limitMs = limitMs();
+        if (basesOf(current).isEmpty() || (timelines.size() == 1 && firstNeeded(current, limitMs) < 0)) {
+            return;
+        }
+        Set<BackupFile.Base> kept = periodicBases();
+        Map<TimelineFolder, Point> verified = lastVerified(timelines);
+        Optional<TimelineFolder> lastVerified = verified.containsKey(current)
+                ? Optional.of(current)
+                : verified.entrySet().stream()
+                        .max(Comparator.comparingLong(
+                                each -> Math.min(nowMs, each.getValue().timeMs())))
+                        .map(Map.Entry::getKey);
+        for (int i = 0; i < timelines.size(); i++) {
+            TimelineFolder folder = timelines.get(i);
+            TimelineTrim trim = trims.computeIfAbsent(folder.timeline().name(), name -> new TimelineTrim(folder));
+            Optional<Point> point = Optional.ofNullable(verified.get(folder));
+            int first = firstNeeded(folder, limitMs);
+            if (!folder.equals(current) && hasEnded(timelines, i, limitMs)) {
+                trim.keepOnly(basesOf(folder), kept, point.filter(each -> lastVerified.equals(Optional.of(folder))));
+            } else if (first >= 0) {
+                trim.keepFrom(basesOf(folder), first, kept, point);
             }
         }
     }
 
-    /** Empty if the timeline has no base from before that time. A wrong time of a later base deletes nothing. */
-    private static Optional<BackupFile.Base> firstNeededBase(TimelineFolder folder, long oldestTimeMs)
-            throws IOException {
-        return folder.list(FileKind.BASES).stream()
-                .takeWhile(base -> base.point().timeMs() <= oldestTimeMs)
-                .reduce((older, newer) -> newer);
+    private List<BackupFile.Base> basesOf(TimelineFolder folder) {
+        return bases.getOrDefault(folder, List.of());
     }
 
-    private static void deleteBefore(TimelineFolder folder, long index) throws IOException {
-        List<String> bases =
-                namesOf(folder.list(FileKind.BASES), base -> base.point().index() < index);
-        List<String> parts = folder.partsBefore(index);
-        if (bases.isEmpty() && parts.isEmpty() && index != Long.MAX_VALUE) {
-            return; // saves the listing of all changes
+    // ---- how much time has passed
+
+    /** The start of the window: the newest time that is known to be as old as the window is long. */
+    private long limitMs() throws IOException {
+        long claimedMs = nowMs - policy.window().toMillis();
+        NavigableSet<Long> times = new TreeSet<>();
+        bases.values()
+                .forEach(each -> each.forEach(base -> times.add(base.point().timeMs())));
+        long measuredMs = Math.min(claimedMs, measuredLimitMs());
+        long limitMs = Math.max(measuredMs, limitMs(times));
+        if (times.subSet(limitMs, false, claimedMs, true).isEmpty()) {
+            return limitMs;
         }
-        folder.delete(namesOf(folder.list(FileKind.HASHES), hash -> hash.baseIndex() < index));
-        folder.delete(namesOf(
-                folder.list(FileKind.VERIFICATIONS), file -> file.point().index() < index));
-        folder.delete(bases);
-        folder.delete(
-                namesOf(folder.list(FileKind.CHANGES), file -> file.point().index() < index));
-        folder.delete(parts);
+        // The bases alone do not show that they are old, so the files of changes are asked, too.
+        long stepMs = Math.max(1, pauseMsMax() / 16);
+        for (TimelineFolder folder : bases.keySet()) {
+            for (FileKind<BackupFile.Changes> kind : List.of(FileKind.CHANGES, FileKind.MERGED)) {
+                folder.forEach(kind, 0, file -> {
+                    times.add(file.point().timeMs() / stepMs * stepMs);
+                    return true;
+                });
+            }
+        }
+        return Math.max(measuredMs, limitMs(times));
     }
 
-    private static <F extends BackupFile> List<String> namesOf(List<F> files, Predicate<F> isOld) {
-        return files.stream().filter(isOld).map(BackupFile::name).toList();
+    /** A cluster that runs writes a base at least this often. */
+    private long pauseMsMax() {
+        long intervalMs = context.policy().idleBaseIntervalMs();
+        return intervalMs + Math.min(intervalMs, HOUR_MS) + DELAY_MS_MAX;
+    }
+
+    /** Goes back from now, and counts only the pauses between files that a running cluster makes. */
+    private long limitMs(NavigableSet<Long> times) {
+        long remainingMs = policy.window().toMillis();
+        long laterMs = nowMs;
+        for (long timeMs : times.headSet(nowMs, true).descendingSet()) {
+            long pauseMs = laterMs - timeMs > pauseMsMax() ? 0 : laterMs - timeMs;
+            if (pauseMs >= remainingMs) {
+                return laterMs - remainingMs;
+            }
+            remainingMs -= pauseMs;
+            laterMs = timeMs;
+        }
+        return Long.MIN_VALUE;
+    }
+
+    /** The time of a pass that was a whole window ago on the monotonic clock. A full target gets no files. */
+    private long measuredLimitMs() {
+        long oldMs = context.nowMs() - policy.window().toMillis();
+        passes.add(new Pass(context.nowMs(), nowMs));
+        Pass old = null;
+        while (passes.element().monotonicMs <= oldMs) {
+            old = passes.remove();
+        }
+        if (old == null) {
+            return Long.MIN_VALUE;
+        }
+        passes.addFirst(old);
+        return old.timeMs;
+    }
+
+    // ---- what stays
+
+    /** The positions of the bases whose time is neither in the future nor before that of an earlier base. */
+    private List<Integer> wellTimed(TimelineFolder folder) {
+        List<Integer> positions = new ArrayList<>();
+        long latestMs = 0;
+        for (int i = 0; i < basesOf(folder).size(); i++) {
+            Point point = basesOf(folder).get(i).point();
+            boolean isDoubted =
+                    point.timing() == Point.Timing.DOUBTED && !context.target().disagrees();
+            if (!isDoubted && point.timeMs() <= nowMs && point.timeMs() >= latestMs) {
+                positions.add(i);
+                latestMs = point.timeMs();
+            }
+        }
+        return positions;
+    }
+
+    /** The position of the newest base before the window; -1 if there is none. */
+    private int firstNeeded(TimelineFolder folder, long limitMs) {
+        return wellTimed(folder).stream()
+                .takeWhile(position -> basesOf(folder).get(position).point().timeMs() <= limitMs)
+                .reduce(-1, (older, newer) -> newer);
+    }
+
+    /** Whether nothing was written to a timeline within the window. For a wrong time, that of the next one counts. */
+    private boolean hasEnded(List<TimelineFolder> timelines, int position, long limitMs) throws IOException {
+        TimelineFolder folder = timelines.get(position);
+        long nextMs = position + 1 < timelines.size()
+                ? timelines.get(position + 1).timeline().createdAtMs()
+                : Long.MAX_VALUE;
+        List<Point> points =
+                new ArrayList<>(List.of(new Point(0, 0, folder.timeline().createdAtMs())));
+        basesOf(folder).forEach(base -> points.add(base.point()));
+        if (!areBefore(points, limitMs, nextMs)) {
+            return false;
+        }
+        folder.newestChanges().map(BackupFile::point).ifPresent(points::add);
+        folder.readHeartbeat().map(Heartbeat::point).ifPresent(points::add);
+        return areBefore(points, limitMs, nextMs);
+    }
+
+    private boolean areBefore(List<Point> points, long limitMs, long fallbackMs) {
+        return points.stream()
+                .allMatch(point -> point.timeMs() > nowMs + HOUR_MS
+                        ? fallbackMs < limitMs
+                        : point.timeMs() < limitMs && (point.timing() != Point.Timing.DOUBTED || fallbackMs < limitMs));
+    }
+
+    private static Map<TimelineFolder, Point> lastVerified(List<TimelineFolder> timelines) throws IOException {
+        Map<TimelineFolder, Point> points = new LinkedHashMap<>();
+        for (TimelineFolder folder : timelines) {
+            folder.last(FileKind.VERIFICATIONS, 0).ifPresent(note -> points.put(folder, note.point()));
+        }
+        return points;
+    }
+
+    private Set<BackupFile.Base> periodicBases() {
+        Set<BackupFile.Base> kept = new HashSet<>();
+        addFirstOfPeriods(policy.dailyCount(), day -> day, kept);
+        addFirstOfPeriods(policy.weeklyCount(), day -> day.with(DayOfWeek.MONDAY), kept);
+        addFirstOfPeriods(policy.monthlyCount(), day -> day.withDayOfMonth(1), kept);
+        return kept;
+    }
+
+    /** Each timeline keeps its own first base of a period, so that a drill displaces none. */
+    private void addFirstOfPeriods(int count, UnaryOperator<LocalDate> startOfPeriod, Set<BackupFile.Base> kept) {
+        List<Map<LocalDate, BackupFile.Base>> firstBases = bases.keySet().stream()
+                .map(folder -> wellTimed(folder).stream()
+                        .map(basesOf(folder)::get)
+                        .collect(Collectors.toMap(
+                                base -> startOfPeriod.apply(dayOf(base)), base -> base, (first, later) -> first)))
+                .toList();
+        firstBases.stream()
+                .flatMap(each -> each.keySet().stream())
+                .distinct()
+                .sorted(Comparator.reverseOrder())
+                .limit(count)
+                .forEach(period -> firstBases.stream()
+                        .filter(each -> each.containsKey(period))
+                        .forEach(each -> kept.add(each.get(period))));
+    }
+
+    private static LocalDate dayOf(BackupFile.Base base) {
+        return LocalDate.ofInstant(Instant.ofEpochMilli(base.point().timeMs()), ZoneOffset.UTC);
     }
 }

@@ -1,15 +1,15 @@
 package dev.binnacle.backup.ship;
 
 import dev.binnacle.backup.journal.ChangeJournal;
-import dev.binnacle.backup.location.BackupTarget;
 import java.util.random.RandomGenerator;
 
-/** What the parts of a {@link Shipper} share. */
-record ShippingContext(BackupSource source, ShippingSetup setup, ShippingClock clock, RandomGenerator random) {
-    BackupTarget target() {
-        return setup.target();
-    }
-
+/**
+ * What the parts of a {@link Shipper} share.
+ *
+ * @param target that of the setup
+ */
+record ShippingContext(
+        BackupSource source, ShippingSetup setup, ShippingClock clock, RandomGenerator random, ClockedTarget target) {
     ShippingPolicy policy() {
         return setup.policy();
     }

@@ -21,21 +21,25 @@ public final class ShippingStatus {
     public static final String AGE = "binnacle_backup_age_seconds";
 
     private static final long LOG_INTERVAL_MS = 60_000;
+    private static final long NOT_FAILING = Long.MIN_VALUE;
 
     private final ShippingContext context;
     private final AtomicLong failureCount = new AtomicLong();
     private final AtomicLong gapCount = new AtomicLong();
-    private volatile Point restorable;
+    private volatile long revision;
+    private volatile long unrestorableSinceMs;
     private volatile boolean isHeadRestorable;
     private volatile long verifiedMs;
-    private volatile @Nullable IOException refusal;
+    private volatile @Nullable RefusedTargetException refusal;
+    private volatile long retentionFailsSinceMs = NOT_FAILING;
     private boolean isFailing;
+    private boolean hasReportedClock;
     private long nextLogMs;
 
     ShippingStatus(ShippingContext context) {
         this.context = context;
         this.verifiedMs = context.clock().wallTimeMs();
-        this.restorable = new Point(0, 0, verifiedMs);
+        this.unrestorableSinceMs = context.nowMs();
         this.nextLogMs = context.nowMs();
     }
 
@@ -54,19 +58,43 @@ public final class ShippingStatus {
                 "binnacle_backup_verified_age_seconds",
                 "Age of the newest state that 'backup verify' has restored and compared.",
                 this::verifiedAgeSeconds);
+        gauges.add(
+                "binnacle_backup_timeline_lost",
+                "1 while the target lacks the timeline that this member has known, otherwise 0.",
+                () -> isTimelineLost() ? 1 : 0);
+        gauges.add(
+                "binnacle_backup_retention_failing_seconds",
+                "For how long merging or deleting old files has failed; 0 if it works.",
+                this::retentionFailingSeconds);
+        gauges.add(
+                "binnacle_backup_clock_offset_seconds",
+                "How far the clock of this member is ahead of that of the target, as of its last write.",
+                () -> context.target().offsetMs() / 1000);
         counters.add("binnacle_backup_failures_total", "Failed attempts to write the backup.", this::failureCount);
         counters.add("binnacle_backup_gaps_total", "Gaps that this member has left in the backup.", this::gapCount);
     }
 
     /** The newest revision that can be restored, as far as this member knows; 0 for none. */
     public long revision() {
-        return restorable.revision();
+        return revision;
     }
 
     /** How long the oldest change has waited that cannot be restored yet; 0 if there is none. */
     public long ageSeconds() {
-        Optional<Point> oldest = isHeadRestorable ? context.journal().oldest() : Optional.of(restorable);
-        return oldest.map(point -> secondsSince(point.timeMs())).orElse(0L);
+        long nowMs = context.nowMs();
+        return (nowMs - (isHeadRestorable ? context.journal().oldestAtMs().orElse(nowMs) : unrestorableSinceMs)) / 1000;
+    }
+
+    public boolean isTimelineLost() {
+        return refusal()
+                .filter(each -> each.reason() == RefusedTargetException.Reason.LOST)
+                .isPresent();
+    }
+
+    /** At least 1 while it fails. */
+    public long retentionFailingSeconds() {
+        long sinceMs = retentionFailsSinceMs;
+        return sinceMs == NOT_FAILING ? 0 : Math.max(1, (context.nowMs() - sinceMs) / 1000);
     }
 
     /** The age of the newest verified point; without one, that of the timeline. */
@@ -86,23 +114,17 @@ public final class ShippingStatus {
         return gapCount.get();
     }
 
-    /** Why nothing is written, if the target belongs to another cluster. */
-    public Optional<IOException> refusal() {
+    /** Why nothing is written, if the target belongs to another cluster or has lost the timeline. */
+    public Optional<RefusedTargetException> refusal() {
         return Optional.ofNullable(refusal);
     }
 
     /** @param head null if it cannot be restored */
     void setHead(@Nullable Point head) {
         if (head != null) {
-            restorable = head;
+            revision = head.revision();
         } else if (isHeadRestorable) { // the store may have been idle until now
-            restorable = new Point(
-                    restorable.index(),
-                    restorable.revision(),
-                    context.journal()
-                            .oldest()
-                            .map(Point::timeMs)
-                            .orElse(context.clock().wallTimeMs()));
+            unrestorableSinceMs = context.journal().oldestAtMs().orElse(context.nowMs());
         }
         isHeadRestorable = head != null;
     }
@@ -114,7 +136,40 @@ public final class ShippingStatus {
                         ? each.verifiedAtMs()
                         : each.point().timeMs())
                 .max()
-                .orElse(timeline.createdAtMs());
+                .orElse(timeline.isDescribed() ? timeline.createdAtMs() : verifiedMs);
+    }
+
+    long verifiedMs() {
+        return verifiedMs;
+    }
+
+    void setVerifiedMs(long timeMs) {
+        verifiedMs = timeMs;
+    }
+
+    /** @param files what the target should have, and has not */
+    void onLoss(String files) {
+        gapCount.incrementAndGet();
+        LOG.atError()
+                .addKeyValue("url", context.target().url())
+                .log(
+                        "the target of the backup has lost {}, so it gets a new base; check what deletes its files",
+                        files);
+    }
+
+    void onRetentionSuccess() {
+        retentionFailsSinceMs = NOT_FAILING;
+    }
+
+    void onRetentionFailure(Exception cause) {
+        if (retentionFailsSinceMs == NOT_FAILING) {
+            retentionFailsSinceMs = context.nowMs();
+        }
+        failureCount.incrementAndGet();
+        (retentionFailingSeconds() > 1 ? LOG.atError() : LOG.atWarn())
+                .addKeyValue("url", context.target().url())
+                .setCause(cause instanceof IOException ? null : cause)
+                .log("cannot merge or delete old files of the backup, and will try again: {}", cause.getMessage());
     }
 
     void onGap(Point before, Point after) {
@@ -128,6 +183,14 @@ public final class ShippingStatus {
 
     void onSuccess() {
         refusal = null;
+        if (context.target().disagrees() && !hasReportedClock) {
+            LOG.atWarn()
+                    .addKeyValue("url", context.target().url())
+                    .addKeyValue("ahead-seconds", context.target().offsetMs() / 1000)
+                    .log("the clocks of this member and of the backup's target disagree, so no restore can choose these"
+                            + " changes by their time; set the clock that is wrong");
+        }
+        hasReportedClock = context.target().disagrees();
         if (isFailing && isHeadRestorable) {
             isFailing = false;
             LOG.atInfo().addKeyValue("url", context.target().url()).log("the backup works again");
@@ -137,7 +200,8 @@ public final class ShippingStatus {
     void onFailure(Exception cause) {
         failureCount.incrementAndGet();
         boolean wasRefused = refusal != null;
-        refusal = cause instanceof ForeignBackupException foreign ? foreign : null;
+        refusal = cause instanceof RefusedTargetException refused ? refused : null;
+        revision = isTimelineLost() ? 0 : revision;
         if (context.nowMs() >= nextLogMs || (refusal != null && !wasRefused)) {
             isFailing = true;
             nextLogMs = context.nowMs() + LOG_INTERVAL_MS;

@@ -1,7 +1,7 @@
 package dev.binnacle.backup.ship;
 
-import dev.binnacle.backup.format.BackupFile;
 import dev.binnacle.backup.format.FileKind;
+import dev.binnacle.backup.format.Heartbeat;
 import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.Timeline;
 import dev.binnacle.backup.format.TimelineFolder;
@@ -36,9 +36,13 @@ final class TimelineChooser {
     private final Set<String> own = new HashSet<>();
     private final Set<String> foreign = new HashSet<>();
     private final Set<String> forked = new HashSet<>();
-    private final Map<String, Point> foreignHeads = new HashMap<>();
+    private final Map<String, Activity> foreignActivity = new HashMap<>();
+    private List<String> describedNames = List.of();
     private List<TimelineFolder> all = List.of();
     private long inUseUntilMs;
+
+    /** What shows that a cluster writes to a timeline. */
+    private record Activity(Optional<Point> head, Optional<Heartbeat> heartbeat) {}
 
     TimelineChooser(ShippingContext context) {
         this.context = context;
@@ -58,47 +62,112 @@ final class TimelineChooser {
     /**
      * The newest timeline that this member can continue, if there is one.
      *
-     * @throws ForeignBackupException if another cluster is writing to an earlier one
+     * @throws RefusedTargetException if another cluster is writing to an earlier one, or the target has lost this one
      */
     Optional<TimelineFolder> find() throws IOException {
-        List<TimelineFolder> found = new ArrayList<>();
-        for (String name : Timeline.names(context.target())) {
-            if (!folders.containsKey(name)) {
-                folders.put(
-                        name,
-                        new TimelineFolder(
-                                context.target(),
-                                Timeline.read(context.target(), name),
-                                context.setup().key()));
-            }
-            found.add(folders.get(name));
-        }
-        all = List.copyOf(found);
+        readTimelines();
+        Optional<String> known = context.setup().known().read(identity().writerId(), url());
+        known.ifPresent(own::add);
         TimelineFolder chosen = null;
+        boolean hasOwn = false;
         for (int i = all.size() - 1; i >= 0; i--) {
             TimelineFolder folder = all.get(i);
             Timeline timeline = folder.timeline();
-            if (chosen == null
-                    && isOwn(folder)
-                    && timeline.keyId() == context.setup().key().id()
-                    && !forked.contains(timeline.name())) {
+            boolean isOwn = (chosen == null || !foreign.contains(timeline.name())) && isOwn(folder);
+            hasOwn |= isOwn;
+            if (chosen == null && isOwn && timeline.keyId() == keyId() && !forked.contains(timeline.name())) {
                 chosen = folder;
-            } else if (chosen != null && (foreign.contains(timeline.name()) || !isOwn(folder))) {
+            } else if (chosen != null && !isOwn) {
                 foreign.add(timeline.name());
                 requireUnused(folder);
                 break;
             }
         }
+        if (known.isPresent() && !hasOwn) {
+            throw new RefusedTargetException(
+                    RefusedTargetException.Reason.LOST,
+                    url() + " has lost the timeline " + known.get() + " of this cluster; mount the target again or"
+                            + " bring its files back, and if they are gone for good, give the members another URL");
+        }
         return Optional.ofNullable(chosen);
+    }
+
+    private BackupSource.Identity identity() {
+        return context.source().identity();
+    }
+
+    private String url() {
+        return context.target().url();
+    }
+
+    private long keyId() {
+        return context.setup().key().id();
+    }
+
+    /** A folder with neither a description nor a base is no timeline: it is being created, or nothing is left of it. */
+    private void readTimelines() throws IOException {
+        List<String> described = Timeline.describedNames(context.target());
+        if (described.equals(describedNames) && !all.isEmpty() && all.size() == described.size()) {
+            return;
+        }
+        Set<String> names = new TreeSet<>(described);
+        names.addAll(Timeline.folderNames(context.target()));
+        folders.keySet().retainAll(names);
+        foreignActivity.keySet().retainAll(names);
+        List<TimelineFolder> found = new ArrayList<>();
+        for (String name : names) {
+            TimelineFolder folder = folders.get(name);
+            if (folder == null || (!folder.timeline().isDescribed() && !own.contains(name))) {
+                folder = TimelineFolder.open(
+                        context.target(),
+                        name,
+                        context.setup().key(),
+                        damage -> LOG.warn("the backup has a damaged file: {}", damage.getMessage()));
+                folders.put(name, folder);
+            }
+            if (described.contains(name) || folder.last(FileKind.BASES, 0).isPresent()) {
+                found.add(folder);
+            }
+        }
+        all = List.copyOf(found);
+        describedNames = described;
+    }
+
+    /** Whether the description of this timeline was missing at the last {@link #find}. */
+    boolean lacksDescription(TimelineFolder folder) {
+        return !describedNames.contains(folder.timeline().name());
+    }
+
+    /** Notes that the target has a base of this timeline. */
+    void remember(TimelineFolder folder) throws IOException {
+        context.setup().known().write(folder.timeline().name(), identity().writerId(), url());
+    }
+
+    /** Writes the writers and the description, also again, so that no lifecycle rule expires them. */
+    void describe(TimelineFolder folder) throws IOException {
+        BackupSource.Identity identity = identity();
+        for (long id : new TreeSet<>(identity.writerIds())) {
+            folder.writeEmpty(TimelineFolder.nameOfWriter(id));
+        }
+        Timeline timeline = folder.timeline();
+        if (!timeline.isDescribed()) {
+            long createdAtMs = folder.list(FileKind.BASES).stream()
+                    .mapToLong(base -> base.point().timeMs())
+                    .min()
+                    .orElse(0);
+            timeline = new Timeline(timeline.name(), identity.clusterId(), identity.isEtcd(), createdAtMs, keyId());
+        }
+        timeline.write(context.target());
     }
 
     private boolean isOwn(TimelineFolder folder) throws IOException {
         BackupSource.Identity identity = context.source().identity();
-        if (!own.contains(folder.timeline().name()) && folder.timeline().clusterId() == identity.clusterId()) {
+        boolean mayBeOwn = !folder.timeline().isDescribed() || folder.timeline().clusterId() == identity.clusterId();
+        if (mayBeOwn && !own.contains(folder.timeline().name())) {
             Set<Long> writers = folder.writers();
             if (!Collections.disjoint(writers, identity.writerIds())) {
                 if (!writers.contains(identity.writerId())) {
-                    folder.writeEmpty(TimelineFolder.nameOfWriter(identity.writerId()), context.random());
+                    folder.writeEmpty(TimelineFolder.nameOfWriter(identity.writerId()));
                 }
                 own.add(folder.timeline().name());
             }
@@ -107,19 +176,25 @@ final class TimelineChooser {
     }
 
     private void requireUnused(TimelineFolder other) throws IOException {
-        Point known = foreignHeads.get(other.timeline().name());
-        List<BackupFile.Changes> newer =
-                known == null ? other.newestChanges() : other.listFrom(FileKind.CHANGES, known.index() + 1);
-        Point head = newer.isEmpty() ? known : newer.get(newer.size() - 1).point();
-        if (head != null) {
-            foreignHeads.put(other.timeline().name(), head);
-        }
-        if (known != null && !newer.isEmpty()) {
+        Activity before = foreignActivity.get(other.timeline().name());
+        Optional<Point> head = before == null || before.head.isEmpty()
+                ? other.newestChanges().map(file -> file.point())
+                : other.last(FileKind.CHANGES, before.head.get().index() + 1)
+                        .map(file -> file.point())
+                        .or(before::head);
+        Optional<Heartbeat> heartbeat = other.readHeartbeat();
+        foreignActivity.put(other.timeline().name(), new Activity(head, heartbeat));
+        if (before != null && !head.equals(before.head)) {
             inUseUntilMs = context.nowMs() + IN_USE_MS;
+        } else if (before != null && heartbeat.isPresent() && !heartbeat.equals(before.heartbeat)) {
+            inUseUntilMs =
+                    context.nowMs() + Math.max(IN_USE_MS, 2 * heartbeat.get().intervalMs());
         }
-        boolean isRecent = head != null && Math.abs(context.clock().wallTimeMs() - head.timeMs()) < RECENT_MS;
+        boolean isRecent = head.isPresent()
+                && Math.abs(context.clock().wallTimeMs() - head.get().timeMs()) < RECENT_MS;
         if (isRecent || context.nowMs() < inUseUntilMs) {
-            throw new ForeignBackupException(
+            throw new RefusedTargetException(
+                    RefusedTargetException.Reason.FOREIGN,
                     "another cluster is writing to timeline " + other.timeline().number() + " of "
                             + context.target().url() + "; stop that cluster, or give each its own URL");
         }
@@ -133,12 +208,15 @@ final class TimelineChooser {
             boolean wasEtcd = last.timeline().isOfEtcd() && last.timeline().clusterId() == identity.clusterId();
             boolean wasOwn = all.stream()
                     .anyMatch(folder -> own.contains(folder.timeline().name()));
-            if (!identity.isRestored() && !wasEtcd && !wasOwn) {
-                throw new ForeignBackupException(context.target().url() + " has the backup of another cluster (id "
-                        + Long.toHexString(last.timeline().clusterId()) + "); choose another URL, or "
-                        + (identity.isEtcd()
-                                ? "add --new-timeline if this cluster was restored from it"
-                                : "restore this cluster from that backup"));
+            // If a lifecycle rule has expired the writers, nothing tells whose backup it is.
+            if (!identity.isRestored() && !wasEtcd && !wasOwn && !last.writers().isEmpty()) {
+                throw new RefusedTargetException(
+                        RefusedTargetException.Reason.FOREIGN,
+                        context.target().url() + " has the backup of another cluster (id "
+                                + Long.toHexString(last.timeline().clusterId()) + "); choose another URL, or "
+                                + (identity.isEtcd()
+                                        ? "add --new-timeline if this cluster was restored from it"
+                                        : "restore this cluster from that backup"));
             }
             requireUnused(last);
         }
@@ -150,12 +228,7 @@ final class TimelineChooser {
                 identity.isEtcd(),
                 context.clock().wallTimeMs(),
                 context.setup().key().id());
-        TimelineFolder folder =
-                new TimelineFolder(context.target(), timeline, context.setup().key());
-        for (long id : new TreeSet<>(identity.writerIds())) {
-            folder.writeEmpty(TimelineFolder.nameOfWriter(id), context.random());
-        }
-        timeline.write(context.target(), context.random());
+        describe(new TimelineFolder(context.target(), timeline, context.setup().key()));
         LOG.atInfo()
                 .addKeyValue("url", context.target().url())
                 .addKeyValue("timeline", timeline.number())

@@ -1,9 +1,13 @@
 package dev.binnacle.node.backup;
 
+import dev.binnacle.node.peer.PeerRequest;
+import dev.binnacle.node.peer.PeerRpcCodec;
+import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.StateHash;
 import dev.binnacle.backup.journal.ChangeJournal;
 import dev.binnacle.backup.ship.BackupSource;
+import dev.binnacle.backup.ship.PointRecorder;
 import dev.binnacle.backup.ship.Shipper;
 import dev.binnacle.backup.ship.ShippingClock;
 import dev.binnacle.backup.ship.ShippingSetup;
@@ -29,9 +33,13 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Snapshot;
 
-/** The continuous backup of one run of a member: it feeds the journal, and runs the {@link Shipper} on two workers. */
+/** The continuous backup of one run of a member: it feeds the journal, and runs the {@link Shipper} on its own workers. */
 public final class MemberBackup implements BackupSource, StoreObserver {
     private static final Duration LAST_ROUND_TIMEOUT = Duration.ofSeconds(3);
+
+    /** Nothing → the result of {@link Shipper#report}. */
+    private static final PeerRequest<Boolean, byte[]> REPORT =
+            new PeerRequest<>(10, PeerRpcCodec.NOTHING, new PeerRequest.Codec<>(bytes -> bytes, bytes -> bytes));
 
     private final ChangeJournal journal;
     private final StoreAgent store;
@@ -39,7 +47,9 @@ public final class MemberBackup implements BackupSource, StoreObserver {
     private final NodeContext node;
     private final Supplier<DataDirRecord> dataDirRecord;
     private final Clock clock;
-    private @Nullable Running running;
+    private final ShippingClock shippingClock;
+    private final PointRecorder recorder;
+    private volatile @Nullable Running running;
     private volatile boolean isStopped;
 
     private record Running(Shipper shipper, Worker worker, Worker slowWorker) {}
@@ -52,7 +62,12 @@ public final class MemberBackup implements BackupSource, StoreObserver {
         this.consensus = node.consensus();
         this.dataDirRecord = dataDirRecord;
         this.clock = node.clock();
-
+        this.shippingClock = new ShippingClock(() -> TimeUnit.NANOSECONDS.toMillis(clock.nowNs()), clock::wallTimeMs);
+        this.recorder = new PointRecorder(journal, shippingClock);
+        node.peers().serve(REPORT, (nothing, callback) -> {
+            Running started = running;
+            callback.accept(started == null ? new byte[0] : started.shipper.report(), null);
+        });
         published(store.view(), 0);
         store.addObserver(this);
     }
@@ -60,13 +75,12 @@ public final class MemberBackup implements BackupSource, StoreObserver {
     public void start(ShippingSetup setup, RandomGenerator random) {
         MetricFactory metrics = node.metrics();
         Worker slowWorker = node.newWorker("backup-base");
-        ShippingClock shippingClock =
-                new ShippingClock(() -> TimeUnit.NANOSECONDS.toMillis(clock.nowNs()), clock::wallTimeMs);
         Running started = new Running(
                 new Shipper(this, setup, shippingClock, slowWorker, random), node.newWorker("backup"), slowWorker);
         started.shipper.status().register(metrics::gauge, metrics::counter);
         running = started;
         started.worker.execute(() -> round(started));
+        node.timers().nowAndEvery(PointRecorder.CHECK_INTERVAL, () -> recorder.check(this));
     }
 
     private void round(Running started) {
@@ -103,11 +117,7 @@ public final class MemberBackup implements BackupSource, StoreObserver {
 
     @Override
     public void published(View view, long appliedTerm) {
-        journal.add(pointOf(view));
-    }
-
-    private Point pointOf(View view) {
-        return new Point(view.appliedIndex(), view.revision(), clock.wallTimeMs());
+        recorder.record(view.appliedIndex(), view.revision());
     }
 
     // ---- the workers
@@ -139,8 +149,26 @@ public final class MemberBackup implements BackupSource, StoreObserver {
     }
 
     @Override
+    public boolean isCurrent() {
+        return recorder.isCurrent();
+    }
+
+    @Override
     public boolean isLeader() {
         return node.state().isLeader();
+    }
+
+    @Override
+    public CompletableFuture<byte[]> askLeader() {
+        CompletableFuture<byte[]> report = new CompletableFuture<>();
+        ConsensusState.LeadershipStatus leadership = node.state().leadership();
+        if (leadership.isLeaderKnown() && leadership.leaderId() != node.memberId()) {
+            node.peers().request(leadership.leaderId(), REPORT, true,
+                    (bytes, failure) -> report.complete(bytes == null ? new byte[0] : bytes));
+        } else {
+            report.complete(new byte[0]);
+        }
+        return report;
     }
 
     @Override
@@ -160,8 +188,8 @@ public final class MemberBackup implements BackupSource, StoreObserver {
     public CompletableFuture<Snapshot> openSnapshot() {
         CompletableFuture<CompletableFuture<Snapshot>> requested = new CompletableFuture<>();
         boolean isQueued = store.tryExecute(agent -> {
-            Point point = pointOf(agent.keySpace().view());
-            journal.add(point);
+            View view = agent.keySpace().view();
+            Point point = recorder.record(view.appliedIndex(), view.revision());
             requested.complete(agent.backend().openState().thenApply(contents -> new Snapshot(point, contents)));
         });
         return isQueued

@@ -1,5 +1,6 @@
 package dev.binnacle.recovery.etcd;
 
+import com.google.protobuf.ByteString;
 import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.etcd.api.RangeResponse;
@@ -11,6 +12,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.AbstractStub;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -77,9 +79,32 @@ final class EtcdConnection implements AutoCloseable {
 
     /** The newest revision of the cluster. */
     long revision() throws IOException {
+        return header().getRevision();
+    }
+
+    /** A key as it was at a revision; empty if that is compacted. */
+    Optional<RangeResponse> read(byte[] key, long revision) throws IOException {
+        return call(each -> {
+            try {
+                return Optional.of(withDeadline(KVGrpc.newBlockingStub(each))
+                        .range(RangeRequest.newBuilder()
+                                .setKey(ByteString.copyFrom(key))
+                                .setRevision(revision)
+                                .build()));
+            } catch (StatusRuntimeException e) {
+                if (e.getStatus().getCode() == Status.Code.OUT_OF_RANGE) {
+                    return Optional.empty();
+                }
+                throw e;
+            }
+        });
+    }
+
+    /** That of a linearizable read. */
+    ResponseHeader header() throws IOException {
         ResponseHeader header = call(each -> count(each, 0)).getHeader();
         requireCluster(header);
-        return header.getRevision();
+        return header;
     }
 
     /** Whether the changes after this revision can still be watched. */

@@ -3,6 +3,7 @@ package dev.binnacle.recovery.etcd;
 import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.TableChange;
 import dev.binnacle.backup.journal.ChangeJournal;
+import dev.binnacle.backup.ship.PointRecorder;
 import dev.binnacle.etcd.api.LeaseGrpc;
 import dev.binnacle.etcd.api.LeaseLeasesRequest;
 import dev.binnacle.etcd.api.LeaseLeasesResponse;
@@ -33,7 +34,9 @@ import org.slf4j.LoggerFactory;
 final class EtcdFollower implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(EtcdFollower.class);
     private static final long POLL_MS = 200;
-    private static final long PROBE_MS = 2_000;
+    private static final long PROBE_MS = 500;
+    private static final long SILENCE_SECONDS_MAX = 4;
+    private static final long LEASE_PROBE_MS = 2_000;
     private static final long RETRY_MS = 500;
 
     /**
@@ -43,6 +46,8 @@ final class EtcdFollower implements Runnable {
 
     private final EtcdConnection connection;
     private final ChangeJournal journal;
+    private final PointRecorder recorder;
+    private final SeenHistory history;
 
     // guarded by this
     private final Set<Long> leases = new HashSet<>();
@@ -54,7 +59,9 @@ final class EtcdFollower implements Runnable {
 
     private volatile long currentNs = System.nanoTime();
 
-    EtcdFollower(EtcdConnection connection, ChangeJournal journal) {
+    EtcdFollower(EtcdConnection connection, ChangeJournal journal, PointRecorder recorder, SeenHistory history) {
+        this.recorder = recorder;
+        this.history = history;
         this.connection = connection;
         this.journal = journal;
     }
@@ -62,10 +69,19 @@ final class EtcdFollower implements Runnable {
     /** Begins again with the changes after this point. */
     synchronized void startAfter(Point point) {
         journal.reset(point.index(), point.revision(), null);
-        journal.add(point);
+        journal.add(point, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         revision = point.revision();
         leases.clear();
         startCount++;
+    }
+
+    /** Begins again with a cluster that has another history. */
+    synchronized void restartAt(Point point) {
+        history.forget();
+        endedLeases.clear();
+        compactRevision = 0;
+        journaledCompactRevision = 0;
+        startAfter(point);
     }
 
     /** A snapshot has these leases; those that end must leave the backup. */
@@ -79,7 +95,7 @@ final class EtcdFollower implements Runnable {
 
     /** For how long it has not been known that the journal has all changes. */
     long silentSeconds() {
-        return Math.max(0, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - currentNs) - 2 * PROBE_MS / 1000);
+        return Math.max(0, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - currentNs) - SILENCE_SECONDS_MAX);
     }
 
     @Override
@@ -109,14 +125,29 @@ final class EtcdFollower implements Runnable {
         Position start = position();
         List<MvccKeyValue> records = new ArrayList<>();
         long nextProbeNs = System.nanoTime();
-        long probedRevision = 0;
+        long nextLeaseProbeNs = nextProbeNs;
+        long probedNs = nextProbeNs;
+        long probedRevision = Long.MAX_VALUE;
         try (EtcdWatch watch = new EtcdWatch(channel, start.revision + 1)) {
+            history.requireSame(); // a restore after this check ends the watch
             while (position().startCount == start.startCount) {
                 if (System.nanoTime() - nextProbeNs >= 0) {
-                    currentNs = position().revision >= probedRevision ? System.nanoTime() : currentNs;
-                    probedRevision = connection.revision();
-                    findEndedLeases(channel);
+                    long askedNs = System.nanoTime();
+                    long newest = connection.revision();
+                    if (probedRevision == Long.MAX_VALUE) {
+                        probedNs = askedNs;
+                        probedRevision = newest;
+                    }
                     nextProbeNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PROBE_MS);
+                }
+                if (position().revision >= probedRevision) {
+                    currentNs = probedNs;
+                    recorder.confirm(TimeUnit.NANOSECONDS.toMillis(probedNs));
+                    probedRevision = Long.MAX_VALUE;
+                }
+                if (System.nanoTime() - nextLeaseProbeNs >= 0) {
+                    findEndedLeases(channel);
+                    nextLeaseProbeNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LEASE_PROBE_MS);
                 }
                 if (journal.isFull()) {
                     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MS));
@@ -146,7 +177,7 @@ final class EtcdFollower implements Runnable {
         long newest = connection.revision();
         synchronized (this) {
             if (startCount == start) {
-                startAfter(new Point(newest, newest, System.currentTimeMillis()));
+                startAfter(recorder.pointOf(newest, newest));
             }
         }
     }
@@ -216,7 +247,8 @@ final class EtcdFollower implements Runnable {
             journaledCompactRevision = compactRevision;
             journal.add(TableChange.ofCompaction(revision, revision, compactRevision));
         }
-        journal.add(new Point(revision, revision, System.currentTimeMillis()));
+        history.add(records.get(records.size() - 1));
+        recorder.record(revision, revision);
     }
 
     private void addLease(long id, byte @Nullable [] value) {

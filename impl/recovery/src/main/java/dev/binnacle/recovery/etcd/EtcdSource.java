@@ -4,6 +4,8 @@ import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.StateHash;
 import dev.binnacle.backup.journal.ChangeJournal;
 import dev.binnacle.backup.ship.BackupSource;
+import dev.binnacle.backup.ship.PointRecorder;
+import dev.binnacle.backup.ship.ShippingClock;
 import dev.binnacle.etcd.api.HashKVRequest;
 import dev.binnacle.etcd.api.HashKVResponse;
 import dev.binnacle.etcd.api.MaintenanceGrpc;
@@ -22,12 +24,15 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Snapshot;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A cluster of etcd, as a client with the role root sees it. It has no log index to show, so the revision stands for
  * it.
  */
 public final class EtcdSource implements BackupSource, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(EtcdSource.class);
     private static final long EVENT_TIMEOUT_MS = 2_000;
     private static final long HASH_TIMEOUT_MINUTES = 10;
 
@@ -35,16 +40,21 @@ public final class EtcdSource implements BackupSource, AutoCloseable {
     private final EtcdConnection connection;
     private final ChangeJournal journal;
     private final EtcdFollower follower;
+    private final PointRecorder recorder;
+    private final SeenHistory history;
     private final Thread thread;
     private final boolean isRestored;
     private final Executor executor;
     private volatile long sizeBytes;
 
-    private EtcdSource(ClusterClient client, ChangeJournal journal, boolean isRestored, Executor executor) {
+    private EtcdSource(
+            ClusterClient client, ChangeJournal journal, ShippingClock clock, boolean isRestored, Executor executor) {
         this.client = client;
         this.connection = new EtcdConnection(client);
         this.journal = journal;
-        this.follower = new EtcdFollower(connection, journal);
+        this.recorder = new PointRecorder(journal, clock);
+        this.history = new SeenHistory(connection);
+        this.follower = new EtcdFollower(connection, journal, recorder, history);
         this.thread = new Thread(follower, "backup-watch");
         this.isRestored = isRestored;
         this.executor = executor;
@@ -54,13 +64,14 @@ public final class EtcdSource implements BackupSource, AutoCloseable {
      * @param executor downloads the snapshots
      * @throws IOException if no endpoint answers
      */
-    public static EtcdSource connect(ClusterClient client, ChangeJournal journal, boolean isRestored, Executor executor)
+    public static EtcdSource connect(
+            ClusterClient client, ChangeJournal journal, ShippingClock clock, boolean isRestored, Executor executor)
             throws IOException {
-        EtcdSource source = new EtcdSource(client, journal, isRestored, executor);
+        EtcdSource source = new EtcdSource(client, journal, clock, isRestored, executor);
         List<String> failures = new ArrayList<>();
         while (failures.size() < source.connection.endpointCount()) {
             try {
-                source.follower.startAfter(pointOf(source.connection.revision()));
+                source.start();
                 source.thread.setDaemon(true);
                 source.thread.start();
                 return source;
@@ -70,6 +81,31 @@ public final class EtcdSource implements BackupSource, AutoCloseable {
         }
         source.close();
         throw new IOException("cannot read the cluster: " + String.join("; ", failures));
+    }
+
+    /** When the changes so far were made is not known, so their point is a late one. */
+    private void start() throws IOException {
+        long revision = connection.revision();
+        follower.restartAt(pointOf(revision).with(Point.Timing.LATE));
+        MvccKeyValue record = revision > 1 && history.isEmpty() ? firstRecordOf(revision) : null;
+        if (record != null) {
+            history.add(record);
+        }
+    }
+
+    /**
+     * Does nothing unless the cluster was restored. It must be called between the rounds of the shipper, which then
+     * writes nothing of the new history into the old timeline.
+     */
+    public void beginOtherHistory(Runnable leaveTimeline) {
+        if (history.isReplaced()) {
+            leaveTimeline.run();
+            try {
+                start();
+            } catch (IOException e) {
+                LOG.warn("cannot read the restored cluster, and will try again: {}", e.getMessage());
+            }
+        }
     }
 
     private static Point pointOf(long revision) {
@@ -94,7 +130,12 @@ public final class EtcdSource implements BackupSource, AutoCloseable {
 
     @Override
     public boolean isReady() {
-        return true;
+        return !history.isReplaced();
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return recorder.isCurrent();
     }
 
     @Override
@@ -109,6 +150,7 @@ public final class EtcdSource implements BackupSource, AutoCloseable {
         if (journal.hasChangesAfter(point) && newest != null && newest.index() >= point.index()) {
             return true;
         }
+        history.requireSame();
         boolean hasHistory = connection.hasHistoryAfter(point.revision());
         if (hasHistory) {
             follower.startAfter(point);
@@ -167,6 +209,7 @@ public final class EtcdSource implements BackupSource, AutoCloseable {
         EtcdSnapshot snapshot = new EtcdSnapshot(file);
         try {
             long revision = snapshot.revision();
+            history.requireSame();
             follower.onLeases(snapshot.leases());
             sizeBytes = file.fileBytes();
             return new Snapshot(new Point(revision, revision, timeMs), snapshot);
@@ -185,6 +228,7 @@ public final class EtcdSource implements BackupSource, AutoCloseable {
                     .getDbSize();
             HashKVResponse hash = stub.withDeadlineAfter(HASH_TIMEOUT_MINUTES, TimeUnit.MINUTES)
                     .hashKV(HashKVRequest.getDefaultInstance());
+            history.requireSame();
             follower.onCompaction(hash.getCompactRevision());
             long hashed = hash.getHashRevision() != 0
                     ? hash.getHashRevision()

@@ -15,7 +15,10 @@ import dev.binnacle.backup.read.ReadOptions;
 import dev.binnacle.backup.read.Replay;
 import dev.binnacle.backup.read.Run;
 import dev.binnacle.backup.read.StateBuilder;
+import dev.binnacle.backup.read.StateFinder;
 import dev.binnacle.backup.read.Verifier;
+import dev.binnacle.backup.ship.KnownTimeline;
+import dev.binnacle.backup.ship.RetentionPolicy;
 import dev.binnacle.backup.ship.ShippingPolicy;
 import dev.binnacle.backup.ship.ShippingSetup;
 import dev.binnacle.simulation.invariant.InvariantViolation;
@@ -27,6 +30,7 @@ import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.storage.MemoryBackend;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,9 +45,13 @@ public final class SimulatedBackup {
     private static final int SHORT_RETENTION = 1;
     private static final int TINY_JOURNAL = 2;
     private static final int RESTORE_COUNT = 5;
+    private static final int MERGE_COUNT = 3;
+    private static final BackupKey KEY =
+            BackupKey.of("the key of a simulated backup, which is no secret".getBytes(StandardCharsets.UTF_8));
     private static final int PART_BYTES = 1_500;
 
-    private final MemoryTarget files = new MemoryTarget();
+    private final MemoryTarget files = new MemoryTarget(() -> BackupTarget.UNKNOWN_TIME);
+    private final BackupKey key;
     private final EventQueue events;
     private final ReplicatedState state;
     private final SimulationRandom random;
@@ -58,6 +66,7 @@ public final class SimulatedBackup {
     private long wallTimeMsMax;
 
     public SimulatedBackup(SimulationScenario scenario, EventQueue events, ReplicatedState state) {
+        this.key = scenario.seed() % 2 == 0 ? KEY : BackupKey.NONE;
         this.events = events;
         this.state = state;
         this.random = new SimulationRandom(31 * scenario.seed()).split();
@@ -74,10 +83,12 @@ public final class SimulatedBackup {
     private ShippingPolicy policy() {
         long kind = limits.orElse(0L);
         return new ShippingPolicy(
-                kind == SHORT_RETENTION ? Duration.ofSeconds(4) : ShippingPolicy.RETENTION,
+                ShippingPolicy.INTERVAL,
                 Duration.ofSeconds(2),
+                kind == SHORT_RETENTION ? RetentionPolicy.of(Duration.ofSeconds(4)) : RetentionPolicy.DEFAULT,
                 PART_BYTES,
-                kind == TINY_JOURNAL ? 1_000 : 1 << 24);
+                kind == TINY_JOURNAL ? 1_000 : 1 << 24,
+                MERGE_COUNT);
     }
 
     /** A member that starts has lost the records that a compaction has removed. */
@@ -85,7 +96,7 @@ public final class SimulatedBackup {
         forgottenRevisions.put(
                 process.machine().number(),
                 state.compactions().isEmpty() ? 0 : state.compactions().last());
-        return limits.map(kind -> new ShippingSetup(new Connection(process), BackupKey.NONE, policy()));
+        return limits.map(kind -> new ShippingSetup(new Connection(process), key, policy(), KnownTimeline.inMemory()));
     }
 
     void onSnapshot(int machine, long index) {
@@ -127,16 +138,22 @@ public final class SimulatedBackup {
         }
 
         @Override
-        public void put(String name, byte[] bytes) throws IOException {
+        public boolean isBilled() {
+            return false; // so that a run of seconds has surveys and heartbeats
+        }
+
+        @Override
+        public long put(String name, byte[] bytes) throws IOException {
             if (!isFailing() || random.nextBoolean(0.3)) {
                 String[] words = name.split("/", 2);
-                FileKind.CHANGES
-                        .parse(words[1])
-                        .ifPresent(file ->
-                                checkNew(words[0], file, process.machine().number()));
+                Optional<BackupFile.Changes> file = FileKind.CHANGES.parse(words[1]);
+                if (file.isPresent()) {
+                    checkNew(words[0], file.get(), process.machine().number());
+                }
                 files.put(name, bytes);
             }
             failIfDue();
+            return UNKNOWN_TIME;
         }
 
         @Override
@@ -146,9 +163,15 @@ public final class SimulatedBackup {
         }
 
         @Override
-        public List<String> list(String folder, String startAfter) throws IOException {
+        public void list(String folder, String startAfter, NameVisitor visitor) throws IOException {
             failIfDue();
-            return files.list(folder, startAfter);
+            files.list(folder, startAfter, visitor);
+        }
+
+        @Override
+        public List<String> topFolders(String start) throws IOException {
+            failIfDue();
+            return files.topFolders(start);
         }
 
         @Override
@@ -164,13 +187,13 @@ public final class SimulatedBackup {
 
     // ---- checks
 
-    private void checkNew(String timeline, BackupFile.Changes file, int machine) {
+    private void checkNew(String timeline, BackupFile.Changes file, int machine) throws IOException {
         if (file.point().index() > state.appliedIndex() || file.point().revision() > state.revision()) {
             events.fail(new InvariantViolation(
                     "BackupIsCommitted",
                     "m" + machine + " ships entry " + file.point().index()));
         }
-        List<String> names = files.list(timeline + "/" + FileKind.CHANGES.folder(), "");
+        List<String> names = files.firstNames(timeline + "/" + FileKind.CHANGES.folder(), "", Integer.MAX_VALUE);
         Optional<Point> head = names.isEmpty()
                 ? Optional.empty()
                 : FileKind.CHANGES
@@ -191,8 +214,14 @@ public final class SimulatedBackup {
 
     public boolean canRestore(long index) {
         try {
-            return Catalog.read(files, BackupKey.NONE)
-                            .find(new Moment.Newest(), "")
+            return StateFinder.find(
+                                    Catalog.read(files, key),
+                                    new Moment.Newest(),
+                                    "",
+                                    wallTimeMsMax,
+                                    ReadOptions.ON_THIS_THREAD)
+                            .replay()
+                            .run()
                             .last()
                             .index()
                     >= index;
@@ -204,7 +233,7 @@ public final class SimulatedBackup {
     /** Every timeline passes its verification, and random revisions are restored as the cluster had them. */
     public void check() {
         try {
-            Catalog catalog = Catalog.read(files, BackupKey.NONE);
+            Catalog catalog = Catalog.read(files, key);
             for (TimelineFolder folder : catalog.timelines()) {
                 Verifier.Result result = Verifier.verify(
                         catalog,
@@ -243,7 +272,7 @@ public final class SimulatedBackup {
         require(
                 !deletedFrom.contains(folder.timeline().name())
                         || firstMs.orElse(0)
-                                <= wallTimeMsMax - policy().retention().toMillis(),
+                                <= wallTimeMsMax - policy().retention().window().toMillis(),
                 "BackupIsKept",
                 "a base is deleted that a point within the retention needs");
     }

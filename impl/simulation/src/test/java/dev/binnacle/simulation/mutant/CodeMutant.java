@@ -294,22 +294,18 @@ enum CodeMutant {
     // continuous backup
     NEW_LEADER_LEAVES_A_GAP_IN_THE_BACKUP(
             "backup/ship/Shipper",
-            "if (head == null || !context.source().continueAfter(head.point())) {",
-            "if (head != null && !hasWrittenHead && isWriter() && !slowWork.isWaiting() && slowWork.hasBase()"
-                    + " && newest.index() > head.point().index()) { chain.startAt(newest); hasWrittenHead = true; }"
-                    + " if (head == null || !context.source().continueAfter(head.point())) {"),
+            "boolean hasMore = false;",
+            "boolean hasMore = false; if (state == ShippingState.STANDING_IN || (isWriter() && nextFileMs < context.nowMs() - 3000))"
+                    + " { if (newest.index() > head.point().index()) { current.chain().startAt(newest); } }"),
     UNCOMMITTED_ENTRY_BACKED_UP(
             "node/Node",
             "this.consensusAgent = new ConsensusAgent(",
             "context.store().addObserver(new dev.binnacle.node.apply.StoreObserver() {"
                     + " public void published(dev.binnacle.store.mvcc.View view, long term) {"
                     + " if (journal != null) journal.add(new dev.binnacle.backup.format.Point("
-                    + " context.state().raftStatus().positions().lastIndex(), view.revision(), context.clock().wallTimeMs())); }});"
+                    + " context.state().raftStatus().positions().lastIndex(), view.revision(), 0), 0); }});"
                     + " this.consensusAgent = new ConsensusAgent("),
-    NEEDED_BASE_DELETED(
-            "backup/ship/Retention",
-            ".takeWhile(base -> base.point().timeMs() <= oldestTimeMs)",
-            ".takeWhile(base -> true)"),
+    NEEDED_BASE_DELETED("backup/ship/Retention", "long limitMs = limitMs();", "long limitMs = nowMs;"),
     COMPACTED_RECORD_NOT_BACKED_UP("backup/journal/JournaledBackend", "journal.keep(sub, record);", "");
 
     @SuppressWarnings("ImmutableEnumChecker") // a record of strings
