@@ -1,5 +1,6 @@
 package dev.binnacle.backup;
 
+import static dev.binnacle.backup.Operator.summaryOf;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,8 +19,6 @@ import dev.binnacle.backup.read.Moment;
 import dev.binnacle.backup.read.ReadOptions;
 import dev.binnacle.backup.read.Replay;
 import dev.binnacle.backup.read.Run;
-import dev.binnacle.backup.read.StateBuilder;
-import dev.binnacle.backup.read.StateFinder;
 import dev.binnacle.backup.read.Verifier;
 import dev.binnacle.backup.ship.KnownTimeline;
 import dev.binnacle.backup.ship.RetentionPolicy;
@@ -28,17 +27,13 @@ import dev.binnacle.backup.ship.ShippingSetup;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.TxnOp;
-import dev.binnacle.store.mvcc.KeySpace;
-import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
-import dev.binnacle.store.storage.MemoryBackend;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -47,7 +42,6 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,29 +50,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What one member writes, and what can be read from it. The simulation has the clusters and their faults. */
 class BackupTest {
-    private static final BackupKey KEY = BackupKey.of("a key of more than thirty-two bytes, for tests".getBytes(UTF_8));
+    private static final BackupKey KEY = Operator.KEY;
     private static final Duration HOUR = Duration.ofHours(1);
 
-    private final List<TestStore> stores = new ArrayList<>();
+    private final VirtualTime time = new VirtualTime();
     private BackupTarget target = new MemoryTarget(() -> BackupTarget.UNKNOWN_TIME);
 
     @TempDir
     Path directory = Path.of("set by JUnit");
 
-    @AfterEach
-    void closeStores() {
-        stores.forEach(TestStore::close);
-    }
-
     private TestStore store(long id, Duration retention, Duration baseInterval) {
-        ShippingSetup setup = new ShippingSetup(
-                target,
-                KEY,
-                new ShippingPolicy(
-                        ShippingPolicy.INTERVAL, baseInterval, RetentionPolicy.of(retention), 500, 5_000, 200),
-                KnownTimeline.inMemory());
-        stores.add(new TestStore(directory.resolve("store-" + stores.size()), id, setup));
-        return stores.get(stores.size() - 1);
+        ShippingPolicy policy = new ShippingPolicy(
+                ShippingPolicy.INTERVAL, baseInterval, RetentionPolicy.of(retention), 500, 5_000, 200);
+        return new TestStore(time, id, new ShippingSetup(target, KEY, policy, KnownTimeline.inMemory()));
     }
 
     /** With a base at revision 2, and one file for each of the revisions 3 to 7. */
@@ -92,12 +76,7 @@ class BackupTest {
     }
 
     private View restore(Moment moment, String timeline) throws IOException {
-        MemoryBackend database = new MemoryBackend();
-        StateFinder.find(
-                        Catalog.read(target, KEY), moment, timeline, 2 * TestStore.START_MS, ReadOptions.ON_THIS_THREAD)
-                .replay()
-                .passOn(new StateBuilder(database));
-        return KeySpace.open(database, StoreConfig.DEFAULT).view();
+        return new Operator(target, time).restore(moment, timeline).view();
     }
 
     private View restore(long revision) throws IOException {
@@ -110,26 +89,11 @@ class BackupTest {
 
     private Verifier.Result verify() throws IOException {
         Catalog catalog = Catalog.read(target, KEY);
-        return Verifier.verify(
-                catalog,
-                catalog.timelines().get(0),
-                0,
-                new Verifier.Scratch() {
-                    @Override
-                    public <T> T withDatabase(Verifier.Use<T> use) throws IOException {
-                        return use.apply(new MemoryBackend());
-                    }
-                },
-                ReadOptions.ON_THIS_THREAD);
+        return Operator.verify(catalog, catalog.timelines().get(0), 0);
     }
 
     private List<String> files(String kind) throws IOException {
         return target.firstNames(Timeline.folderNames(target).get(0) + "/" + kind, "", Integer.MAX_VALUE);
-    }
-
-    private static List<Long> summaryOf(View view) {
-        StateHash hash = StateHash.of(view, 0).orElseThrow();
-        return List.of(view.revision(), hash.compactRevision(), (long) hash.keyHash(), hash.tableHash());
     }
 
     @Test
@@ -277,7 +241,7 @@ class BackupTest {
         TestStore former = storeWithFiles();
         TestStore restored = store(2, HOUR, HOUR);
         restored.markRestored();
-        restored.skip(former.nowMs() - restored.nowMs());
+
         restored.put("other", "value");
         for (int second = 0; second < 20; second++) {
             former.put("key", "value");
@@ -338,10 +302,8 @@ class BackupTest {
         TestStore stopped = storeWithFiles();
         stopped.apply(new Command.LeaseGrant(1, 60));
         stopped.put("key", "not shipped");
-        stopped.close();
-        stores.clear();
 
-        TestStore restarted = store(1, HOUR, HOUR);
+        TestStore restarted = stopped.restart();
         restarted.skip(60_000);
         restarted.ship(15);
 
@@ -350,19 +312,51 @@ class BackupTest {
         assertThat(summaryOf(restoreNewest())).isEqualTo(summaryOf(restarted.view()));
     }
 
-    /** The fixture has the files of {@link #storeWithFiles}, with a lease and a compaction after them. */
-    @Test
-    void a_backup_of_format_1_is_restored() throws IOException {
-        try (InputStream in = Objects.requireNonNull(BackupTest.class.getResourceAsStream("format-1.txt"))) {
+    /** Each fixture has the files of {@link #storeWithFiles}, with a lease and a compaction after them. */
+    @ParameterizedTest
+    @ValueSource(strings = {"format-1.txt", "format-2.txt"})
+    void a_backup_of_each_format_is_restored(String fixture) throws IOException {
+        load(fixture);
+
+        assertThat(verify().problems()).isEmpty();
+        assertThat(verify().matches()).extracting(Point::revision).containsExactly(7L);
+        assertThat(restore(4).revision()).isEqualTo(4);
+        assertThat(restoreNewest().leases()).extracting(View.LeaseInfo::leaseId).containsExactly(1L);
+        assertThat(restoreNewest().compactRevision()).isEqualTo(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"format-1.txt", "format-2.txt"})
+    void a_backup_of_each_format_is_continued_and_merged(String fixture) throws IOException {
+        load(fixture);
+        TestStore store = store(1, HOUR, HOUR);
+        for (int revision = 2; revision <= 7; revision++) {
+            store.put("key", "secret " + revision);
+        }
+        store.apply(new Command.LeaseGrant(1, 60));
+        store.apply(new Command.Compact(5));
+        store.skip(60_000);
+
+        for (int second = 0; second < 30; second++) {
+            store.put("key", "after the upgrade");
+            store.ship(1);
+        }
+        store.ship(5);
+
+        assertThat(Timeline.folderNames(target)).hasSize(1);
+        assertThat(files("bases/")).hasSize(1);
+        assertThat(files("merged/")).isNotEmpty();
+        assertThat(restore(4).revision()).isEqualTo(4);
+        assertThat(summaryOf(restoreNewest())).isEqualTo(summaryOf(store.view()));
+        assertThat(verify().problems()).isEmpty();
+    }
+
+    private void load(String fixture) throws IOException {
+        try (InputStream in = Objects.requireNonNull(BackupTest.class.getResourceAsStream(fixture))) {
             for (String line : new String(in.readAllBytes(), UTF_8).lines().toList()) {
                 String[] words = line.split(" ", 2);
                 target.put(words[0], Base64.getDecoder().decode(words[1]));
             }
         }
-
-        assertThat(verify().problems()).isEmpty();
-        assertThat(verify().matches()).extracting(Point::revision).containsExactly(7L);
-        assertThat(restoreNewest().leases()).extracting(View.LeaseInfo::leaseId).containsExactly(1L);
-        assertThat(restoreNewest().compactRevision()).isEqualTo(5);
     }
 }

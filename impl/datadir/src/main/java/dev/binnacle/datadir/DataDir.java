@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
  * .../data-dir-id                 in kv and beside the log: the id of the data dir to which they belong
  * ROOT/member/set-aside           after a loss of data: the former database; its log is in set-aside of the log
  * ROOT/member/many-keys           tells the launcher to choose the G1 collector
+ * ROOT/member/backup-timeline     the timeline of the continuous backup that the target must have
  * ROOT/fixtures                   certificates of --auto-tls
  *
  * after a move from etcd:
@@ -116,6 +117,10 @@ public record DataDir(Path root, Path wal) {
     /** Where a member keeps the files of {@code directory} that it no longer trusts. */
     public static Path setAsideByHealing(Path directory) {
         return directory.resolve("set-aside");
+    }
+
+    public Path backupTimeline() {
+        return member().resolve("backup-timeline");
     }
 
     public Path manyKeysMark() {

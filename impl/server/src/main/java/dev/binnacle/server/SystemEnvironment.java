@@ -58,7 +58,7 @@ public final class SystemEnvironment implements MemberEnvironment {
                             settings.baseInterval(),
                             settings.retention(),
                             Runtime.getRuntime().maxMemory()),
-                    KnownTimeline.inFile(dataDir.member().resolve("backup-timeline")));
+                    KnownTimeline.inFile(dataDir.backupTimeline()));
         } catch (IOException e) {
             throw new StartException("--backup-key-file: " + e.getMessage(), e);
         }

@@ -1,6 +1,7 @@
 package dev.binnacle.backup.location;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -126,6 +127,15 @@ final class AwsSettings {
                     + "'; write auto, path or virtual");
         }
         return style;
+    }
+
+    /** The SDK finds those of the profile itself. */
+    Optional<URI> endpoint() throws IOException {
+        Optional<String> url = variable("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL");
+        if (url.isPresent() && !url.get().matches("(?i)https?://\\S+")) {
+            throw new IOException("AWS_ENDPOINT_URL must have the form https://HOST[:PORT] or http://HOST[:PORT]");
+        }
+        return url.map(URI::create);
     }
 
     Region region() {

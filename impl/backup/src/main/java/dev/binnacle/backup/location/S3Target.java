@@ -97,6 +97,7 @@ final class S3Target implements BackupTarget {
                 .serviceConfiguration(service -> service.chunkedEncodingEnabled(false))
                 .addPlugin(LegacyMd5Plugin.create())
                 .overrideConfiguration(override -> override.apiCallAttemptTimeout(ATTEMPT_TIMEOUT));
+        settings.endpoint().ifPresent(builder::endpointOverride);
         return settings.isOn("use_dualstack_endpoint") ? builder.dualstackEnabled(true) : builder;
     }
 

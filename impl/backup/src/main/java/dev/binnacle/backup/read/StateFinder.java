@@ -72,8 +72,11 @@ public final class StateFinder {
         List<Span> spans = finder.spansOf(catalog.timelines().stream()
                 .filter(folder -> !finder.restorable(folder).isEmpty())
                 .toList());
+        Comparator<Span> order = Comparator.comparing(
+                        (Span span) -> !span.search.knownTimes().isEmpty())
+                .thenComparingLong(Span::endMs);
         return spans.stream()
-                .reduce((one, other) -> other.endMs >= one.endMs ? other : one)
+                .reduce((one, other) -> order.compare(other, one) >= 0 ? other : one)
                 .map(Span::folder);
     }
 
@@ -225,6 +228,10 @@ public final class StateFinder {
                         + " has gone on since");
             } else if (isInDoubt(other, latest, spans)) {
                 throw ambiguous(both, "cannot be put in order, because a clock was wrong");
+            } else if (other.heartbeat.isPresent() && other.silentUntilMs() > latest.endMs) {
+                warnings.add("timeline " + catalog.labelOf(latest.folder)
+                        + " was begun just after the last file of timeline " + catalog.labelOf(other.folder)
+                        + "; if it is that of a drill, choose the other with --timeline");
             }
         }
         return best;
@@ -236,8 +243,7 @@ public final class StateFinder {
         boolean hasKnownEnd = other.search.isKnown(lastRun(other.folder).last());
         boolean hasKnownTimes = !latest.search.knownTimes().isEmpty();
         // A timeline that was trimmed has lost its start, so its description tells whether the other began after it.
-        return (isBegunLater && other.startMs < latest.folder.timeline().createdAtMs())
-                || (!hasKnownEnd && hasKnownTimes);
+        return (isBegunLater && other.startMs < latest.folder.timeline().createdAtMs()) || hasKnownEnd != hasKnownTimes;
     }
 
     private Replay newestOf(TimelineFolder folder) throws IOException {
@@ -332,9 +338,15 @@ public final class StateFinder {
     private void requireNoLaterChange(Span span, Run run, long timeMs) throws IOException {
         requireNothingMissingAfter(run);
         String last = offer(span.folder, run.last());
-        if (!runsAfter(run).isEmpty()) {
+        if (!runsAfter(run).isEmpty() || run.last().index() < catalog.keptFromIndex(span.folder)) {
             throw new IOException("the backup has a gap at that time, or keeps only single states of it; the last state"
                     + " before is " + last + " (or --revision " + run.last().revision() + ")");
+        }
+        if (span.heartbeat
+                .filter(each -> each.point().index() > run.last().index())
+                .isPresent()) {
+            throw new IOException("the cluster has made changes after " + last + ", whose files are missing or were"
+                    + " written just now; try again, or choose that point");
         }
         if (timeMs > span.silentUntilMs() && span.heartbeat.isPresent()) {
             throw new IOException(

@@ -162,7 +162,42 @@ public final class TimeSearch {
                 return Optional.of("a clock was wrong around that time, as the time of " + other.describe() + " shows");
             }
         }
+        return stepThatDoubts(scan.best.index())
+                .map(step -> "a clock may have been wrong at that time: it was set back at " + step.describe());
+    }
+
+    /**
+     * A clock that is set back was ahead since a pause of that length before, or is behind until such a pause after.
+     * Returns the step if the point with this index is between a step and the nearer of these pauses.
+     */
+    private Optional<Point> stepThatDoubts(long index) {
+        List<Point> known =
+                anchors.stream().map(Anchor::point).filter(this::isKnown).toList();
+        for (int step = 1; step < known.size(); step++) {
+            if (known.get(step).stepsBackFrom(known.get(step - 1))) {
+                int pause = nearestPause(known, step);
+                if (known.get(Math.min(step, pause) - 1).index() <= index
+                        && index < known.get(Math.max(step, pause)).index()) {
+                    return Optional.of(known.get(step));
+                }
+            }
+        }
         return Optional.empty();
+    }
+
+    /** The position of the point after the pause, or that of the step if there is none. */
+    private static int nearestPause(List<Point> points, int step) {
+        long stepMs = points.get(step - 1).timeMs() - points.get(step).timeMs();
+        for (int distance = 1; distance < points.size(); distance++) {
+            for (int i : new int[] {step - distance, step + distance}) {
+                if (i > 0
+                        && i < points.size()
+                        && points.get(i).timeMs() - points.get(i - 1).timeMs() >= stepMs) {
+                    return i;
+                }
+            }
+        }
+        return step;
     }
 
     /** Goes through the points of files until it reaches one that is after the time and settles the matter. */

@@ -84,7 +84,7 @@ final class Housekeeping {
      *
      * @return the index before which the target was seen to lack changes, or 0
      */
-    long advance(boolean isWriter, List<TimelineFolder> timelines) {
+    long advance(boolean isWriter, TimelineChooser chooser) {
         long missingBefore = running != null && running.result.isDone() ? finish(running) : 0;
         if (!isWriter && running == null && !failing.isEmpty()) {
             failing.clear();
@@ -92,7 +92,9 @@ final class Housekeeping {
         }
         for (Job job : Job.values()) {
             if (isWriter && running == null && isDue(job)) {
-                running = new Running(job, IoFutures.start(() -> run(job, timelines), executor));
+                List<TimelineFolder> timelines = chooser.all();
+                Set<String> ownNames = chooser.ownNames();
+                running = new Running(job, IoFutures.start(() -> run(job, timelines, ownNames), executor));
             }
         }
         return missingBefore;
@@ -107,12 +109,12 @@ final class Housekeeping {
                 };
     }
 
-    private long run(Job job, List<TimelineFolder> timelines) throws IOException {
+    private long run(Job job, List<TimelineFolder> timelines, Set<String> ownNames) throws IOException {
         if (job == Job.MERGE) {
             return merger.merge();
         }
         if (job == Job.RETENTION) {
-            retention.apply(timelines, folder);
+            retention.apply(timelines, ownNames, folder);
         }
         thinHashes();
         return 0;
@@ -126,7 +128,8 @@ final class Housekeeping {
                 notBeforeMs.put(Job.RETENTION, context.nowMs() + retentionIntervalMs());
             }
             hashCount = finished.job == Job.MERGE ? hashCount : 0;
-            if (failing.remove(finished.job) && failing.isEmpty()) {
+            Set<Job> done = finished.job == Job.RETENTION ? Set.of(Job.RETENTION, Job.THIN_HASHES) : Set.of(finished.job);
+            if (failing.removeAll(done) && failing.isEmpty()) {
                 status.onRetentionSuccess();
             }
             return missingBefore;

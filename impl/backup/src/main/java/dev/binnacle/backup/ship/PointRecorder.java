@@ -51,7 +51,7 @@ public final class PointRecorder {
 
     /** Confirms by a read. A leader needs only one, because no member is ahead of it while it leads. */
     public void check(BackupSource member) {
-        isConfirmedLeader &= member.isLeader();
+        isConfirmedLeader &= member.isLeader() && isCurrent(); // a process that was paused may have been replaced
         if (isConfirmedLeader) {
             confirm(clock.nowMs());
         } else if (!isReading) {

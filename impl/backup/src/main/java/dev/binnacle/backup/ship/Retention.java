@@ -12,6 +12,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -42,6 +44,7 @@ final class Retention {
     private final RetentionPolicy policy;
     private final Deque<Pass> passes = new ArrayDeque<>();
     private final Map<String, TimelineTrim> trims = new HashMap<>();
+    private final Map<String, End> ends = new HashMap<>();
 
     // of the running pass
     private final Map<TimelineFolder, List<BackupFile.Base>> bases = new LinkedHashMap<>();
@@ -49,23 +52,30 @@ final class Retention {
 
     private record Pass(long monotonicMs, long timeMs) {}
 
+    /** The last points of a timeline, and since when on the monotonic clock they have been the last. */
+    private record End(List<Point> points, long sinceMs) {}
+
     Retention(ShippingContext context) {
         this.context = context;
         this.policy = context.policy().retention();
     }
 
-    /** @param timelines all, the oldest first */
-    void apply(List<TimelineFolder> timelines, TimelineFolder current) throws IOException {
+    /**
+     * @param timelines all, the oldest first
+     * @param ownNames of those that this cluster has written. Another timeline stays whole until it has ended before
+     *     the window, so a drill with a shorter retention takes nothing from a cluster that runs
+     */
+    void apply(List<TimelineFolder> timelines, Set<String> ownNames, TimelineFolder current) throws IOException {
         nowMs = context.clock().wallTimeMs()
                 - (context.target().disagrees() ? Math.max(0, context.target().offsetMs()) : 0);
         bases.clear();
         for (TimelineFolder folder : timelines) {
             bases.put(folder, folder.list(FileKind.BASES));
         }
-        trims.keySet()
-                .retainAll(timelines.stream()
-                        .map(folder -> folder.timeline().name())
-                        .toList());
+        List<String> names =
+                timelines.stream().map(folder -> folder.timeline().name()).toList();
+        trims.keySet().retainAll(names);
+        ends.keySet().retainAll(names);
         long limitMs = limitMs();
         if (basesOf(current).isEmpty() || (timelines.size() == 1 && firstNeeded(current, limitMs) < 0)) {
             return;
@@ -85,7 +95,7 @@ final class Retention {
             int first = firstNeeded(folder, limitMs);
             if (!folder.equals(current) && hasEnded(timelines, i, limitMs)) {
                 trim.keepOnly(basesOf(folder), kept, point.filter(each -> lastVerified.equals(Optional.of(folder))));
-            } else if (first >= 0) {
+            } else if (first >= 0 && ownNames.contains(folder.timeline().name())) {
                 trim.keepFrom(basesOf(folder), first, kept, point);
             }
         }
@@ -182,28 +192,49 @@ final class Retention {
                 .reduce(-1, (older, newer) -> newer);
     }
 
-    /** Whether nothing was written to a timeline within the window. For a wrong time, that of the next one counts. */
+    /** Whether nothing was written to a timeline within the window. */
     private boolean hasEnded(List<TimelineFolder> timelines, int position, long limitMs) throws IOException {
         TimelineFolder folder = timelines.get(position);
-        long nextMs = position + 1 < timelines.size()
-                ? timelines.get(position + 1).timeline().createdAtMs()
-                : Long.MAX_VALUE;
+        long earliestMs = timelines.subList(0, position + 1).stream()
+                .mapToLong(each -> each.timeline().createdAtMs())
+                .filter(timeMs -> timeMs <= nowMs)
+                .max()
+                .orElse(0);
+        Predicate<Point> isWrong = point -> point.timing() == Point.Timing.DOUBTED
+                || point.timeMs() > nowMs + HOUR_MS
+                || point.timeMs() < earliestMs - HOUR_MS;
         List<Point> points =
                 new ArrayList<>(List.of(new Point(0, 0, folder.timeline().createdAtMs())));
         basesOf(folder).forEach(base -> points.add(base.point()));
-        if (!areBefore(points, limitMs, nextMs)) {
+        if (points.stream().anyMatch(point -> point.timeMs() >= limitMs && !isWrong.test(point))) {
             return false;
         }
-        folder.newestChanges().map(BackupFile::point).ifPresent(points::add);
-        folder.readHeartbeat().map(Heartbeat::point).ifPresent(points::add);
-        return areBefore(points, limitMs, nextMs);
+        List<Point> last = new ArrayList<>();
+        folder.newestChanges().map(BackupFile::point).ifPresent(last::add);
+        folder.readHeartbeat().map(Heartbeat::point).ifPresent(last::add);
+        points.addAll(last);
+        return points.stream().noneMatch(point -> point.timeMs() >= limitMs && !isWrong.test(point))
+                && (points.stream().noneMatch(isWrong)
+                        || isUnchangedForWindow(folder, last)
+                        || wasReplaced(folder, timelines.subList(position + 1, timelines.size()), limitMs));
     }
 
-    private boolean areBefore(List<Point> points, long limitMs, long fallbackMs) {
-        return points.stream()
-                .allMatch(point -> point.timeMs() > nowMs + HOUR_MS
-                        ? fallbackMs < limitMs
-                        : point.timeMs() < limitMs && (point.timing() != Point.Timing.DOUBTED || fallbackMs < limitMs));
+    private boolean isUnchangedForWindow(TimelineFolder folder, List<Point> last) {
+        End now = new End(last, context.nowMs());
+        End end = ends.merge(folder.timeline().name(), now, (old, next) -> old.points.equals(last) ? old : next);
+        return context.nowMs() - end.sinceMs >= policy.window().toMillis();
+    }
+
+    /** Whether the same members have begun another timeline before the window, by a clock that nothing doubts. */
+    private boolean wasReplaced(TimelineFolder folder, List<TimelineFolder> later, long limitMs) throws IOException {
+        for (TimelineFolder other : later) {
+            boolean isOld = wellTimed(other).stream()
+                    .anyMatch(position -> basesOf(other).get(position).point().timeMs() < limitMs);
+            if (isOld && !Collections.disjoint(folder.writers(), other.writers())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static Map<TimelineFolder, Point> lastVerified(List<TimelineFolder> timelines) throws IOException {

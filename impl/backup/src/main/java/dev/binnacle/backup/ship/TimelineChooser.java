@@ -1,8 +1,6 @@
 package dev.binnacle.backup.ship;
 
 import dev.binnacle.backup.format.FileKind;
-import dev.binnacle.backup.format.Heartbeat;
-import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.Timeline;
 import dev.binnacle.backup.format.TimelineFolder;
 import java.io.IOException;
@@ -26,32 +24,27 @@ import org.slf4j.LoggerFactory;
 final class TimelineChooser {
     private static final Logger LOG = LoggerFactory.getLogger(TimelineChooser.class);
 
-    /** A timeline is in use if its last file is this new, or for a minute after it was seen to grow. */
-    private static final long RECENT_MS = 5_000;
-
-    private static final long IN_USE_MS = 60_000;
-
     private final ShippingContext context;
     private final Map<String, TimelineFolder> folders = new HashMap<>();
     private final Set<String> own = new HashSet<>();
-    private final Set<String> foreign = new HashSet<>();
+
     private final Set<String> forked = new HashSet<>();
-    private final Map<String, Activity> foreignActivity = new HashMap<>();
+    private final Map<String, ForeignTimeline> foreign = new HashMap<>();
     private List<String> describedNames = List.of();
     private List<TimelineFolder> all = List.of();
-    private long inUseUntilMs;
-
-    /** What shows that a cluster writes to a timeline. */
-    private record Activity(Optional<Point> head, Optional<Heartbeat> heartbeat) {}
 
     TimelineChooser(ShippingContext context) {
         this.context = context;
-        this.inUseUntilMs = context.nowMs();
     }
 
     /** All timelines at the last {@link #find}, the oldest first. */
     List<TimelineFolder> all() {
         return all;
+    }
+
+    /** The names of those that this cluster has written. */
+    Set<String> ownNames() {
+        return Set.copyOf(own);
     }
 
     /** The timeline has a point that is not in the history of this member. */
@@ -73,14 +66,18 @@ final class TimelineChooser {
         for (int i = all.size() - 1; i >= 0; i--) {
             TimelineFolder folder = all.get(i);
             Timeline timeline = folder.timeline();
-            boolean isOwn = (chosen == null || !foreign.contains(timeline.name())) && isOwn(folder);
-            hasOwn |= isOwn;
-            if (chosen == null && isOwn && timeline.keyId() == keyId() && !forked.contains(timeline.name())) {
-                chosen = folder;
-            } else if (chosen != null && !isOwn) {
-                foreign.add(timeline.name());
-                requireUnused(folder);
-                break;
+            ForeignTimeline other = foreign.get(timeline.name());
+            boolean isSettled = other != null
+                    && (chosen != null || known.isPresent())
+                    && Collections.disjoint(other.writers(), identity().writerIds());
+            if (!isSettled && isOwn(folder)) {
+                hasOwn = true;
+                foreign.remove(timeline.name());
+                if (chosen == null && timeline.keyId() == keyId() && !forked.contains(timeline.name())) {
+                    chosen = folder;
+                }
+            } else {
+                foreign.computeIfAbsent(timeline.name(), name -> new ForeignTimeline(context, folder));
             }
         }
         if (known.isPresent() && !hasOwn) {
@@ -89,7 +86,31 @@ final class TimelineChooser {
                     url() + " has lost the timeline " + known.get() + " of this cluster; mount the target again or"
                             + " bring its files back, and if they are gone for good, give the members another URL");
         }
+        if (chosen != null) {
+            requireEarlierClustersStopped();
+        }
         return Optional.ofNullable(chosen);
+    }
+
+    /**
+     * The cluster that was first at the URL keeps it, also after it has begun another timeline. So a drill never stops
+     * the backup of production.
+     */
+    private void requireEarlierClustersStopped() throws IOException {
+        Set<Long> earlierWriters = new HashSet<>();
+        boolean isEarlier = true;
+        for (TimelineFolder folder : all) {
+            ForeignTimeline other = foreign.get(folder.timeline().name());
+            isEarlier &= other != null;
+            if (other != null && isEarlier) {
+                earlierWriters.addAll(other.writers());
+                other.requireUnused();
+            } else if (other != null
+                    && !earlierWriters.isEmpty()
+                    && !Collections.disjoint(earlierWriters, other.writers())) {
+                other.requireUnused();
+            }
+        }
     }
 
     private BackupSource.Identity identity() {
@@ -113,7 +134,9 @@ final class TimelineChooser {
         Set<String> names = new TreeSet<>(described);
         names.addAll(Timeline.folderNames(context.target()));
         folders.keySet().retainAll(names);
-        foreignActivity.keySet().retainAll(names);
+        foreign.keySet().retainAll(names);
+        own.retainAll(names);
+
         List<TimelineFolder> found = new ArrayList<>();
         for (String name : names) {
             TimelineFolder folder = folders.get(name);
@@ -175,31 +198,6 @@ final class TimelineChooser {
         return own.contains(folder.timeline().name());
     }
 
-    private void requireUnused(TimelineFolder other) throws IOException {
-        Activity before = foreignActivity.get(other.timeline().name());
-        Optional<Point> head = before == null || before.head.isEmpty()
-                ? other.newestChanges().map(file -> file.point())
-                : other.last(FileKind.CHANGES, before.head.get().index() + 1)
-                        .map(file -> file.point())
-                        .or(before::head);
-        Optional<Heartbeat> heartbeat = other.readHeartbeat();
-        foreignActivity.put(other.timeline().name(), new Activity(head, heartbeat));
-        if (before != null && !head.equals(before.head)) {
-            inUseUntilMs = context.nowMs() + IN_USE_MS;
-        } else if (before != null && heartbeat.isPresent() && !heartbeat.equals(before.heartbeat)) {
-            inUseUntilMs =
-                    context.nowMs() + Math.max(IN_USE_MS, 2 * heartbeat.get().intervalMs());
-        }
-        boolean isRecent = head.isPresent()
-                && Math.abs(context.clock().wallTimeMs() - head.get().timeMs()) < RECENT_MS;
-        if (isRecent || context.nowMs() < inUseUntilMs) {
-            throw new RefusedTargetException(
-                    RefusedTargetException.Reason.FOREIGN,
-                    "another cluster is writing to timeline " + other.timeline().number() + " of "
-                            + context.target().url() + "; stop that cluster, or give each its own URL");
-        }
-    }
-
     /** Begins a timeline, after {@link #find} has found none. */
     void create() throws IOException {
         BackupSource.Identity identity = context.source().identity();
@@ -218,8 +216,8 @@ final class TimelineChooser {
                                         ? "add --new-timeline if this cluster was restored from it"
                                         : "restore this cluster from that backup"));
             }
-            requireUnused(last);
         }
+        requireEarlierClustersStopped();
         List<String> names =
                 all.stream().map(folder -> folder.timeline().name()).toList();
         Timeline timeline = new Timeline(

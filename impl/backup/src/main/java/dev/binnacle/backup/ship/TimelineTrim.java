@@ -7,10 +7,13 @@ import dev.binnacle.backup.format.PartFolder;
 import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.TimelineFolder;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,6 +99,7 @@ final class TimelineTrim {
                 .toList());
 
         Deletion deletion = new Deletion(folder);
+        boolean isNoted = tryToNote(from);
         deleteNotes(from, span, deletion);
         for (BackupFile.Base base : old) {
             deletion.add(base.name());
@@ -109,8 +113,16 @@ final class TimelineTrim {
                     .addKeyValue("through", old.get(old.size() - 1).point().describe())
                     .log("retention deletes old bases of the backup, and their changes");
         }
-        deleteChanges(from.index(), span, deletion);
-        deleteParts(from.index(), span, keptIndexes, oldParts, deletion);
+        LongPredicate hasKeptBase =
+                index -> keptIndexes.stream().anyMatch(each -> index <= each && each < from.index());
+        List<BackupFile.Changes> leading = deleteChanges(from.index(), span, deletion).stream()
+                .filter(file -> hasKeptBase.test(file.fromIndex()))
+                .toList();
+        Predicate<PartFolder> isNeeded = parts -> keptIndexes.contains(parts.index());
+        deleteParts(from.index(), isNeeded.or(neededBy(span)).or(neededBy(leading)), oldParts, deletion);
+        if (!isNoted) {
+            note(from);
+        }
         LOG.atInfo()
                 .addKeyValue("timeline", folder.timeline().number())
                 .addKeyValue("file-count", deletion.deletedCount())
@@ -118,17 +130,30 @@ final class TimelineTrim {
         finishedIndex = from.index();
     }
 
-    private void deleteNotes(Point from, Span span, Deletion deletion) throws IOException {
-        BackupFile.KeptFrom note = new BackupFile.KeptFrom(from);
+    /** A full target takes no note, and only deleting makes room for it. */
+    private boolean tryToNote(Point from) {
+        try {
+            note(from);
+            return true;
+        } catch (IOException e) {
+            LOG.debug("cannot note what retention keeps, and will try again after deleting", e);
+            return false;
+        }
+    }
+
+    private void note(Point from) throws IOException {
+        String name = new BackupFile.KeptFrom(from).name();
         List<BackupFile.KeptFrom> earlier = folder.list(FileKind.KEPT);
         if (earlier.stream().allMatch(each -> each.point().index() <= from.index())) {
-            folder.writeEmpty(note.name());
-            for (BackupFile.KeptFrom each : earlier) {
-                if (!each.name().equals(note.name())) {
-                    deletion.add(each.name());
-                }
-            }
+            folder.writeEmpty(name);
+            folder.delete(earlier.stream()
+                    .map(BackupFile::name)
+                    .filter(each -> !each.equals(name))
+                    .toList());
         }
+    }
+
+    private void deleteNotes(Point from, Span span, Deletion deletion) throws IOException {
         folder.forEach(FileKind.HASHES, 0, hash -> {
             if (hash.baseIndex() < from.index()
                     && !(hash.baseIndex() == span.baseIndex
@@ -145,7 +170,9 @@ final class TimelineTrim {
         deletion.flush();
     }
 
-    private void deleteChanges(long fromIndex, Span span, Deletion deletion) throws IOException {
+    /** Returns the first files that stay, which may begin before this index. */
+    private List<BackupFile.Changes> deleteChanges(long fromIndex, Span span, Deletion deletion) throws IOException {
+        List<BackupFile.Changes> first = new ArrayList<>();
         boolean readsParts = !span.equals(partsReadFor) && folder.hasKey();
         if (readsParts) {
             verifiedParts.clear();
@@ -157,23 +184,37 @@ final class TimelineTrim {
                 } else if (!span.needs(file) && file.point().index() < fromIndex) {
                     deletion.add(file.name());
                 }
+                if (file.point().index() >= fromIndex) {
+                    first.add(file);
+                }
                 return file.point().index() < fromIndex;
             });
         }
         deletion.flush();
         partsReadFor = readsParts ? span : partsReadFor;
+        return first;
     }
 
     /** Without the key, it is unknown which parts the verified point needs, so all after its base stay. */
+    private Predicate<PartFolder> neededBy(Span span) {
+        if (span.equals(Span.NONE)) {
+            return parts -> false;
+        }
+        return span.equals(partsReadFor) ? verifiedParts::contains : parts -> parts.index() >= span.baseIndex;
+    }
+
+    private Predicate<PartFolder> neededBy(List<BackupFile.Changes> files) throws IOException {
+        return folder.hasKey()
+                ? partsOf(files)::contains
+                : parts -> files.stream().anyMatch(file -> parts.index() > file.fromIndex());
+    }
+
+    /** @param isNeeded is asked about the parts before this index */
     private void deleteParts(
-            long fromIndex, Span span, Set<Long> keptIndexes, Set<PartFolder> oldParts, Deletion deletion)
+            long fromIndex, Predicate<PartFolder> isNeeded, Set<PartFolder> oldParts, Deletion deletion)
             throws IOException {
-        boolean knowsParts = span.equals(Span.NONE) || span.equals(partsReadFor);
         folder.forEachPart((parts, name) -> {
-            boolean isNeeded = parts.index() >= fromIndex
-                    || keptIndexes.contains(parts.index())
-                    || (knowsParts ? verifiedParts.contains(parts) : parts.index() >= span.baseIndex);
-            if (!isNeeded || oldParts.contains(parts)) {
+            if ((parts.index() < fromIndex && !isNeeded.test(parts)) || oldParts.contains(parts)) {
                 deletion.add(name);
             }
             return parts.index() <= fromIndex;

@@ -84,7 +84,7 @@ final class TimelineWriter {
 
     /** Also runs while nothing else works, because the target may be full. */
     void keepHouse(boolean isWriter) {
-        long missingBefore = housekeeping.advance(isWriter, chooser.all());
+        long missingBefore = housekeeping.advance(isWriter, chooser);
         BackupFile.Base base = bases.usable();
         if (base != null && missingBefore > base.point().index()) {
             status.onLoss("files of changes");

@@ -1,8 +1,5 @@
 package dev.binnacle.node.backup;
 
-import dev.binnacle.node.peer.PeerRequest;
-import dev.binnacle.node.peer.PeerRpcCodec;
-import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.StateHash;
 import dev.binnacle.backup.journal.ChangeJournal;
@@ -16,7 +13,10 @@ import dev.binnacle.etcd.rpc.MetricFactory;
 import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.node.consensus.ConsensusClient;
+import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.feature.NodeContext;
+import dev.binnacle.node.peer.PeerRequest;
+import dev.binnacle.node.peer.PeerRpcCodec;
 import dev.binnacle.node.runtime.Clock;
 import dev.binnacle.node.runtime.Worker;
 import dev.binnacle.store.mvcc.View;
@@ -163,8 +163,12 @@ public final class MemberBackup implements BackupSource, StoreObserver {
         CompletableFuture<byte[]> report = new CompletableFuture<>();
         ConsensusState.LeadershipStatus leadership = node.state().leadership();
         if (leadership.isLeaderKnown() && leadership.leaderId() != node.memberId()) {
-            node.peers().request(leadership.leaderId(), REPORT, true,
-                    (bytes, failure) -> report.complete(bytes == null ? new byte[0] : bytes));
+            node.peers()
+                    .request(
+                            leadership.leaderId(),
+                            REPORT,
+                            true,
+                            (bytes, failure) -> report.complete(bytes == null ? new byte[0] : bytes));
         } else {
             report.complete(new byte[0]);
         }
