@@ -104,7 +104,9 @@ class ExactStateTest {
         for (int second = 0; second < 120 + seconds; second++) {
             store.setClockError(second >= 60 && second < 60 + seconds ? 1000 * errorSeconds : 0);
             write(store, 1);
-            if (second % 5 == 0) { revisions.put(time.nowMs(), store.revision()); }
+            if (second % 5 == 0) {
+                revisions.put(time.nowMs(), store.revision());
+            }
         }
         write(store, 5);
 

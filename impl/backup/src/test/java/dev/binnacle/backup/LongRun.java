@@ -43,7 +43,7 @@ final class LongRun {
     };
     private static final long SHIPPER_BYTES_MAX = 1 << 20;
     private static final Pattern REASON = Pattern.compile(
-            "a clock was wrong|wrong or doubted|has a gap|begins later|written at the same time|no base for that time|ends at");
+            "a clock was wrong|wrong or doubted|has a gap|begins later|written at the same time|no base for that time|ends at|recorded late");
 
     private final long seed;
     private final Random random;

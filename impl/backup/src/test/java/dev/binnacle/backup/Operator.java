@@ -23,7 +23,7 @@ import java.time.Instant;
 import java.util.List;
 
 /** Does with a backup what the commands {@code restore} and {@code backup verify} do, in memory. */
-public record Operator(BackupTarget target, VirtualTime time, BackupKey key) {
+record Operator(BackupTarget target, VirtualTime time, BackupKey key) {
     static final BackupKey KEY = keyOf("tests");
 
     /** @param point the token of the state */

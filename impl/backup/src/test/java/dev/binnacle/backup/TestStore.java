@@ -28,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a member with a shipper, in virtual time. It leads unless it is told to follow. */
-public final class TestStore implements BackupSource {
+final class TestStore implements BackupSource {
     private static final long APPLY_MS = 20;
 
     private final VirtualTime time;
@@ -44,7 +44,7 @@ public final class TestStore implements BackupSource {
     private long clockErrorMs;
     private long nextRoundMs;
 
-    public TestStore(VirtualTime time, long id, ShippingSetup setup) {
+    TestStore(VirtualTime time, long id, ShippingSetup setup) {
         this(time, id, setup, new MemoryBackend(), 0);
     }
 
@@ -71,7 +71,7 @@ public final class TestStore implements BackupSource {
         return restart(setup, clockErrorMs);
     }
 
-    public TestStore restart(ShippingSetup newSetup, long newClockErrorMs) {
+    TestStore restart(ShippingSetup newSetup, long newClockErrorMs) {
         TestStore next = new TestStore(time, id, newSetup, database, newClockErrorMs);
         next.isRestored = isRestored;
         next.writerIds = writerIds;
@@ -96,7 +96,7 @@ public final class TestStore implements BackupSource {
         return new Point(keySpace.appliedIndex(), revision(), wallTimeMs());
     }
 
-    public long revision() {
+    long revision() {
         return keySpace.view().revision();
     }
 
@@ -153,12 +153,12 @@ public final class TestStore implements BackupSource {
         return new TxnOp.Put(key.getBytes(UTF_8), value.getBytes(UTF_8), 0, false, false, false);
     }
 
-    public void put(String key, String value) {
+    void put(String key, String value) {
         apply(putOf(key, value));
     }
 
     /** Runs the shipper for this long. */
-    public void ship(int seconds) {
+    void ship(int seconds) {
         shipUntil(List.of(this), time.nowMs() + 1000L * seconds);
     }
 

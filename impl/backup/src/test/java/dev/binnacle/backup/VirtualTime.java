@@ -1,18 +1,18 @@
 package dev.binnacle.backup;
 
 /** The true time of a test, since 1970. */
-public final class VirtualTime {
+final class VirtualTime {
     private long nowMs;
 
     VirtualTime() {
         this(1_800_000_000_000L);
     }
 
-    public VirtualTime(long startMs) {
+    VirtualTime(long startMs) {
         this.nowMs = startMs;
     }
 
-    public long nowMs() {
+    long nowMs() {
         return nowMs;
     }
 

@@ -1,5 +1,6 @@
 package dev.binnacle.backup.location;
 
+import java.util.function.Consumer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,15 @@ public interface BackupTarget extends AutoCloseable {
      */
     void list(String folder, String startAfter, NameVisitor visitor) throws IOException;
 
-    /** The first names of such a listing. */
+    /** Visits all files in a folder and below it. It is quicker than {@link #list} where the target keeps no order. */
+    default void listInAnyOrder(String folder, Consumer<String> visitor) throws IOException {
+        list(folder, "", name -> {
+            visitor.accept(name);
+            return true;
+        });
+    }
+
+    /** The first names of a listing. */
     default List<String> firstNames(String folder, String startAfter, int countMax) throws IOException {
         List<String> names = new ArrayList<>();
         list(folder, startAfter, name -> names.add(name) && names.size() < countMax);

@@ -1,5 +1,7 @@
 package dev.binnacle.backup.location;
 
+import java.util.function.Consumer;
+import java.util.ArrayList;
 import dev.binnacle.backend.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -129,6 +131,22 @@ final class DirectoryTarget implements BackupTarget {
         visitFolder(folder, startAfter, visitor);
     }
 
+    @Override
+    public void listInAnyOrder(String folder, Consumer<String> visitor) throws IOException {
+        requireRoot();
+        List<String> folders = new ArrayList<>();
+        forEachEntry(folder, name -> {
+            if (!Files.isDirectory(root.resolve(name))) {
+                visitor.accept(name);
+            } else if (!name.equals(UNFINISHED)) {
+                folders.add(name + "/");
+            }
+        });
+        for (String each : folders) {
+            listInAnyOrder(each, visitor);
+        }
+    }
+
     /** Returns false if the visitor has ended the listing. */
     private boolean visitFolder(String folder, String startAfter, NameVisitor visitor) throws IOException {
         String done = "";
@@ -157,23 +175,24 @@ final class DirectoryTarget implements BackupTarget {
 
     private NavigableSet<String> firstEntries(String folder, Predicate<String> isWanted) throws IOException {
         NavigableSet<String> names = new TreeSet<>();
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(root.resolve(folder))) {
-            for (Path entry : entries) {
-                String name = folder + entry.getFileName();
-                boolean isFull = names.size() == SORTED_NAMES_MAX;
-                if ((!isFull || name.compareTo(names.last()) < 0) && isWanted.test(name) && names.add(name) && isFull) {
-                    names.pollLast();
-                }
+        forEachEntry(folder, name -> {
+            boolean isFull = names.size() == SORTED_NAMES_MAX;
+            if ((!isFull || name.compareTo(names.last()) < 0) && isWanted.test(name) && names.add(name) && isFull) {
+                names.pollLast();
             }
+        });
+        return names;
+    }
+
+    private void forEachEntry(String folder, Consumer<String> visitor) throws IOException {
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(root.resolve(folder))) {
+            entries.forEach(entry -> visitor.accept(folder + entry.getFileName()));
         } catch (NoSuchFileException e) {
             requireRoot(); // otherwise the folder has no files yet, or no more
         } catch (FileSystemException e) {
             throw explain("read", e);
         } catch (DirectoryIteratorException e) {
-            throw e.getCause();
-        }
-        return names;
-    }
+            throw e.getCause(); } }
 
     @Override
     public List<String> topFolders(String start) throws IOException {

@@ -1,5 +1,6 @@
 package dev.binnacle.backup.ship;
 
+import java.util.function.Consumer;
 import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.location.BackupTarget;
 import java.io.IOException;
@@ -79,6 +80,11 @@ final class ClockedTarget implements BackupTarget {
     @Override
     public void list(String folder, String startAfter, NameVisitor visitor) throws IOException {
         target.list(folder, startAfter, visitor);
+    }
+
+    @Override
+    public void listInAnyOrder(String folder, Consumer<String> visitor) throws IOException {
+        target.listInAnyOrder(folder, visitor);
     }
 
     @Override

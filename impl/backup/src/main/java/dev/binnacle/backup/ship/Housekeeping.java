@@ -128,7 +128,8 @@ final class Housekeeping {
                 notBeforeMs.put(Job.RETENTION, context.nowMs() + retentionIntervalMs());
             }
             hashCount = finished.job == Job.MERGE ? hashCount : 0;
-            Set<Job> done = finished.job == Job.RETENTION ? Set.of(Job.RETENTION, Job.THIN_HASHES) : Set.of(finished.job);
+            Set<Job> done =
+                    finished.job == Job.RETENTION ? Set.of(Job.RETENTION, Job.THIN_HASHES) : Set.of(finished.job);
             if (failing.removeAll(done) && failing.isEmpty()) {
                 status.onRetentionSuccess();
             }

@@ -122,10 +122,7 @@ final class Retention {
         long stepMs = Math.max(1, pauseMsMax() / 16);
         for (TimelineFolder folder : bases.keySet()) {
             for (FileKind<BackupFile.Changes> kind : List.of(FileKind.CHANGES, FileKind.MERGED)) {
-                folder.forEach(kind, 0, file -> {
-                    times.add(file.point().timeMs() / stepMs * stepMs);
-                    return true;
-                });
+                folder.forEachInAnyOrder(kind, file -> times.add(file.point().timeMs() / stepMs * stepMs));
             }
         }
         return Math.max(measuredMs, limitMs(times));

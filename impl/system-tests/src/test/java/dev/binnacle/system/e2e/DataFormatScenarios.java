@@ -44,7 +44,7 @@ class DataFormatScenarios {
 
     @Test
     void a_data_dir_of_version_1_opens_with_all_its_data() throws IOException {
-        unpack(directory);
+        unpack(DATA_DIR, directory);
         int clientPort = FreePort.next();
         String clientUrl = "http://127.0.0.1:" + clientPort;
         RunningServer member = TestCluster.LAUNCHER.launch(List.of(
@@ -113,8 +113,8 @@ class DataFormatScenarios {
                 .getHash();
     }
 
-    private static void unpack(Path target) throws IOException {
-        try (InputStream file = Objects.requireNonNull(DataFormatScenarios.class.getResourceAsStream(DATA_DIR));
+    static void unpack(String fixture, Path target) throws IOException {
+        try (InputStream file = Objects.requireNonNull(DataFormatScenarios.class.getResourceAsStream(fixture));
                 ZipInputStream zip = new ZipInputStream(file)) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Path path = target.resolve(entry.getName());

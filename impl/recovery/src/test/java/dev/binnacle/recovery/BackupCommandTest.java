@@ -1,0 +1,191 @@
+package dev.binnacle.recovery;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.backup.format.BackupKey;
+import dev.binnacle.backup.format.Timeline;
+import dev.binnacle.backup.format.TimelineFolder;
+import dev.binnacle.backup.location.BackupTarget;
+import dev.binnacle.backup.location.BackupUrl;
+import dev.binnacle.cli.Main;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * The commands that read a backup. A real member has written the fixture: it is encrypted, its revisions go from 1 to
+ * 34, and it has a lease, a user and a compaction.
+ */
+class BackupCommandTest {
+    private static final String TIMELINE = "000001-69a749c4";
+
+    @TempDir
+    Path directory = Path.of("set by JUnit");
+
+    private String output = "";
+
+    @BeforeEach
+    void unpack() throws IOException {
+        try (InputStream in =
+                Objects.requireNonNull(BackupCommandTest.class.getResourceAsStream("backup-format-1.txt"))) {
+            for (String line : new String(in.readAllBytes(), UTF_8).lines().toList()) {
+                String[] words = line.split(" ", 2);
+                Path file = backup().resolve(words[0]);
+                Files.createDirectories(Objects.requireNonNull(file.getParent()));
+                Files.write(file, Base64.getDecoder().decode(words[1]));
+            }
+        }
+        Files.write(directory.resolve("key"), Base64.getEncoder().encode(new byte[32]));
+    }
+
+    private Path backup() {
+        return directory.resolve("backup");
+    }
+
+    private List<Path> files(String text) throws IOException {
+        try (Stream<Path> all = Files.walk(backup())) {
+            return all.filter(
+                            file -> Files.isRegularFile(file) && file.toString().contains(text))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private void delete(String text) throws IOException {
+        for (Path file : files(text)) {
+            Files.delete(file);
+        }
+    }
+
+    private int run(String... words) {
+        List<String> args = new ArrayList<>(List.of(words));
+        args.addAll(List.of(backup().toString(), "--backup-key-file=" + directory.resolve("key")));
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(text, true, UTF_8);
+        int exitCode = Main.run(args.toArray(String[]::new), out, out);
+        output = text.toString(UTF_8);
+        return exitCode;
+    }
+
+    private int verify() {
+        return run("backup", "verify", "--scratch-dir=" + directory);
+    }
+
+    @Test
+    void list_shows_what_can_be_restored_and_the_last_verification() {
+        assertThat(run("backup", "list")).as(output).isZero();
+
+        assertThat(output)
+                .contains(
+                        "timeline 1: cluster ",
+                        ", encrypted",
+                        "restorable: revision 1 (",
+                        " to revision 34 (",
+                        "last verified");
+    }
+
+    @Test
+    void list_and_verify_name_missing_files() throws IOException {
+        delete("0022_19_");
+
+        assertThat(run("backup", "list")).as(output).isZero();
+        assertThat(output).contains(" to revision 14 (", "DAMAGED: the files between", "not restorable: revision 24");
+        assertThat(verify()).as(output).isEqualTo(1);
+        assertThat(output).contains("are missing", "DAMAGED");
+    }
+
+    @Test
+    void verify_compares_the_newest_state_and_replaces_the_note_of_the_last_verification() throws IOException {
+        List<Path> before = files("/verified/");
+
+        assertThat(verify()).as(output).isZero();
+
+        assertThat(output).contains("the restored revision 34", "VERIFIED");
+        assertThat(files("/verified/")).hasSize(1).isNotEqualTo(before);
+    }
+
+    @Test
+    void verify_names_a_damaged_file_and_notes_nothing() throws IOException {
+        List<Path> before = files("/verified/");
+        Path damaged = files("/changes/").get(3);
+        Files.write(damaged, new byte[200]);
+
+        assertThat(verify()).as(output).isEqualTo(1);
+
+        assertThat(output).contains(backup().relativize(damaged) + " is damaged");
+        assertThat(files("/verified/")).isEqualTo(before);
+    }
+
+    @Test
+    void verify_cannot_decide_without_a_hash() throws IOException {
+        delete("/hashes/");
+
+        assertThat(verify()).as(output).isEqualTo(2);
+    }
+
+    @Test
+    void a_later_timeline_without_a_base_blocks_neither_verify_nor_restore() throws IOException {
+        try (BackupTarget target = BackupUrl.parse(backup().toString()).open()) {
+            Timeline dead = new Timeline("000002-00000000", 1, false, 0, 5);
+            dead.write(target);
+            new TimelineFolder(target, dead, BackupKey.NONE).writeEmpty(TimelineFolder.nameOfWriter(1));
+        }
+
+        assertThat(verify()).as(output).isZero();
+        assertThat(output).contains("timeline 2: not verified, because it has another key");
+        assertThat(run("restore", "--snapshot-file=" + directory.resolve("out.db")))
+                .as(output)
+                .isZero();
+    }
+
+    @Test
+    void a_backup_without_its_description_is_listed_and_verified() throws IOException {
+        delete("timelines/" + TIMELINE);
+
+        assertThat(run("backup", "list")).as(output).isZero();
+        assertThat(output).contains("without a description", " to revision 34 (");
+        assertThat(verify()).as(output).isZero();
+    }
+
+    @Test
+    void the_printed_point_restores_the_same_snapshot() throws IOException {
+        Path first = directory.resolve("first.db");
+        Path second = directory.resolve("second.db");
+        assertThat(run("restore", "--revision=33", "--snapshot-file=" + first))
+                .as(output)
+                .isZero();
+        String token = output.replaceFirst("(?s).*use --point (\\S+)\\.\\s.*", "$1");
+
+        assertThat(run("restore", "--point=" + token, "--snapshot-file=" + second))
+                .as(output)
+                .isZero();
+
+        assertThat(second).hasSameBinaryContentAs(first);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--backup-retention=3M, can mean minutes or months",
+        "--backup-interval=1ms, is too short",
+        "--backup-keep-daily=-1, cannot be negative"
+    })
+    void run_refuses_an_unclear_option_before_it_connects(String option, String message) {
+        assertThat(run("backup", "run", option)).isNotZero();
+
+        assertThat(output).contains(message);
+    }
+}
