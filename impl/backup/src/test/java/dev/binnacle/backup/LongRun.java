@@ -13,6 +13,7 @@ import dev.binnacle.backup.ship.KnownTimeline;
 import dev.binnacle.backup.ship.RetentionPolicy;
 import dev.binnacle.backup.ship.ShippingPolicy;
 import dev.binnacle.backup.ship.ShippingSetup;
+import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.View;
 import java.io.IOException;
 import java.time.Duration;
@@ -48,6 +49,7 @@ final class LongRun {
     private final long seed;
     private final Random random;
     private final long stepMs;
+    private final long intervalMs;
     private final Expiry expiry;
     private final VirtualTime time = new VirtualTime();
     private final long startMs = time.nowMs();
@@ -84,8 +86,12 @@ final class LongRun {
         void run() throws IOException;
     }
 
-    /** @param step between two writes, and between two files of changes */
-    LongRun(long seed, Duration length, Duration step, Expiry expiry) {
+    /**
+     * @param step between two writes
+     * @param interval between two files of changes; a multiple of the step
+     */
+    LongRun(long seed, Duration length, Duration step, Duration interval, Expiry expiry) {
+        this.intervalMs = interval.toMillis();
         this.seed = seed;
         this.random = new Random(seed);
         this.stepMs = step.toMillis();
@@ -98,7 +104,7 @@ final class LongRun {
         RetentionPolicy retention =
                 expiry == Expiry.PERIODIC_BASES ? new RetentionPolicy(window, 20, 6, 3) : RetentionPolicy.of(window);
         ShippingPolicy policy =
-                ShippingPolicy.of(Duration.ofMillis(stepMs), ShippingPolicy.BASE_INTERVAL, retention, 128 << 20);
+                ShippingPolicy.of(Duration.ofMillis(intervalMs), ShippingPolicy.BASE_INTERVAL, retention, 128 << 20);
         return new ShippingSetup(target, keys.get(0), policy, timeline);
     }
 
@@ -118,12 +124,12 @@ final class LongRun {
         }
         for (long stepStartMs = startMs; stepStartMs < endMs; stepStartMs += stepMs) {
             time.advanceTo(stepStartMs);
+            boolean isShipped = (stepStartMs - startMs) % intervalMs == 0;
             if (!isDown) {
-                write(production);
+                write(production, KubernetesLoad.commandsAfter(production.revision()), isShipped);
             }
             if (drill != null) {
-                drill.applyAtOnce(TestStore.putOf("drill", "value"), Point.Timing.EXACT);
-                drill.shipOnce();
+                write(drill, isShipped ? List.of(TestStore.putOf("drill", "value")) : List.of(), isShipped);
             }
             while (!actions.isEmpty() && actions.firstKey() < stepStartMs + stepMs) {
                 for (Action action : actions.pollFirstEntry().getValue()) {
@@ -138,10 +144,11 @@ final class LongRun {
         requireLevel();
     }
 
-    private static void write(TestStore store) {
-        KubernetesLoad.commandsAfter(store.revision())
-                .forEach(command -> store.applyAtOnce(command, Point.Timing.EXACT));
-        store.shipOnce();
+    private static void write(TestStore store, List<Command> commands, boolean isShipped) {
+        commands.forEach(command -> store.applyAtOnce(command, Point.Timing.EXACT));
+        if (isShipped) {
+            store.shipOnce();
+        }
     }
 
     /** The action runs after the write of the step that has this time. */
@@ -155,11 +162,12 @@ final class LongRun {
         int count = 0;
         for (long slotMs = startMs + DAY_MS; slotMs + INCIDENT_DISTANCE_MS < endMs; slotMs += INCIDENT_DISTANCE_MS) {
             long fromMs = slotMs + random.nextLong(DAY_MS);
-            long untilMs = fromMs + 2 * stepMs + random.nextLong(random.nextBoolean() ? HOUR_MS : 2 * DAY_MS);
-            long recoveredMs =
-                    plan(Incident.values()[count++ % Incident.values().length], fromMs, untilMs) + 8 * stepMs + 60_000;
-            incidents.put(fromMs - stepMs, recoveredMs);
-            at(recoveredMs + 2 * HOUR_MS, this::checkNewest);
+            long untilMs = fromMs + 2 * intervalMs + random.nextLong(random.nextBoolean() ? HOUR_MS : 2 * DAY_MS);
+            long recoveredMs = plan(Incident.values()[count++ % Incident.values().length], fromMs, untilMs)
+                    + 8 * intervalMs
+                    + 60_000;
+            incidents.put(fromMs - intervalMs, recoveredMs);
+            at((recoveredMs + 2 * HOUR_MS) / intervalMs * intervalMs, this::checkNewest);
         }
     }
 
@@ -293,6 +301,7 @@ final class LongRun {
     }
 
     private void checkNewest() throws IOException {
+
         assertThat(production.status().ageSeconds()).as(where()).isZero();
         try {
             assertThat(summaryOf(operator().restoreNewest())).as(where()).isEqualTo(summaryOf(production.view()));

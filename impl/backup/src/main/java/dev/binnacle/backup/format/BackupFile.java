@@ -1,8 +1,9 @@
 package dev.binnacle.backup.format;
 
 /**
- * A file of a timeline, as far as its name describes it. So a listing tells what can be restored, and no such file is ever
- * changed. A name is the folder of its kind, then numbers with underscores between them; the first three are a point.
+ * A file of a timeline, as far as its name describes it. So a listing tells what can be restored, and no such file is
+ * ever changed. A name is the folder of its kind, then numbers with underscores between them; the first three are a
+ * point.
  */
 public sealed interface BackupFile {
     Point point();
@@ -62,7 +63,9 @@ public sealed interface BackupFile {
         }
     }
 
-    /** Notes that retention keeps everything from this point on, so what is missing before it was deleted on purpose. */
+    /**
+     * Notes that retention keeps everything from this point on, so what is missing before it was deleted on purpose.
+     */
     record KeptFrom(Point point) implements BackupFile {
         @Override
         public String name() {

@@ -4,7 +4,10 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/** The folder of one kind of file, and the numbers in its names. Names are ordered by their index. A doubted time has a minus sign. */
+/**
+ * The folder of one kind of file, and the numbers in its names. Names are ordered by their index. A doubted time has a
+ * minus sign.
+ */
 public final class FileKind<F extends BackupFile> {
     public static final FileKind<BackupFile.Base> BASES =
             new FileKind<>("bases/", false, 2, (point, more) -> new BackupFile.Base(point, more[0], more[1]));

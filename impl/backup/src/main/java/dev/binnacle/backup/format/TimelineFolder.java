@@ -131,7 +131,9 @@ public final class TimelineFolder {
     }
 
     public <F extends BackupFile> void forEachInAnyOrder(FileKind<F> kind, Consumer<F> visitor) throws IOException {
-        target.listInAnyOrder(prefix + kind.folder(), name -> kind.parse(name.substring(prefix.length())).ifPresent(visitor));
+        target.listInAnyOrder(
+                prefix + kind.folder(),
+                name -> kind.parse(name.substring(prefix.length())).ifPresent(visitor));
     }
 
     private void forEachName(String folder, String startAfter, BackupTarget.NameVisitor visitor) throws IOException {

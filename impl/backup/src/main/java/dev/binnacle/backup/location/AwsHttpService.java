@@ -80,7 +80,9 @@ public final class AwsHttpService implements SdkHttpService {
         }
     }
 
-    /** A bundle replaces the authorities of the JDK. {@code SSL_CERT_FILE} is also for other programs, and adds some. */
+    /**
+     * A bundle replaces the authorities of the JDK. {@code SSL_CERT_FILE} is also for other programs, and adds some.
+     */
     private static Optional<SSLSocketFactory> socketsFor(AwsSettings settings) throws IOException {
         Optional<Path> bundle = settings.variable("AWS_CA_BUNDLE")
                 .or(() -> settings.setting("ca_bundle"))

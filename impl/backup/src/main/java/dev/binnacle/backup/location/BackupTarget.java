@@ -1,9 +1,9 @@
 package dev.binnacle.backup.location;
 
-import java.util.function.Consumer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Keeps files by name. A name is a relative path of ASCII characters. Thread-safe. Every method may wait for a disk or

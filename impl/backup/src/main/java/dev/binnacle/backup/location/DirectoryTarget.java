@@ -1,7 +1,5 @@
 package dev.binnacle.backup.location;
 
-import java.util.function.Consumer;
-import java.util.ArrayList;
 import dev.binnacle.backend.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -14,12 +12,14 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** A directory whose files only their owner may read. Several machines may share it. */
@@ -192,7 +192,9 @@ final class DirectoryTarget implements BackupTarget {
         } catch (FileSystemException e) {
             throw explain("read", e);
         } catch (DirectoryIteratorException e) {
-            throw e.getCause(); } }
+            throw e.getCause();
+        }
+    }
 
     @Override
     public List<String> topFolders(String start) throws IOException {

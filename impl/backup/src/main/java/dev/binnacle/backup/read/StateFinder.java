@@ -190,8 +190,8 @@ public final class StateFinder {
     }
 
     /**
-     * Members that start together may each begin a timeline, and so do members whose key is changed one after the other.
-     * Such timelines have the same writers. So has one after a fork, but that begins when the other has ended.
+     * Members that start together may each begin a timeline, and so do members whose key is changed one after the
+     * other. Such timelines have the same writers. So has one after a fork, but that begins when the other has ended.
      */
     private boolean isSameHistory(Span one, Span other) throws IOException {
         boolean areTwins =

@@ -17,7 +17,9 @@ import org.slf4j.LoggerFactory;
 final class BaseWriter {
     private static final Logger LOG = LoggerFactory.getLogger(BaseWriter.class);
 
-    /** Changes of this many parts, or of the size of the base if that is more, make a restore slow enough for a base. */
+    /**
+     * Changes of this many parts, or of the size of the base if that is more, make a restore slow enough for a base.
+     */
     private static final long PARTS_PER_BASE_MIN = 256;
 
     private static final long RETRY_MS_MIN = 1_000;

@@ -1,10 +1,10 @@
 package dev.binnacle.backup.ship;
 
-import java.util.function.Consumer;
 import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.location.BackupTarget;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** A target whose clock is read with each write, as a second opinion on the clock of the member. Thread-safe. */
 final class ClockedTarget implements BackupTarget {

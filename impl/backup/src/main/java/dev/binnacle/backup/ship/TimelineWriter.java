@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** What a member knows of one timeline, and the work beside its changes. Only the thread of the {@link Shipper} calls it. */
+/** What a member knows of one timeline, and the work beside its changes. Only the shipper's thread calls it. */
 final class TimelineWriter {
     private static final long HEARTBEAT_MS = 10_000;
     private static final long BILLED_HEARTBEAT_MS = 180_000;

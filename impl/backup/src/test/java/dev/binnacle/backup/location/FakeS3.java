@@ -50,7 +50,10 @@ final class FakeS3 implements AutoCloseable {
                 + server.getAddress().getPort();
     }
 
-    /** They name this server, a region and credentials, so that the SDK asks no other host and reads no file of the user. */
+    /**
+     * They name this server, a region and credentials, so that the SDK asks no other host and reads no file of the
+     * user.
+     */
     Map<String, String> variables() {
         return new HashMap<>(Map.of(
                 "AWS_ENDPOINT_URL", endpoint(),

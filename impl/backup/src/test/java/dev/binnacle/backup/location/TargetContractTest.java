@@ -41,7 +41,7 @@ class TargetContractTest {
 
     private BackupTarget open(Kind kind, String... names) throws IOException {
         BackupTarget target = switch (kind) {
-            case MEMORY -> new MemoryTarget(System::currentTimeMillis);
+            case MEMORY -> new MemoryTarget(() -> 1);
             case DIRECTORY ->
                 BackupUrl.parse(directory.resolve("a b+c").toString()).open();
             case S3, S3_WITHOUT_BATCH_DELETE -> {

@@ -33,7 +33,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Snapshot;
 
-/** The continuous backup of one run of a member: it feeds the journal, and runs the {@link Shipper} on its own workers. */
+/** The continuous backup of one run of a member: it feeds the journal, and runs the {@link Shipper} on two workers. */
 public final class MemberBackup implements BackupSource, StoreObserver {
     private static final Duration LAST_ROUND_TIMEOUT = Duration.ofSeconds(3);
 
