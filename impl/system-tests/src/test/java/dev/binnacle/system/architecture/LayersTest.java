@@ -154,8 +154,12 @@ class LayersTest {
                         Layer.ETCD,
                         Layer.LOCAL,
                         Layer.FAULTS,
-                        Layer.TESTING, Layer.TLS)) .and() .resideOutsideOfPackage("dev.binnacle.backup.location") // the connections to S3
-.should() .dependOnClassesThat(DeterminismRules.sockets())
+                        Layer.TESTING,
+                        Layer.TLS))
+                .and()
+                .resideOutsideOfPackage("dev.binnacle.backup.location") // the connections to S3
+                .should()
+                .dependOnClassesThat(DeterminismRules.sockets())
                 .check(MAIN);
     }
 
