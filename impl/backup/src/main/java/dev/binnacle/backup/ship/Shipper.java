@@ -210,10 +210,12 @@ public final class Shipper {
     /** Reads what else may have changed in the target. */
     private void survey(Point newest) throws IOException {
         long stalledSinceMs = progressMs;
-        progressMs = context.nowMs(); // the time in which the target fails does not count
+        long startMs = context.nowMs();
+        progressMs = startMs; // the time in which the target fails does not count
         surveys.onSurvey(newest);
         Optional<TimelineFolder> folder = chooser.find();
-        progressMs = stalledSinceMs;
+        // The first request is as slow for the leader, so it is no reason to begin a timeline in its place.
+        progressMs = stalledSinceMs + (timeline == null ? context.nowMs() - startMs : 0);
         if (timeline == null || !folder.equals(Optional.of(timeline.folder()))) {
             become(ShippingState.SEARCHING);
         }

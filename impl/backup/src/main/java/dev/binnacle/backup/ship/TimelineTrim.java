@@ -29,6 +29,7 @@ final class TimelineTrim {
     private final Set<PartFolder> verifiedParts = new HashSet<>();
     private Span partsReadFor = Span.NONE;
     private long finishedIndex = -1;
+    private boolean isDeleted; // the list of timelines has it until the next survey
 
     /** The indexes of a base and of the verified point after it. */
     private record Span(long baseIndex, long index) {
@@ -55,12 +56,16 @@ final class TimelineTrim {
 
     /** Keeps only these bases and this point. If the timeline has none of them, it is deleted. */
     void keepOnly(List<BackupFile.Base> bases, Set<BackupFile.Base> kept, Optional<Point> verified) throws IOException {
+        if (isDeleted && bases.isEmpty()) {
+            return;
+        }
         long lastIndex = Math.max(
                 folder.newestChanges().map(file -> file.point().index()).orElse(0L),
                 bases.isEmpty() ? 0 : bases.get(bases.size() - 1).point().index());
         trim(bases, bases.size(), new Point(Math.max(finishedIndex, lastIndex + 1), 0, 0), kept, verified);
         if (bases.stream().noneMatch(kept::contains) && baseOf(bases, verified).isEmpty()) {
             folder.deleteNotes();
+            isDeleted = true;
             LOG.atInfo()
                     .addKeyValue("timeline", folder.timeline().name())
                     .log("deleted a timeline of the backup that has ended before the retention");
