@@ -1,6 +1,5 @@
 package dev.binnacle.backup;
 
-
 import dev.binnacle.backend.StateCopy;
 import dev.binnacle.store.storage.StorageBackend;
 import java.io.IOException;

@@ -2,7 +2,6 @@ package dev.binnacle.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.binnacle.store.storage.MemoryBackend;
 import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.StateHash;
 import dev.binnacle.backup.journal.ChangeJournal;
@@ -19,6 +18,7 @@ import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
+import dev.binnacle.store.storage.MemoryBackend;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

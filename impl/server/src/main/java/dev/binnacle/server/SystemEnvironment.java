@@ -45,7 +45,8 @@ public final class SystemEnvironment implements MemberEnvironment {
         this.files = new DiskFiles(config);
         this.coreFactory = TraceFile.open();
         Optional<MemberConfig.BackupSettings> settings = config.backup();
-        this.backup = settings.isPresent() ? Optional.of(setupOf(settings.get(), DataDir.of(config))) : Optional.empty();
+        this.backup =
+                settings.isPresent() ? Optional.of(setupOf(settings.get(), DataDir.of(config))) : Optional.empty();
     }
 
     private static ShippingSetup setupOf(MemberConfig.BackupSettings settings, DataDir dataDir) throws StartException {
