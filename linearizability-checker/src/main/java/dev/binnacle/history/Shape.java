@@ -50,7 +50,9 @@ public record Shape(String function, Object key, Object argument, Object result,
 
     /** The result as text, or one of the words {@code ok}, {@code refused}, {@code failed} and {@code ?}. */
     public String describeOutcome() {
-        boolean isRead = function.equals("read") || (argument == Nil.NIL && !JepsenValues.returnsNothing(function));
+        boolean isRead = function.equals("read")
+                || function.equals("dequeue")
+                || (argument == Nil.NIL && !JepsenValues.returnsNothing(function));
         return switch (outcome) {
             case OK -> result == Nil.NIL && !isRead ? "ok" : text(result);
             case REFUSED -> function.equals("txn") ? "failed" : "refused";

@@ -14,6 +14,7 @@ public final class SkippedInput {
     private final Set<String> unknownFields = new TreeSet<>();
     private int failed;
     private int earlyCalls;
+    private int withoutTime;
     private long latestReturnNs = Long.MIN_VALUE;
 
     /** Returns for example {@code 1 read} or {@code 3 reads}. */
@@ -24,6 +25,11 @@ public final class SkippedInput {
     /** Notes an operation that certainly did not happen. */
     public void addFailed() {
         failed++;
+    }
+
+    /** Notes an operation that lacks the time of its call or of its return. */
+    public void addWithoutTime() {
+        withoutTime++;
     }
 
     /** Notes the fields of a record that its format does not define. */
@@ -48,6 +54,10 @@ public final class SkippedInput {
         List<String> phrases = new ArrayList<>();
         if (failed > 0) {
             phrases.add(count(failed, "failed operation") + ", taken as not having happened");
+        }
+        if (withoutTime > 0) {
+            phrases.add("the real time of " + count(withoutTime, "operation")
+                    + " without a time of the call or of the return");
         }
         if (earlyCalls > 0) {
             phrases.add("the time of " + count(earlyCalls, "call")

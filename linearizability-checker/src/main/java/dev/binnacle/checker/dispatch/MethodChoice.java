@@ -34,8 +34,10 @@ import dev.binnacle.history.Operation;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Checks a history against a built-in model, by the method that suits both. */
@@ -192,12 +194,21 @@ public final class MethodChoice {
         OptionRules.requireLinearizability(specification.name(), expected);
         if ((specification instanceof FifoQueue || specification instanceof UnorderedQueue)
                 && DrainedQueue.hasDrain(history)) {
-            History expanded = DrainedQueue.expand(history);
-            Specification<?> queue =
-                    DrainedQueue.hasDrain(expanded) ? new DrainedQueue<>(specification) : specification;
-            return search(expanded, queue, options);
+            return reportDrained(history, specification);
         }
         return search(history, specification, options);
+    }
+
+    private Report reportDrained(History history, Specification<?> queue) {
+        History expanded = DrainedQueue.expand(history);
+        Specification<?> steps = DrainedQueue.hasOverlappingSteps(expanded) ? new DrainedQueue<>(queue) : queue;
+        Report report = search(expanded, steps, options);
+        Supplier<Report.Findings> findings = () -> {
+            List<String> sentences = new ArrayList<>(report.findings().get().sentences());
+            sentences.addAll(DrainedQueue.describeSteps(history));
+            return new Report.Findings(sentences, report.core());
+        };
+        return new Report(report.header(), report.timeline(), findings, report.witness());
     }
 
     private static <S> Report search(History history, Specification<S> specification, CheckOptions limits) {

@@ -43,6 +43,8 @@ public final class EtcdJsonLines {
                             + " results responses")
                     .split(" ", -1));
 
+    private static final Set<String> FUNCTIONS_WITH_KEY = Set.of("put", "delete", "range", "get");
+
     private EtcdJsonLines() {}
 
     /** Whether the first bytes of a file name the model etcd. */
@@ -73,6 +75,9 @@ public final class EtcdJsonLines {
                         skipped.addFailed();
                     } else {
                         add(builder, fields, firstLine + reader.line() - 1);
+                        if (lacksTime(fields)) {
+                            skipped.addWithoutTime();
+                        }
                     }
                 } else if (fields.has("client") && fields.has("call")) {
                     throw new IOException("the request has no \"f\"");
@@ -94,7 +99,6 @@ public final class EtcdJsonLines {
         String outcome = keyword(fields, "outcome");
         boolean isUnknown = outcome.equals("info");
         if (!isUnknown && !outcome.equals("ok")) {
-
             throw new IOException("unknown outcome \"" + outcome + "\"; there are ok, fail and info");
         }
         long call = fields.number("call", 0);
@@ -104,6 +108,9 @@ public final class EtcdJsonLines {
         }
         String function = keyword(fields, "f");
         Object request = function.equals("watch") ? watch(fields) : request(fields);
+        if (!isUnknown && !fields.has("error")) {
+            requireKeys(fields);
+        }
         Object response = isUnknown || function.equals("watch") ? Nil.NIL : response(fields);
         Shape shape = new Shape(
                 function.equals("watch") ? "watch" : "etcd",
@@ -113,6 +120,24 @@ public final class EtcdJsonLines {
                 isUnknown ? Outcome.UNKNOWN : Outcome.OK);
         int operation = builder.addDistinct(Math.toIntExact(fields.number("client", 0)), call, returned, shape);
         builder.locate(operation, false, line, -1);
+    }
+
+    /** etcd refuses a request without a key, so in one that succeeded the field is missing by mistake. */
+    private static void requireKeys(EtcdJsonFields fields) throws IOException {
+        if (FUNCTIONS_WITH_KEY.contains(keyword(fields, "f")) && !fields.has("key") && !fields.has("end")) {
+            throw new IOException("the " + keyword(fields, "f") + " has no \"key\"");
+        }
+        for (Object step : keyword(fields, "f").equals("txn")
+                ? fields.list(fields.flag("succeeded") ? "success" : "failure")
+                : List.of()) {
+            requireKeys(EtcdJsonFields.of(step));
+        }
+    }
+
+    private static boolean lacksTime(EtcdJsonFields fields) throws IOException {
+        return !keyword(fields, "f").equals("watch")
+                && !(fields.has("call")
+                        && (fields.has("return") || keyword(fields, "outcome").equals("info")));
     }
 
     private static String keyword(EtcdJsonFields fields, String name) throws IOException {

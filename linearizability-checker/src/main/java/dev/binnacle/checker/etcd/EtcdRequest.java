@@ -37,7 +37,7 @@ public sealed interface EtcdRequest {
         @Override
         public String toString() {
             return (isSerializable ? "serializable range " : "range ")
-                    + interval(key, end)
+                    + KeyRanges.text(key, end)
                     + (at > 0 ? " at " + at : "")
                     + content.suffix();
         }
@@ -94,7 +94,7 @@ public sealed interface EtcdRequest {
     record Delete(String key, String end) implements Step {
         @Override
         public String toString() {
-            return "delete " + interval(key, end);
+            return "delete " + KeyRanges.text(key, end);
         }
     }
 
@@ -106,7 +106,7 @@ public sealed interface EtcdRequest {
 
         @Override
         public String toString() {
-            return "get " + interval(key, end) + content.suffix();
+            return "get " + KeyRanges.text(key, end) + content.suffix();
         }
     }
 
@@ -129,7 +129,8 @@ public sealed interface EtcdRequest {
     record Compare(String key, Target target, char relation, long number, String text) {
         @Override
         public String toString() {
-            return target.name().toLowerCase(Locale.ROOT) + "(" + key + ") " + relation + " "
+            return target.name().toLowerCase(Locale.ROOT) + "(" + key + ") "
+                    + (relation == '!' ? "!=" : String.valueOf(relation)) + " "
                     + (target == Target.VALUE ? text : number);
         }
     }
@@ -137,9 +138,5 @@ public sealed interface EtcdRequest {
     /** A transaction of one step. */
     static Txn single(Step step) {
         return new Txn(List.of(), List.of(step), List.of());
-    }
-
-    private static String interval(String key, String end) {
-        return end.equals(SINGLE) ? key : "[" + key + ", " + (end.equals("\0") ? "end" : end) + ")";
     }
 }

@@ -1,6 +1,7 @@
 package dev.binnacle.checker.etcd;
 
 import java.util.List;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,13 +65,19 @@ public record EtcdResponse(long revision, boolean succeeded, List<Result> result
 
         @Override
         public String toString() {
+            StringJoiner parts = new StringJoiner(", ").setEmptyValue("nothing");
             if (!keyValues.isEmpty()) {
-                return keyValues + (count == KeyValue.UNSEEN || count == keyValues.size() ? "" : " of " + count);
+                parts.add(keyValues + (count == KeyValue.UNSEEN || count == keyValues.size() ? "" : " of " + count));
+            } else if (count > 0) {
+                parts.add("count " + count);
             }
-            if (count > 0) {
-                return "count " + count;
+            if (deleted > 0) {
+                parts.add("deleted " + deleted);
             }
-            return deleted > 0 ? "deleted " + deleted : previous == null ? "nothing" : "before: " + previous;
+            if (previous != null) {
+                parts.add("before: " + previous);
+            }
+            return parts.toString();
         }
     }
 

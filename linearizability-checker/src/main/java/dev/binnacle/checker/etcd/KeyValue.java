@@ -1,5 +1,7 @@
 package dev.binnacle.checker.etcd;
 
+import java.util.StringJoiner;
+
 /**
  * A key with its value and metadata.
  *
@@ -26,9 +28,19 @@ public record KeyValue(String key, String value, long create, long mod, long ver
 
     @Override
     public String toString() {
-        String created = create == UNSEEN ? "" : "create " + create + ", ";
-        String versioned = version == UNSEEN ? "" : ", version " + version;
-        String leased = lease > 0 ? ", lease " + lease : "";
-        return key + "=" + value + " (" + created + "mod " + mod + versioned + leased + ")";
+        StringJoiner known = new StringJoiner(", ", " (", ")").setEmptyValue("");
+        if (create != UNSEEN) {
+            known.add("create " + create);
+        }
+        if (mod != UNSEEN) {
+            known.add("mod " + mod);
+        }
+        if (version != UNSEEN) {
+            known.add("version " + version);
+        }
+        if (lease > 0) {
+            known.add("lease " + lease);
+        }
+        return key + "=" + value + known;
     }
 }

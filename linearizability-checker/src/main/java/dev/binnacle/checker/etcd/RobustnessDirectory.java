@@ -25,6 +25,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RobustnessDirectory {
     private static final int DEPTH_MAX = 4;
+    private static final Pattern CLIENT_FOLDER = Pattern.compile("client-(\\d{1,6})$");
 
     private final HistoryBuilder builder = new HistoryBuilder();
     private int watchers;
@@ -108,7 +111,7 @@ public final class RobustnessDirectory {
         try {
             for (Optional<Object> next = reader.next(); next.isPresent(); next = reader.next()) {
                 if (isWatch) {
-                    addWatch(EtcdJsonFields.of(next.get()));
+                    addWatch(EtcdJsonFields.of(next.get()), watcher(file));
                 } else {
                     addOperation(EtcdJsonFields.of(next.get()));
                 }
@@ -240,7 +243,14 @@ public final class RobustnessDirectory {
                 KeyValue.UNSEEN);
     }
 
-    private void addWatch(EtcdJsonFields fields) throws IOException {
+    /** A watch does not name its client, but its folder does. */
+    private int watcher(Path file) {
+        Matcher folder =
+                CLIENT_FOLDER.matcher(String.valueOf(file.toAbsolutePath().getParent()));
+        return folder.find() ? Integer.parseInt(folder.group(1)) : 1_000_000 + watchers++;
+    }
+
+    private void addWatch(EtcdJsonFields fields, int client) throws IOException {
         EtcdJsonFields request = fields.object("Request");
         List<Watch.Response> responses = new ArrayList<>();
         long first = Long.MAX_VALUE;
@@ -265,7 +275,7 @@ public final class RobustnessDirectory {
                 responses);
         long call = first == Long.MAX_VALUE ? 0 : first;
         Shape shape = new Shape("watch", Nil.NIL, watch, Nil.NIL, Outcome.UNKNOWN);
-        builder.addDistinct(1_000_000 + watchers++, call, Operation.NEVER, shape);
+        builder.addDistinct(client, call, Operation.NEVER, shape);
     }
 
     private static Watch.Event event(EtcdJsonFields event) throws IOException {

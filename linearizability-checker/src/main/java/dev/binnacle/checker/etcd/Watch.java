@@ -65,6 +65,6 @@ public record Watch(String key, String end, long start, boolean wantsPrevious, L
 
     @Override
     public String toString() {
-        return "watch " + key + (end.isEmpty() ? "" : "..") + (start > 0 ? " from " + start : "");
+        return "watch " + KeyRanges.text(key, end) + (start > 0 ? " from revision " + start : "");
     }
 }

@@ -2,6 +2,7 @@ package dev.binnacle.checker.explain;
 
 import dev.binnacle.checker.CheckResult;
 import dev.binnacle.checker.Judgement;
+import dev.binnacle.checker.model.DrainedQueue;
 import dev.binnacle.checker.model.FencedLock;
 import dev.binnacle.checker.model.UnorderedQueue;
 import dev.binnacle.checker.search.PartVerdict;
@@ -95,7 +96,8 @@ public final class Explainer<S> {
 
     /** Returns empty if there are too many operations or states. */
     private Set<S> possibleStates(int failing) {
-        if (part.size() > EXACT_OPERATIONS_MAX || isDividedBelowKey) {
+        // The steps of a drain share its interval, so the time in which a step was open is not known.
+        if (part.size() > EXACT_OPERATIONS_MAX || isDividedBelowKey || part.specification() instanceof DrainedQueue) {
             return Set.of();
         }
         Window<S> prefix = windows.prefix(part.returnAt(failing));

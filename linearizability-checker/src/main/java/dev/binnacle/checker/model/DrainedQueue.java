@@ -25,10 +25,16 @@ public record DrainedQueue<S>(Specification<S> queue) implements Specification<D
     /** @param stepsDone by drain that has begun and not ended */
     public record State<S>(S elements, Map<Integer, Integer> stepsDone) {}
 
-    private record Step(int drain, int number, int count) {
+    /**
+     * The argument of a dequeue that stands for a step of a drain.
+     *
+     * @param count 0 if the drain has no response
+     * @param overlaps whether the steps share the interval of the drain, so that real time does not order them
+     */
+    private record Step(int drain, int number, int count, boolean overlaps) {
         @Override
         public String toString() {
-            return "(step " + (number + 1) + " of " + count + ")";
+            return count == 0 ? "(a step of a drain)" : "(step " + (number + 1) + " of " + count + " of a drain)";
         }
     }
 
@@ -49,14 +55,36 @@ public record DrainedQueue<S>(Specification<S> queue) implements Specification<D
         }
     }
 
-    /** Whether a history has a drain, or after {@link #expand} the steps of one that overlaps other operations. */
     public static boolean hasDrain(History history) {
         return history.shapes().stream().anyMatch(shape -> shape.function().equals(DRAIN));
     }
 
+    /** Whether an expanded history needs this specification. Otherwise that of the queue is enough. */
+    public static boolean hasOverlappingSteps(History expanded) {
+        return expanded.shapes().stream().anyMatch(shape -> shape.argument() instanceof Step step && step.overlaps);
+    }
+
+    /** Returns the sentences that tell the reader of an explanation what the steps of the history's drains are. */
+    public static List<String> describeSteps(History history) {
+        List<String> sentences = new ArrayList<>();
+        if (hasDrain(history, Outcome.OK)) {
+            sentences.add(
+                    "A drain counts as one dequeue for each element that it returned, and one that finds the queue empty.");
+        }
+        if (hasDrain(history, Outcome.UNKNOWN)) {
+            sentences.add("A drain without a response counts as one dequeue for each element that nobody received.");
+        }
+        return sentences;
+    }
+
+    private static boolean hasDrain(History history, Outcome outcome) {
+        return history.shapes().stream()
+                .anyMatch(shape -> shape.function().equals(DRAIN) && shape.outcome() == outcome);
+    }
+
     /**
-     * Returns the history with the steps of each drain. A drain that nothing overlaps becomes plain dequeues, and one
-     * without a response becomes a dequeue without a response for each element that nobody received.
+     * Returns the history with a dequeue for each step of a drain. A drain without a response becomes a dequeue without
+     * a response for each element that nobody received.
      */
     public static History expand(History history) {
         HistoryBuilder builder = new HistoryBuilder();
@@ -106,19 +134,18 @@ public record DrainedQueue<S>(Specification<S> queue) implements Specification<D
         }
         if (shape.outcome() != Outcome.OK) {
             int count = shape.outcome() == Outcome.UNKNOWN ? unreceivedCount(history, shape.key()) : 0;
-            return Collections.nCopies(count, new Shape("dequeue", shape.key(), Nil.NIL, Nil.NIL, Outcome.UNKNOWN));
+            return Collections.nCopies(
+                    count, new Shape("dequeue", shape.key(), new Step(0, 0, 0, false), Nil.NIL, Outcome.UNKNOWN));
         }
         List<Object> results = new ArrayList<>(elements(shape));
         results.add(Nil.NIL); // the last dequeue found the queue empty
         return IntStream.range(0, results.size())
-                .mapToObj(number -> isAlone
-                        ? new Shape("dequeue", shape.key(), Nil.NIL, results.get(number), Outcome.OK)
-                        : new Shape(
-                                DRAIN,
-                                shape.key(),
-                                new Step(operation, number, results.size()),
-                                results.get(number),
-                                Outcome.OK))
+                .mapToObj(number -> new Shape(
+                        "dequeue",
+                        shape.key(),
+                        new Step(operation, number, results.size(), !isAlone),
+                        results.get(number),
+                        Outcome.OK))
                 .toList();
     }
 
@@ -156,10 +183,8 @@ public record DrainedQueue<S>(Specification<S> queue) implements Specification<D
 
     @Override
     public Optional<Action<State<S>>> action(Shape shape) {
-        Step step = shape.argument() instanceof Step each ? each : null;
-        Shape plain =
-                step == null ? shape : new Shape("dequeue", shape.key(), Nil.NIL, shape.result(), shape.outcome());
-        return queue.action(plain).map(action -> new QueueAction<>(action, step));
+        Step step = shape.argument() instanceof Step each && each.overlaps ? each : null;
+        return queue.action(shape).map(action -> new QueueAction<>(action, step));
     }
 
     @Override

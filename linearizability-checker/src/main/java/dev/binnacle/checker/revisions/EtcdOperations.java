@@ -8,6 +8,7 @@ import dev.binnacle.checker.etcd.EtcdRequest.Step;
 import dev.binnacle.checker.etcd.EtcdRequest.Txn;
 import dev.binnacle.checker.etcd.EtcdResponse;
 import dev.binnacle.checker.etcd.Watch;
+import dev.binnacle.checker.explain.EventPlace;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
@@ -236,8 +237,14 @@ final class EtcdOperations {
         return history.returnNs(operation);
     }
 
+    /** Names a request or a watch with its client and its place in the file. */
     String describe(int operation) {
-        return history.clientName(operation) + "'s '" + request(operation) + "'";
+        Watch watch = watch(operation);
+        int line = history.line(operation, false);
+        return watch == null
+                ? history.clientName(operation) + "'s '" + request(operation) + "' ("
+                        + EventPlace.interval(history, operation, false) + ")"
+                : history.clientName(operation) + "'s '" + watch + "'" + (line > 0 ? " (line " + line + ")" : "");
     }
 
     /** Whether the response shows that the request created a revision. */

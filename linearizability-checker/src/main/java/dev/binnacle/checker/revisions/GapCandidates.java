@@ -363,7 +363,7 @@ final class GapCandidates {
 
     String describe(int gap) {
         List<KeyValue> observed = evidence.observedAt(gap);
-        return observed.isEmpty() ? "no response shows its changes" : "its changes are " + observed;
+        return observed.isEmpty() ? "" : " Responses show these keys from that revision: " + observed + ".";
     }
 
     /** Whether a candidate may affect the result of a request; true if that cannot be excluded. */

@@ -2,7 +2,9 @@ package dev.binnacle.checker.revisions;
 
 import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.checker.etcd.EtcdState;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -11,6 +13,8 @@ import java.util.stream.IntStream;
  */
 final class GapWriters {
     private static final int FIRST_EXPIRY = -2; // -1 is RevisionClaims.NONE
+
+    private static final int SHOWN_MAX = 3;
 
     private final EtcdOperations operations;
     private final long[] leases; // those that puts name
@@ -36,6 +40,30 @@ final class GapWriters {
             return leases[FIRST_EXPIRY - writer];
         }
         return operations.request(writer) instanceof EtcdRequest.Revoke revoke ? revoke.lease() : 0;
+    }
+
+    /** Adds to a finding about the state of a revision the writers that the replay has chosen for the latest gaps. */
+    EtcdFinding withAssumptions(EtcdFinding finding, RevisionClaims claims, int revision) {
+        List<String> lines = new ArrayList<>();
+        for (int each = revision; each > 1 && lines.size() <= SHOWN_MAX; each--) {
+            if (claims.claimedWriter(each) == RevisionClaims.NONE) {
+                lines.add(
+                        lines.size() == SHOWN_MAX
+                                ? "  and others for earlier revisions"
+                                : "  revision " + each + ": " + describe(claims.writer(each)));
+            }
+        }
+        List<String> sentences = new ArrayList<>(finding.sentences());
+        if (!lines.isEmpty()) {
+            sentences.add("This assumes the following writers for revisions that no write claims. Every other choice"
+                    + " contradicts some response too:");
+        }
+        sentences.addAll(lines);
+        return new EtcdFinding(finding.verdict(), finding.name(), sentences, finding.operations());
+    }
+
+    private String describe(int writer) {
+        return writer < 0 ? "the expiry of lease " + endedLease(writer) : operations.describe(writer);
     }
 
     /** Returns an empty key space that accepts every put. Whether a lease exists is a question of the order. */

@@ -42,8 +42,7 @@ final class OrderCheck {
                         ? new Contradiction(search.finding(), search.furthestRevision() + 1)
                         : Contradiction.certain(
                                 EtcdFinding.undecided("too many orders of concurrent grants, revocations and"
-                                        + " compactions are possible; the longest one ended at "
-                                        + search.finding().sentences().get(0))));
+                                        + " compactions are possible. " + search.describeEnd())));
     }
 
     /** Returns the operations in the order found; empty if the revisions alone give the order. */

@@ -100,7 +100,7 @@ final class RealTimeRules {
         return Optional.of(EtcdFinding.violation(
                 "REFUSED_AS_COMPACTED",
                 operations.describe(operation)
-                        + " failed as compacted, but no compaction of that revision was called before its return.",
+                        + " failed as compacted, but no compaction to a later revision can have succeeded before its return.",
                 operation));
     }
 
@@ -134,7 +134,8 @@ final class RealTimeRules {
         }
         int grant = lease.grants.get(0);
         if (operations.callNs(grant) > operations.returnNs(operation)) {
-            String sentence = succeeded + " before " + operations.describe(grant) + " was called.";
+            String sentence = succeeded + " before the first grant of that lease was called, which is "
+                    + operations.describe(grant) + ".";
             return Optional.of(EtcdFinding.violation("LEASE_BEFORE_GRANT", sentence, operation, grant));
         }
         int revoke = lease.isGrantedOnce() && !lease.revokes.isEmpty() ? lease.revokes.get(0) : -1;

@@ -400,8 +400,15 @@ final class RequestOrder {
 
     /** Describes the violation. */
     EtcdFinding finding() {
-        String sentence = operations.describe(blocked) + " returned '" + operations.response(blocked)
-                + "', but no order of the grants, revocations, compactions and writes up to then allows this.";
+        String sentence =
+                "no order of the grants, revocations, compactions and writes explains all responses. " + describeEnd();
         return EtcdFinding.violation("NO_ORDER", sentence, blocked);
+    }
+
+    /** Names the request that cannot follow the longest order. */
+    String describeEnd() {
+        EtcdResponse response = operations.response(blocked);
+        return "The longest order found cannot continue with " + operations.describe(blocked)
+                + (response == null ? "." : ", which returned '" + response + "'.");
     }
 }

@@ -85,7 +85,8 @@ final class RevisionClaims {
                                         + " has no revision, which the check needs")
                                 : EtcdFinding.violation(
                                         "READ_OF_FUTURE",
-                                        operations.describe(operation) + " succeeded when revision " + revision
+                                        operations.describe(operation)
+                                                + " succeeded, but its response says that revision " + revision
                                                 + " was the last.",
                                         operation));
         };
@@ -169,11 +170,9 @@ final class RevisionClaims {
         boolean isRead = operations.request(later) instanceof Range;
         return EtcdFinding.violation(
                 isRead ? "STALE_READ" : "REVISION_BACKWARDS",
-                operations.describe(later) + " was called at " + operations.callNs(later)
-                        + " ns and returned revision " + shown
-                        + ", but " + operations.describe(earlier) + " had shown revision " + revision + " by "
-                        + operations.returnNs(earlier) + " ns: "
-                        + (isRead ? "the read missed it." : "revisions went backwards."),
+                operations.describe(later) + (operations.kind(later) == OperationKind.WRITE ? " created" : " returned")
+                        + " revision " + shown + ", but " + operations.describe(earlier) + " had returned revision "
+                        + revision + " before that request was called.",
                 earlier,
                 later);
     }

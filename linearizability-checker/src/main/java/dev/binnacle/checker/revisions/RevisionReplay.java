@@ -3,7 +3,6 @@ package dev.binnacle.checker.revisions;
 import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.checker.etcd.EtcdRequest.Range;
-import dev.binnacle.checker.etcd.EtcdRequest.Revoke;
 import dev.binnacle.checker.etcd.EtcdRequest.Txn;
 import dev.binnacle.checker.etcd.EtcdResponse;
 import dev.binnacle.checker.etcd.EtcdState;
@@ -181,8 +180,9 @@ final class RevisionReplay {
             if (candidates.length == 0) {
                 return Optional.of(Contradiction.possible(EtcdFinding.violation(
                         "PHANTOM_WRITE",
-                        "revision " + revision + " exists, but no request can have created it ("
-                                + gaps.describe(revision) + ").")));
+                        "revision " + revision
+                                + " exists, but no write claims it. Neither a request without a response nor the end of a lease explains"
+                                + " it together with all responses." + gaps.describe(revision))));
             }
             if (candidates.length > 1 || selection.hasLessLikely()) {
                 choices.push(new GapChoice(revision, candidates, 1, selection.hasLessLikely()));
@@ -200,7 +200,7 @@ final class RevisionReplay {
         EtcdResponse expected = state.transact(txn);
         recordChanges(revision);
         if (!expected.matchesObserved(observed)) {
-            return Optional.of(Contradiction.possible(wrongResponse(writer, expected, observed)));
+            return Optional.of(Contradiction.possible(wrongResponse(writer, revision - 1, expected, observed)));
         }
         return checkRevision(revision);
     }
@@ -306,7 +306,9 @@ final class RevisionReplay {
 
     /** Checks all that responses say about the revision that was just applied, and after the last one the order. */
     private Optional<Contradiction> checkRevision(int revision) {
-        Optional<Contradiction> contradiction = watches.check(revision, state.changes());
+        Optional<Contradiction> contradiction = watches.check(revision, state.changes())
+                .map(each -> new Contradiction(
+                        gaps.writers().withAssumptions(each.finding(), claims, revision), each.lastRelevant()));
         if (contradiction.isEmpty()) {
             contradiction = checkRevokes(revision);
         }
@@ -330,8 +332,13 @@ final class RevisionReplay {
                         + " still exists.";
                 boolean isCertain = IntStream.rangeClosed((int) key.mod(), revision)
                         .allMatch(each -> claims.claimedWriter(each) != RevisionClaims.NONE);
-                return Optional.of(
-                        Contradiction.of(EtcdFinding.violation("KEY_SURVIVES_REVOKE", sentence, revoke), isCertain));
+                return Optional.of(Contradiction.of(
+                        gaps.writers()
+                                .withAssumptions(
+                                        EtcdFinding.violation("KEY_SURVIVES_REVOKE", sentence, revoke),
+                                        claims,
+                                        revision),
+                        isCertain));
             }
         }
         return Optional.empty();
@@ -345,7 +352,7 @@ final class RevisionReplay {
             }
             EtcdResponse expected = expected(operation, observed);
             if (!expected.matchesObserved(observed)) {
-                return Optional.of(wrongResponse(operation, expected, observed));
+                return Optional.of(wrongResponse(operation, revision, expected, observed));
             }
         }
         return Optional.empty();
@@ -379,19 +386,32 @@ final class RevisionReplay {
         return expected;
     }
 
-    private EtcdFinding wrongResponse(int operation, EtcdResponse expected, EtcdResponse observed) {
+    /** @param revision that of the state in which the request ran */
+    private EtcdFinding wrongResponse(int operation, int revision, EtcdResponse expected, EtcdResponse observed) {
         String name = operations.request(operation) instanceof Range ? "WRONG_READ" : "WRONG_ANSWER";
-        String sentence = operations.describe(operation) + " returned '" + observed + "'; at revision "
-                + state.revision() + " the correct response is '" + expected + "'.";
-        int source = missedWriter(operation, expected, observed);
-        return source < 0
+        String sentence = operations.describe(operation) + " returned '" + observed + "', but in the state of revision "
+                + revision + " the correct response is '" + asRequested(expected, observed) + "'.";
+        int source = expected.succeeded() == observed.succeeded() ? missedWriter(revision, expected, observed) : -1;
+        EtcdFinding finding = source < 0
                 ? EtcdFinding.violation(name, sentence, operation)
                 : EtcdFinding.violation(
                         name, sentence + " It missed " + operations.describe(source) + ".", source, operation);
+        return gaps.writers().withAssumptions(finding, claims, revision);
+    }
+
+    /** The history does not say whether a put asked for the previous key, so that is shown only if one was recorded. */
+    private static EtcdResponse asRequested(EtcdResponse expected, EtcdResponse observed) {
+        if (observed.results().stream().anyMatch(result -> result.previous() != null)) {
+            return expected;
+        }
+        List<EtcdResponse.Result> results = expected.results().stream()
+                .map(each -> new EtcdResponse.Result(each.keyValues(), each.count(), each.deleted(), null))
+                .toList();
+        return new EtcdResponse(expected.revision(), expected.succeeded(), results, expected.error());
     }
 
     /** Returns the latest write that the correct response shows, if the recorded one has no version as new as it. */
-    private int missedWriter(int operation, EtcdResponse expected, EtcdResponse observed) {
+    private int missedWriter(int revision, EtcdResponse expected, EtcdResponse observed) {
         List<KeyValue> shown = observed.results().stream()
                 .flatMap(result -> result.keyValues().stream())
                 .toList();
@@ -403,10 +423,10 @@ final class RevisionReplay {
                                 && (other.mod() == KeyValue.UNSEEN
                                         ? other.value().equals(each.value())
                                         : other.mod() >= each.mod()));
-                mod = isShown ? mod : Math.max(mod, each.mod());
+                mod = isShown || each.mod() > revision ? mod : Math.max(mod, each.mod());
             }
         }
-        int writer = mod >= 2 && mod <= claims.last() ? claims.writer((int) mod) : RevisionClaims.NONE;
-        return writer >= 0 && writer != operation && !(operations.request(writer) instanceof Revoke) ? writer : -1;
+        int writer = mod >= 2 ? claims.writer((int) mod) : RevisionClaims.NONE;
+        return Math.max(writer, -1);
     }
 }

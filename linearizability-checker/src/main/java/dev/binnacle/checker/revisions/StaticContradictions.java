@@ -83,7 +83,7 @@ final class StaticContradictions {
         if (!isMissed && mayHavePut(observed)) {
             return Optional.empty();
         }
-        String prefix = operations.describe(operation) + " at revision " + revision + " returned " + observed;
+        String prefix = operations.describe(operation) + " read " + observed + " at revision " + revision;
         if (isMissed) {
             int writer = claims.claimedWriter(known);
             String sentence = prefix + ", but that key changed at revision " + known;
@@ -91,14 +91,15 @@ final class StaticContradictions {
                     writer >= 0
                             ? EtcdFinding.violation(
                                     "WRONG_READ",
-                                    sentence + ": it missed " + operations.describe(writer) + ".",
+                                    sentence + ". It missed " + operations.describe(writer) + ".",
                                     writer,
                                     operation)
-                            : EtcdFinding.violation(
-                                    "WRONG_READ", sentence + ", as another response shows.", operation));
+                            : EtcdFinding.violation("WRONG_READ", sentence + ", as other responses show.", operation));
         }
-        return Optional.of(
-                EtcdFinding.violation("WRONG_READ", prefix + ", which no request can have put there.", operation));
+        return Optional.of(EtcdFinding.violation(
+                "WRONG_READ",
+                prefix + ", but no request can have put that value at revision " + observed.mod() + ".",
+                operation));
     }
 
     private boolean mayHavePut(KeyValue observed) {
@@ -129,7 +130,7 @@ final class StaticContradictions {
             if (observed.mod() > 0
                     && observed.mod() <= operations.revision(revoke)
                     && operations.revision(revoke) <= revision) {
-                String sentence = operations.describe(operation) + " at revision " + revision + " returned " + observed
+                String sentence = operations.describe(operation) + " read " + observed + " at revision " + revision
                         + ", but " + operations.describe(revoke) + " had deleted the keys of that lease by revision "
                         + operations.revision(revoke) + ".";
                 return Optional.of(EtcdFinding.violation("KEY_SURVIVES_REVOKE", sentence, revoke, operation));

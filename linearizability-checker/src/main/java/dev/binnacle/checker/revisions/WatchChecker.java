@@ -93,8 +93,7 @@ final class WatchChecker {
             String key = event.keyValue().key();
             if (changes.stream().noneMatch(change -> change.key().equals(key))) {
                 return watch.violation(
-                                "RELIABLE",
-                                "an event of key " + key + " at revision " + revision + ", where it did not change")
+                                "RELIABLE", subject(event) + " was delivered, but that revision did not change the key")
                         .map(each -> Contradiction.of(each, contradictsWriter(event)));
             }
         }
@@ -107,12 +106,19 @@ final class WatchChecker {
         KeyValue previous = event.previous();
         if (event.isPut() ? after == null || !after.matchesObserved(event.keyValue()) : after != null) {
             return watch.violation(
-                            "RELIABLE", subject(event) + " has " + event.keyValue() + ", but the key became " + after)
+                            "RELIABLE",
+                            subject(event) + (event.isPut() ? " has " + event.keyValue() : " is a deletion")
+                                    + ", but the key " + (after == null ? "was deleted" : "became " + after))
                     .map(each -> Contradiction.of(each, contradictsWriter(event)));
         }
         if (event.isCreate() != null && event.isPut() && event.isCreate() != (before == null)) {
             long version = event.keyValue().version();
-            return watch.violation("IS_CREATE", subject(event) + " has the wrong creation flag")
+            return watch.violation(
+                            "IS_CREATE",
+                            subject(event)
+                                    + (before == null
+                                            ? " is not marked as a creation, but the key was absent"
+                                            : " is marked as a creation, but the key was " + before))
                     .map(each -> Contradiction.of(each, version != KeyValue.UNSEEN));
         }
         if (previous != null && (before == null || !before.matchesObserved(previous))) {

@@ -49,10 +49,10 @@ final class WatchDeliveries {
             if (compacted != 0 && (!compactions.contains(compacted) || compacted <= watch.start())) {
                 return violation(
                         "COMPACTED",
-                        "it ended because of a compaction to revision " + compacted
+                        "a response ends the watch because of a compaction to revision " + compacted
                                 + (compactions.contains(compacted)
-                                        ? ", which keeps its start"
-                                        : ", which nobody requested"));
+                                        ? ", which keeps the start revision"
+                                        : ", but no such compaction can have succeeded"));
             }
             if (response.isProgress() && response.revision() < lastEvent) {
                 return violation(
@@ -72,6 +72,10 @@ final class WatchDeliveries {
     private Optional<EtcdFinding> addEvent(Watch.Event event, long before) {
         String key = event.keyValue().key();
         long revision = event.keyValue().mod();
+        if (revision < 1) {
+            return Optional.of(EtcdFinding.undecided(
+                    "an event of " + operations.describe(operation) + " has no revision, which the check needs"));
+        }
         if (revision < lastEvent) {
             return violation("ORDERED", "an event of revision " + revision + " follows one of revision " + lastEvent);
         }
@@ -87,7 +91,7 @@ final class WatchDeliveries {
             return violation("ATOMIC", "the events of revision " + revision + " are in two responses");
         }
         if (!watch.covers(key)) {
-            return violation("FILTER", "key " + key + " is outside the watched range");
+            return violation("FILTER", "an event has key " + key + ", which is outside the watched range");
         }
         if (revision < watch.start()) {
             return violation("RESUMABLE", "an event of revision " + revision + " precedes the start revision");
@@ -128,7 +132,7 @@ final class WatchDeliveries {
     }
 
     Optional<EtcdFinding> violation(String guarantee, String sentence) {
-        String subject = "client " + operations.history().client(operation) + "'s " + watch;
-        return Optional.of(EtcdFinding.violation("WATCH_" + guarantee, subject + ": " + sentence + ".", operation));
+        return Optional.of(EtcdFinding.violation(
+                "WATCH_" + guarantee, "in " + operations.describe(operation) + ", " + sentence + ".", operation));
     }
 }

@@ -4,6 +4,7 @@ import dev.binnacle.checker.model.Values;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Shape;
+import dev.binnacle.history.SkippedInput;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -55,8 +56,8 @@ final class BankCheck {
                 .toList();
         if (different.isEmpty()) {
             return findStrayAccount(history, operations, totals.keySet())
-                    .or(() -> Optional.of(
-                            WorkloadResult.valid("All " + totals.size() + " reads show a total of " + expected + ".")));
+                    .or(() -> Optional.of(WorkloadResult.valid(
+                            "Each of the reads, " + totals.size() + " in all, shows a total of " + expected + ".")));
         }
         return Optional.of(
                 total == Nil.NIL
@@ -86,7 +87,7 @@ final class BankCheck {
                 .findFirst()
                 .map(read -> WorkloadResult.violation(
                         List.of(
-                                "Two reads differ in accounts that no transfer names:",
+                                "Two reads differ in accounts that no transfer can have opened or closed:",
                                 "  " + shows(history, first, "these accounts"),
                                 "  " + shows(history, read, "these accounts")),
                         List.of(first, read)));
@@ -120,7 +121,8 @@ final class BankCheck {
         shown.forEach(read ->
                 sentences.add(shows(history, read, "a total of " + totals.get(read) + " instead of " + expected)));
         if (wrong.size() > SHOWN_MAX) {
-            sentences.add("There are " + (wrong.size() - SHOWN_MAX) + " more wrong reads.");
+            sentences.add(
+                    "The total is also wrong in " + SkippedInput.count(wrong.size() - SHOWN_MAX, "later read") + ".");
         }
         return WorkloadResult.violation(sentences, shown);
     }
@@ -129,8 +131,8 @@ final class BankCheck {
     private static WorkloadResult disagreement(History history, Map<Integer, Long> totals, List<Integer> different) {
         List<Integer> pair = List.of(totals.keySet().iterator().next(), different.get(0));
         List<String> sentences = new ArrayList<>();
-        sentences.add("The total changes: " + different.size() + " of " + totals.size()
-                + " reads differ from the first one.");
+        sentences.add("The total changes. In " + different.size() + " of " + totals.size()
+                + " reads it differs from that of the first read:");
         pair.forEach(read -> sentences.add("  " + shows(history, read, "a total of " + totals.get(read))));
         sentences.add("Name the right total with --initial to see which reads are wrong.");
         return WorkloadResult.violation(sentences, pair);

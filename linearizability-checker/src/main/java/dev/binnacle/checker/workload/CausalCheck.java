@@ -48,7 +48,10 @@ final class CausalCheck {
                 sources.get(sources.size() - 1).add(CausalOrder.NONE);
             }
             if (sources.get(sources.size() - 1).isEmpty()) {
-                return CausalOrder.violation(history, "returned a value that was never written", read, read);
+                return WorkloadResult.violation(
+                        List.of(CausalOrder.describe(history, read) + " returned " + Shape.text(shape.result())
+                                + ", which was never written."),
+                        List.of(read));
             }
         }
         return tryChoices(history, reads, sources);
@@ -74,7 +77,8 @@ final class CausalCheck {
             }
             Optional<WorkloadResult> violation = new CausalOrder(history, source).findViolation();
             if (violation.isEmpty()) {
-                return WorkloadResult.valid("All " + reads.size() + " reads respect the causal order.");
+                return WorkloadResult.valid(
+                        "Each of the reads, " + reads.size() + " in all, respects the causal order.");
             }
             int digit = 0;
             while (digit < chosen.length
@@ -84,8 +88,9 @@ final class CausalCheck {
             if (digit == chosen.length) {
                 List<String> sentences = new ArrayList<>(violation.get().sentences());
                 if (tried > 1) {
-                    sentences.add("Values were written more than once; every other choice of the writes that"
-                            + " reads saw fails too.");
+                    sentences.add(
+                            "Some values that were read have several possible origins. The sentence above holds for one choice of"
+                                    + " the origins, and every other choice fails too.");
                 }
                 return WorkloadResult.violation(sentences, violation.get().operations());
             }

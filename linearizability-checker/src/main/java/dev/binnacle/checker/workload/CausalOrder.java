@@ -7,6 +7,7 @@ import dev.binnacle.history.Shape;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -73,31 +74,45 @@ final class CausalOrder {
         computeClocks();
         for (int operation = 0; operation < history.size(); operation++) {
             if (chainOf[operation] != NONE && clocks[operation] == null) {
-                return Optional.of(violation(
-                        history, "depends on a read that precedes the write of its value", operation, operation));
+                return Optional.of(cycleBefore(operation));
             }
         }
         for (int operation = 0; operation < history.size(); operation++) {
-            Shape shape = history.shape(operation);
-            int newer = chainOf[operation] == NONE || isWrite(shape) ? NONE : replacement(operation);
+            int newer = chainOf[operation] == NONE || isWrite(history.shape(operation)) ? NONE : replacement(operation);
             if (newer != NONE) {
-                return Optional.of(violation(
-                        history,
-                        "returned " + Shape.text(shape.result()) + " although it depends on '"
-                                + history.shape(newer).call() + "' by " + Workload.subject(history, newer)
-                                + ", which replaced that value",
-                        newer,
-                        operation));
+                String sentence = returned(operation) + ", but it depends on " + describe(history, newer)
+                        + ", which replaced that value.";
+                return Optional.of(WorkloadResult.violation(List.of(sentence), List.of(newer, operation)));
             }
         }
         return Optional.empty();
     }
 
-    static WorkloadResult violation(History history, String what, int other, int operation) {
-        String sentence = "'" + history.shape(operation).call() + "' by " + Workload.subject(history, operation) + " "
-                + what + ".";
+    /** Follows predecessors without a clock until they repeat, and then to a read whose write is on that cycle. */
+    private WorkloadResult cycleBefore(int operation) {
+        BitSet visited = new BitSet();
+        int read = operation;
+        while (!visited.get(read) || !lacksClock(source[read])) {
+            visited.set(read);
+            read = lacksClock(source[read]) ? source[read] : previous[read];
+        }
         return WorkloadResult.violation(
-                List.of(sentence), other == operation ? List.of(operation) : List.of(other, operation));
+                List.of(returned(read) + ", but that write depends on this read."), List.of(source[read], read));
+    }
+
+    private boolean lacksClock(int operation) {
+        return operation != NONE && clocks[operation] == null;
+    }
+
+    private String returned(int read) {
+        return describe(history, read) + " returned "
+                + (source[read] == NONE
+                        ? "the initial value " + Shape.text(history.shape(read).result())
+                        : "the value of " + describe(history, source[read]));
+    }
+
+    static String describe(History history, int operation) {
+        return "'" + history.shape(operation).call() + "' by " + Workload.subject(history, operation);
     }
 
     /** Operations on a cycle, and those after one, get no clock. */

@@ -56,7 +56,7 @@ final class EventualCounterCheck {
         return reads.isEmpty()
                 ? Optional.empty()
                 : Optional.of(WorkloadResult.valid(
-                        "Each final read is a possible sum of the additions, " + reads.size() + " in all."));
+                        "Each of the final reads, " + reads.size() + " in all, is a possible sum of the additions."));
     }
 
     private static Optional<WorkloadResult> judge(History history, int read, long certain, List<Long> uncertain) {
@@ -76,13 +76,14 @@ final class EventualCounterCheck {
         }
         String others = uncertain.isEmpty()
                 ? ""
-                : ", and no choice among the " + SkippedInput.count(uncertain.size(), "other addition")
-                        + " makes up the difference";
+                : ", and no choice of the other additions called before its return, " + uncertain.size()
+                        + " in all, makes up the difference";
         return sums.contains(value)
                 ? Optional.empty()
                 : Optional.of(WorkloadResult.violation(
-                        List.of("The final read by " + Workload.subject(history, read) + " returned " + value
-                                + ", but the additions acknowledged before it lead to " + certain + others + "."),
+                        List.of("The final read by " + Workload.subject(history, read) + " returned "
+                                + Shape.text(history.shape(read).result())
+                                + ", but the additions acknowledged before its call lead to " + certain + others + "."),
                         List.of(read)));
     }
 

@@ -43,7 +43,7 @@ final class LongForkCheck {
             }
         }
         return check.hasComparison
-                ? Optional.of(WorkloadResult.valid("All reads agree about the order of the writes."))
+                ? Optional.of(WorkloadResult.valid("No two reads disagree about the order of two writes."))
                 : Optional.empty();
     }
 
@@ -76,9 +76,9 @@ final class LongForkCheck {
                     ? null
                     : firstSeen.putIfAbsent(read.getKey(), new Sighting(operation, read.getValue()));
             if (first != null && !first.value.equals(read.getValue())) {
-                String sentence = "Key " + Shape.text(read.getKey()) + " has one value, but "
-                        + Workload.subject(history, first.operation) + " saw " + Shape.text(first.value) + " and "
-                        + Workload.subject(history, operation) + " saw " + Shape.text(read.getValue()) + ".";
+                String sentence = "Key " + Shape.text(read.getKey()) + " is written at most once, but "
+                        + Workload.subject(history, first.operation) + " read " + Shape.text(first.value) + " and "
+                        + Workload.subject(history, operation) + " read " + Shape.text(read.getValue()) + ".";
                 return Optional.of(WorkloadResult.violation(List.of(sentence), List.of(first.operation, operation)));
             }
         }
@@ -96,15 +96,17 @@ final class LongForkCheck {
                 seenWithout.putIfAbsent(pair, operation);
                 Integer opposite = seenWithout.get(List.of(other.getKey(), one.getKey()));
                 if (opposite != null) {
-                    String sentence =
-                            "Long fork: " + Workload.subject(history, opposite) + " saw [" + Shape.text(other.getKey())
-                                    + "] without [" + Shape.text(one.getKey()) + "], "
-                                    + Workload.subject(history, operation) + " saw ["
-                                    + Shape.text(one.getKey()) + "] without [" + Shape.text(other.getKey()) + "].";
+                    String sentence = "Long fork: " + saw(opposite, other.getKey(), one.getKey()) + ", and "
+                            + saw(operation, one.getKey(), other.getKey()) + ".";
                     return Optional.of(WorkloadResult.violation(List.of(sentence), List.of(opposite, operation)));
                 }
             }
         }
         return Optional.empty();
+    }
+
+    private String saw(int operation, Object present, Object absent) {
+        return Workload.subject(history, operation) + " saw the write of key " + Shape.text(present)
+                + " but not that of key " + Shape.text(absent);
     }
 }

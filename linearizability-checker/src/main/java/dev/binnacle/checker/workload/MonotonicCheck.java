@@ -46,7 +46,8 @@ final class MonotonicCheck {
         return Optional.of(orders.findCycle()
                 .map(cycle -> violation(
                         history,
-                        "Each of these reads is older than the next one, and the last is older than the first:",
+                        "These reads form a cycle. Each must precede the next one, because it shows a lower value of a register"
+                                + " or is an earlier read of the same client:",
                         cycle.stream().map(index -> operations[index]).toList()))
                 .orElse(WorkloadResult.valid("All " + reads + " reads fit one order in which every register grows.")));
     }

@@ -94,21 +94,32 @@ final class SetFullCheck {
                     .filter(element -> !last.contains(element))
                     .count();
             return WorkloadResult.valid("The last read has " + SkippedInput.count(last.size(), "element")
-                    + ", and misses none that was known before"
-                    + (later == 0 ? "." : "; " + later + " others were not known by then."));
+                    + ", and misses none that was known before its call."
+                    + (later == 0
+                            ? ""
+                            : " It lacks " + SkippedInput.count(later, "element")
+                                    + " whose addition was not known by then."));
         }
         List<String> sentences = new ArrayList<>();
         if (!lost.isEmpty()) {
             sentences.add("The last read, by " + Workload.subject(history, lastRead)
-                    + ", misses elements that were known before, " + lost.size() + " in all: " + some(lost) + ".");
-        }
-        if (!unexpected.isEmpty()) {
-            sentences.add("Reads show elements that nobody had added by then, " + unexpected.size() + " in all: "
-                    + some(unexpected) + ".");
+                    + ", misses elements that were known before its call, " + lost.size() + " in all: " + some(lost)
+                    + ".");
         }
         List<Integer> shown = new ArrayList<>(operations.subList(0, Math.min(SHOWN_MAX, operations.size())));
         shown.sort(null);
-        shown.add(lastRead);
+        if (!lost.isEmpty()) {
+            shown.add(lastRead);
+        }
+        if (!unexpected.isEmpty()) {
+            int firstRead = History.operationOf(history.event(
+                    unexpected.stream().mapToInt(knownAt::get).min().orElseThrow()));
+            sentences.add("Reads show elements that nobody had added by then, " + unexpected.size() + " in all: "
+                    + some(unexpected) + ". The first such read is by " + Workload.subject(history, firstRead) + ".");
+            if (!shown.contains(firstRead)) {
+                shown.add(firstRead);
+            }
+        }
         return WorkloadResult.violation(sentences, shown);
     }
 

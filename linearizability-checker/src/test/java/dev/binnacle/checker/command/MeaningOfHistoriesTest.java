@@ -97,8 +97,8 @@ class MeaningOfHistoriesTest {
                 "0 broadcast 1; 1 read nil -> []; 1 read nil -> [1] | | 0 | model set-full",
                 "0 broadcast 1; 1 read nil -> [1 1] | --model broadcast | 1 | shows elements more than once, 1 in all: 1.",
                 "0 add 1; 1 read nil -> [1 1] | --model set | 1 | received '[1 1]'",
-                "0 read nil -> {1 5}; 0 read nil -> {1 5, 9 0} | --model bank | 1 | accounts that no transfer names",
-                "0 inc nil -> 2; 0 read nil -> 1 | --model monotonic | 1 | is older than the next",
+                "0 read nil -> {1 5}; 0 read nil -> {1 5, 9 0} | --model bank | 1 | accounts that no transfer can have opened",
+                "0 inc nil -> 2; 0 read nil -> 1 | --model monotonic | 1 | Each must precede the next",
                 LATE_COUNTER + "4 :final? true | --model pn-counter | 0 | Not judged: 1 read not marked as final.",
                 LATE_COUNTER + "0 | --model eventual-counter | 0 | Not judged: 2 reads not marked as final.",
                 LATE_COUNTER

@@ -7,6 +7,7 @@ import dev.binnacle.checker.Checker;
 import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.etcd.HistoryFiles;
 import dev.binnacle.checker.report.Report;
+import dev.binnacle.checker.workload.Workload;
 import dev.binnacle.history.MalformedHistoryException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -24,6 +25,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.jspecify.annotations.Nullable;
@@ -47,12 +50,35 @@ class ChangedFieldProperties {
         }
     }
 
+    @Property(tries = 1)
+    void in_the_histories_of_workloads(@ForAll Random random) {
+        for (String workload : Workload.names()) {
+            for (int count = 0; count < Agreement.HISTORIES; count++) {
+                changeOneField(random, FileFormat.random(random), workload);
+            }
+        }
+        assertThat(outcomes).containsKeys("refused", "LINEARIZABLE", "VIOLATION");
+    }
+
+    private static List<Call> generate(Random random, FileFormat format, String model) {
+        if (Workload.exists(model)) {
+            return RandomWorkloads.generate(random, model);
+        }
+        return hasTransactions(model)
+                ? RandomTransactions.generate(random, model.equals("list-append"), null)
+                : ObjectProperties.generate(random, model, SequentialObjects.initial(model), format);
+    }
+
+    private static List<String> functions(String model) {
+        return Workload.exists(model)
+                ? WorkloadShapes.functions(model)
+                : ObjectProperties.FUNCTIONS.getOrDefault(model, List.of("txn"));
+    }
+
     private void changeOneField(Random random, FileFormat format, String model) {
         List<Call> calls;
         do {
-            calls = hasTransactions(model)
-                    ? RandomTransactions.generate(random, model.equals("list-append"), null)
-                    : ObjectProperties.generate(random, model, SequentialObjects.initial(model), format);
+            calls = generate(random, format, model);
         } while (calls.stream().anyMatch(call -> call.f().equals("drain"))
                 || calls.stream().noneMatch(call -> call.is("ok"))
                 || !isValid(model, calls));
@@ -65,16 +91,10 @@ class ChangedFieldProperties {
                 ? (changed.containsKey("result") ? "result" : "value")
                 : pick(random, List.copyOf(changed.keySet()));
         changed.compute(field, (name, value) -> switch (name) {
-            case "f" ->
-                pick(
-                        random,
-                        Arrays.asList(
-                                pick(random, ObjectProperties.FUNCTIONS.getOrDefault(model, List.of("txn"))),
-                                "other",
-                                null));
+            case "f" -> pick(random, Arrays.asList(pick(random, functions(model)), "other", null));
             case "type", "outcome" -> pick(random, Arrays.asList("ok", "fail", "info", "invoke", "other", null));
             case "time", "call", "return" ->
-                pick(random, Arrays.<@Nullable Object>asList(10_000L + random.nextInt(4_000), "A", null));
+                pick(random, Arrays.<@Nullable Object>asList(10_025L + 100L * random.nextInt(40), "A", null));
             default -> change(random, value);
         });
         records.set(line, changed);
@@ -93,6 +113,17 @@ class ChangedFieldProperties {
 
     /** Replaces the value, or replaces or removes one of its parts. */
     private static @Nullable Object change(Random random, @Nullable Object value) {
+        if (value instanceof Map<?, ?> entries && random.nextInt(8) > 0) {
+            Map<Object, @Nullable Object> changed = new TreeMap<>(entries);
+            Object name = pick(random, List.copyOf(changed.keySet()));
+            Object old = changed.remove(name);
+            switch (random.nextInt(4)) {
+                case 0 -> changed.put("q", old);
+                case 1 -> {}
+                default -> changed.put(name, change(random, old));
+            }
+            return changed;
+        }
         if (!(value instanceof Collection<?> items) || items.isEmpty() || random.nextInt(8) == 0) {
             return pick(random, VALUES);
         }
@@ -111,7 +142,10 @@ class ChangedFieldProperties {
     }
 
     private static boolean isValid(String model, List<Call> calls) {
-        List<String> functions = ObjectProperties.FUNCTIONS.getOrDefault(model, List.of("txn"));
+        if (Workload.exists(model)) {
+            return WorkloadReference.isValid(model, null, WorkloadShapes.requireFit(model, calls));
+        }
+        List<String> functions = functions(model);
         List<Call> happened = calls.stream()
                 .filter(call ->
                         !call.is("fail") && !(call.is("refused") && !call.f().equals("cas")))
@@ -169,49 +203,33 @@ class ChangedFieldProperties {
     @Property(tries = 1)
     void in_the_formats_of_etcd(@ForAll Random random) {
         for (int count = 0; count < Agreement.HISTORIES; count++) {
-            RandomEtcdHistory history =
-                    new RandomEtcdHistory(random, 2 + random.nextInt(7), random.nextInt(2) * 0.2, -1);
-            int index = random.nextInt(history.calls.size());
-            history.calls.set(index, change(random, history.calls.get(index)));
-            expect(
-                    Optional.of(EtcdReference.isLinearizable(history.calls, history.watches, UnaryOperator.identity())),
-                    history.jsonLines().getBytes(StandardCharsets.UTF_8),
-                    CheckOptions.defaults(),
-                    history.jsonLines());
+            RandomEtcdHistory history = ChangedEtcdHistory.generate(random);
+            boolean hasIntervals =
+                    history.calls.stream().allMatch(call -> call.response() == null || call.call() <= call.end());
+            Optional<Boolean> expected = Optional.of(history)
+                    .filter(each -> hasIntervals)
+                    .map(each -> EtcdReference.isLinearizable(each.calls, each.watches, UnaryOperator.identity()));
+            expect(expected, history.jsonLines(), random);
             if (history.calls.stream().allMatch(RobustnessFormat::canExpress)) {
-                String file = RobustnessFormat.write(history.calls);
                 expect(
-                        Optional.of(
+                        expected.map(any ->
                                 EtcdReference.isLinearizable(history.calls, List.of(), RobustnessFormat::recordedPart)),
-                        file.getBytes(StandardCharsets.UTF_8),
-                        CheckOptions.defaults(),
-                        file);
+                        RobustnessFormat.write(history.calls),
+                        random);
             }
         }
-        assertThat(outcomes).containsKeys("LINEARIZABLE", "VIOLATION");
+        assertThat(outcomes).containsKeys("refused", "LINEARIZABLE", "VIOLATION");
     }
 
-    private static EtcdReference.Call change(Random random, EtcdReference.Call call) {
-        EtcdStore.Request request = call.request();
-        EtcdStore.Response response = call.response();
-        int field = random.nextInt(4);
-        if (field == 0 && response != null && response.error().isEmpty()) {
-            response = new EtcdStore.Response(1L + random.nextInt(4), "", response.succeeded(), response.results());
-        } else if (field == 1 && !request.f().equals("txn")) {
-            request = new EtcdStore.Request(
-                    request.f(), 1L + random.nextInt(3), request.compares(), request.success(), request.failure());
-        } else if (field == 2 && !request.success().isEmpty()) {
-            List<EtcdStore.Step> steps = new ArrayList<>(request.success());
-            EtcdStore.Step step = steps.get(0);
-            steps.set(
-                    0,
-                    new EtcdStore.Step(
-                            step.f(), step.key().equals("a") ? "b" : "a", step.end(), step.value(), step.lease()));
-            request =
-                    new EtcdStore.Request(request.f(), request.number(), request.compares(), steps, request.failure());
+    /** A text in place of a number is refused, or else its field has no meaning there. */
+    private void expect(Optional<Boolean> expected, String file, Random random) {
+        MatchResult number = pick(
+                random, Pattern.compile("(?<=\":)\\d+").matcher(file).results().toList());
+        String withText = file.substring(0, number.start()) + "\"A\"" + file.substring(number.end());
+        boolean isValue = file.startsWith("\"value\":", number.start() - "\"value\":".length());
+        for (String each : isValue ? List.of(file) : List.of(file, withText)) {
+            expect(expected, each.getBytes(StandardCharsets.UTF_8), CheckOptions.defaults(), each);
         }
-        return new EtcdReference.Call(
-                field == 3 ? call.end() : call.call(), call.end(), request, call.isSerializable(), response);
     }
 
     /** @param expected whether the history is valid; empty if it must be refused */

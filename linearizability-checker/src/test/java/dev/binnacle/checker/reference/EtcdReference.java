@@ -23,8 +23,29 @@ final class EtcdReference {
             boolean isSerializable,
             @Nullable Response response) {}
 
-    /** A watch from a revision that received these events, and then a progress notification. */
-    record WatchCall(Step range, long start, List<StoredKey> events, long progress) {}
+    /** A watch from a revision with the responses that it received. */
+    record WatchCall(Step range, long start, List<Delivery> deliveries) {
+        List<Event> events() {
+            return deliveries.stream().flatMap(each -> each.events.stream()).toList();
+        }
+
+        /** The last revision whose events must have arrived. */
+        long lastDue() {
+            return deliveries.stream().mapToLong(Delivery::lastDue).max().orElse(0);
+        }
+    }
+
+    /** @param compacted the compaction that ended the watch, or 0 */
+    record Delivery(long revision, List<Event> events, boolean isProgress, long compacted) {
+        long lastDue() {
+            return Math.max(
+                    isProgress ? revision : 0,
+                    events.stream().mapToLong(each -> each.key.mod()).max().orElse(0));
+        }
+    }
+
+    /** A deleted key has the version 0. The previous key is {@code null} if it is absent or was not requested. */
+    record Event(StoredKey key, boolean isCreate, @Nullable StoredKey previous) {}
 
     private final List<Call> calls = new ArrayList<>();
     private final List<WatchCall> watches;
@@ -98,12 +119,59 @@ final class EtcdReference {
         return fits ? transition.after() : null;
     }
 
-    private static boolean fits(WatchCall watch, EtcdStore store) {
-        return watch.progress <= store.revision()
-                && LongStream.rangeClosed(watch.start, watch.progress)
-                        .boxed()
-                        .flatMap(revision -> store.events(watch.range, revision).stream())
-                        .toList()
-                        .equals(watch.events);
+    private boolean fits(WatchCall watch, EtcdStore store) {
+        if (!isInOrder(watch)
+                || watch.deliveries.stream()
+                        .anyMatch(each -> Math.max(each.revision, each.lastDue()) > store.revision()
+                                || (each.compacted != 0
+                                        && !(each.compacted > watch.start
+                                                && mayBeCompactedTo(calls, each.compacted))))) {
+            return false;
+        }
+        List<StoredKey> changes = LongStream.rangeClosed(watch.start, watch.lastDue())
+                .boxed()
+                .flatMap(revision -> store.events(watch.range, revision).stream())
+                .toList();
+        return changes.size() == watch.events().size()
+                && changes.stream()
+                        .allMatch(change -> watch.events().stream()
+                                .anyMatch(event -> reports(
+                                        event,
+                                        change,
+                                        store.keysAt(change.mod() - 1).get(change.key()))));
+    }
+
+    static boolean mayBeCompactedTo(List<Call> calls, long revision) {
+        return calls.stream()
+                .anyMatch(call -> call.request.f().equals("compact")
+                        && call.request.number() == revision
+                        && (call.response == null || call.response.error().isEmpty()));
+    }
+
+    private static boolean reports(Event event, StoredKey change, @Nullable StoredKey before) {
+        StoredKey key = event.key;
+        return (key.version() == 0
+                        ? change.equals(new StoredKey(key.key(), "", 0, key.mod(), 0, 0))
+                        : change.equals(key) && event.isCreate == (before == null))
+                && (event.previous == null || event.previous.equals(before));
+    }
+
+    /** Whether each response has only revisions after those that the earlier ones completed, in ascending order. */
+    private static boolean isInOrder(WatchCall watch) {
+        long complete = 0;
+        long latest = 0;
+        for (Delivery delivery : watch.deliveries) {
+            for (Event event : delivery.events) {
+                if (event.key.mod() <= complete || event.key.mod() < latest) {
+                    return false;
+                }
+                latest = event.key.mod();
+            }
+            if (delivery.isProgress && delivery.revision < latest) {
+                return false;
+            }
+            complete = Math.max(complete, delivery.lastDue());
+        }
+        return true;
     }
 }

@@ -32,10 +32,12 @@ class ObjectProperties {
 
     private static final String VERSIONED = "versioned-register";
 
+    static final List<String> MODELS =
+            Stream.concat(FUNCTIONS.keySet().stream(), Stream.of(VERSIONED)).toList();
+
     @Property(tries = 1)
     void small_histories_agree_with_the_reference(@ForAll Random random) {
-        for (String model :
-                Stream.concat(FUNCTIONS.keySet().stream(), Stream.of(VERSIONED)).toList()) {
+        for (String model : MODELS) {
             Agreement agreement = new Agreement(model);
             while (agreement.isOpen()) {
                 compare(random, model, agreement);

@@ -7,14 +7,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides by brute force whether the sentences that explain a violation of linearizability are true. */
 final class ObjectSentences {
+    private static final Pattern STEP = Pattern.compile("\\(step (\\d+) of (\\d+) of a drain\\)");
     private static final Pattern LINE = Pattern.compile("\\(line (\\d+)");
+
+    private static final String VERSIONED = "versioned-register";
 
     private final String model;
     private final @Nullable Object initial;
@@ -32,10 +37,42 @@ final class ObjectSentences {
         boolean isByElement = sentences.stream().anyMatch(each -> each.contains("with the same element"));
         this.ofKey = file.stream()
                 .filter(call -> Objects.equals(call.key(), failing.key()) && !call.is("fail"))
+                .flatMap(this::steps)
                 .filter(call -> !isByElement
-                        || Objects.equals(call.argument() == null ? call.result() : call.argument(), failing.result()))
+                        || Objects.equals(
+                                call.f().equals("enqueue") ? call.argument() : call.result(), failing.result()))
                 .toList();
         addStates(initial, ofKey, new HashSet<>());
+        if (model.equals(VERSIONED)) {
+            addStates(initial, prefix(), new HashSet<>());
+        }
+    }
+
+    /** A drain without a response has a step for each element that nobody received, as the explanation says. */
+    private Stream<Call> steps(Call call) {
+        int unreceived = file.stream()
+                .filter(each -> Objects.equals(each.key(), call.key()) && !each.is("fail"))
+                .mapToInt(each -> each.f().equals("enqueue")
+                        ? 1
+                        : each.result() instanceof List<?> elements ? -elements.size() : each.result() == null ? 0 : -1)
+                .sum();
+        return LinearizabilityReference.steps(call, Math.max(0, unreceived));
+    }
+
+    /** Returns the step of a drain that the sentence names, and any other operation as it is. */
+    private Call step(Call call, String sentence) {
+        Matcher step = STEP.matcher(sentence);
+        if (!step.find()) {
+            return call.is("info") && sentence.contains("(a step of a drain)")
+                    ? steps(call).findFirst().orElseThrow()
+                    : call;
+        }
+        Object named =
+                new LinearizabilityReference.Step(Integer.parseInt(step.group(1)) - 1, Integer.parseInt(step.group(2)));
+        return steps(call)
+                .filter(each -> named.equals(each.argument()))
+                .findFirst()
+                .orElseThrow();
     }
 
     private void addStates(@Nullable Object state, List<Call> rest, Set<List<?>> visited) {
@@ -50,12 +87,14 @@ final class ObjectSentences {
     }
 
     private Call named(String sentence) {
-        return file.get(Integer.parseInt(LINE.matcher(sentence)
-                        .results()
-                        .findFirst()
-                        .orElseThrow()
-                        .group(1))
-                - 2);
+        return step(
+                file.get(Integer.parseInt(LINE.matcher(sentence)
+                                .results()
+                                .findFirst()
+                                .orElseThrow()
+                                .group(1))
+                        - 2),
+                sentence);
     }
 
     /** @throws AssertionError if the sentence is of no known kind, so that a new one needs its check */
@@ -87,13 +126,27 @@ final class ObjectSentences {
                     && isScoped(sentence);
         }
         if (sentence.contains(" alone ")) {
-            return isTrueOfCore(
-                    sentence, all.stream().filter(each -> each.startsWith("  ")).toList());
+            boolean isCut = all.stream().anyMatch(each -> each.startsWith("  and "));
+            return isCut ? !hasOrder(initial, prefix()) : isTrueOfCore(sentence, listedLines(all));
         }
         if (sentence.startsWith("  client")) {
             return isTrueOfListedOperation(sentence);
         }
+        if (sentence.startsWith("A drain ")) { // defines the steps that this class counts
+            return file.stream()
+                    .anyMatch(call -> call.f().equals("drain")
+                            && call.is(sentence.contains("without a response") ? "info" : "ok"));
+        }
+        if (sentence.matches("  and \\d+ others")) {
+            return all.stream()
+                    .anyMatch(each -> each.startsWith("These "
+                            + (listedLines(all).size() + Integer.parseInt(sentence.replaceAll("\\D", ""))) + " "));
+        }
         throw new AssertionError("no check for: " + sentence);
+    }
+
+    private static List<String> listedLines(List<String> sentences) {
+        return sentences.stream().filter(each -> each.startsWith("  client")).toList();
     }
 
     private boolean isScoped(String sentence) {
@@ -106,10 +159,12 @@ final class ObjectSentences {
 
     private Call calledAt(String sentence) {
         long time = Long.parseLong(listed(sentence, " at (\\d+) ns").iterator().next());
-        return file.stream()
-                .filter(call -> call.interval().call() == time)
-                .findFirst()
-                .orElseThrow();
+        return step(
+                file.stream()
+                        .filter(call -> call.interval().call() == time)
+                        .findFirst()
+                        .orElseThrow(),
+                sentence);
     }
 
     private boolean isTrueOfNeededState(String sentence) {
@@ -156,7 +211,11 @@ final class ObjectSentences {
                 .toList();
         Set<String> starts = sentence.contains("from the state") ? listed(sentence, "from the state (.*):") : Set.of();
         List<@Nullable Object> before = new ArrayList<>(states);
-        if (sentence.contains("whatever the state") && model.endsWith("register")) {
+        if (sentence.contains("whatever the state") && model.equals(VERSIONED)) {
+            LongStream.range(0, 10)
+                    .forEach(version -> Stream.of(null, 1L, 2L, 13L, 99L)
+                            .forEach(value -> before.add(Arrays.asList(version, value))));
+        } else if (sentence.contains("whatever the state") && model.endsWith("register")) {
             before.addAll(List.of(1L, 2L, 13L, 99L));
         } else if (sentence.contains("possible before")) {
             before.removeIf(state -> !Objects.equals(state, initial) && !mayPrecede(state, core));
@@ -185,7 +244,7 @@ final class ObjectSentences {
         return line.startsWith("  client " + call.interval().client() + ": " + call.f())
                 && line.contains(" -> " + outcome + " (")
                 && line.contains("no response") == call.is("info")
-                && (!isOpen || call.interval().end() > failing.interval().end());
+                && (!isOpen || returnsLater(call));
     }
 
     private Stream<@Nullable Object> statesWhileOpen() {
@@ -200,7 +259,13 @@ final class ObjectSentences {
         Object shown = SequentialObjects.run(model, state, SequentialObjects.OBSERVE, null)
                 .get(0)
                 .result();
-        return new Call(interval, failing.key(), SequentialObjects.OBSERVE, null, shown, "ok");
+        return new Call(
+                interval,
+                failing.key(),
+                SequentialObjects.OBSERVE,
+                failing.argument(),
+                shown,
+                "ok"); // in its place among steps
     }
 
     /** Returns what was known at the return of the failing operation. */
@@ -208,8 +273,13 @@ final class ObjectSentences {
         long end = failing.interval().end();
         return ofKey.stream()
                 .filter(call -> call.interval().call() < end)
-                .map(call -> call.interval().end() > end ? withoutResult(call) : call)
+                .map(call -> returnsLater(call) ? withoutResult(call) : call)
                 .toList();
+    }
+
+    private boolean returnsLater(Call call) {
+        return call.interval().end() > failing.interval().end()
+                || LinearizabilityReference.isEarlierStep(failing, call);
     }
 
     private static Call withoutResult(Call call) {
@@ -218,7 +288,8 @@ final class ObjectSentences {
 
     private static List<Call> without(List<Call> calls, Call left) {
         return calls.stream()
-                .filter(call -> !call.interval().equals(left.interval()))
+                .filter(call ->
+                        !call.interval().equals(left.interval()) || !Objects.equals(call.argument(), left.argument()))
                 .toList();
     }
 
@@ -269,6 +340,6 @@ final class ObjectSentences {
     }
 
     private static String text(@Nullable Object value) {
-        return value == null ? "nil" : Shape.text(value);
+        return value == null ? "nil" : Shape.text(value).replace("null", "nil");
     }
 }

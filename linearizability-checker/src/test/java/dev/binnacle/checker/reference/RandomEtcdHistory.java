@@ -1,6 +1,8 @@
 package dev.binnacle.checker.reference;
 
 import dev.binnacle.checker.reference.EtcdReference.Call;
+import dev.binnacle.checker.reference.EtcdReference.Delivery;
+import dev.binnacle.checker.reference.EtcdReference.Event;
 import dev.binnacle.checker.reference.EtcdReference.WatchCall;
 import dev.binnacle.checker.reference.EtcdStore.Compare;
 import dev.binnacle.checker.reference.EtcdStore.Request;
@@ -123,7 +125,7 @@ final class RandomEtcdHistory {
         return pick(List.of("a", "b"));
     }
 
-    private void addWatch(boolean isFaulty) {
+    void addWatch(boolean isFaulty) {
         Step range = isLong ? new Step("range", "\0", "~", "", 0) : step("range", 0);
         long start = isLong ? 1 : 1 + random.nextInt((int) store.revision());
         long progress = isLong ? store.revision() : start + random.nextInt((int) (store.revision() - start + 1));
@@ -138,7 +140,18 @@ final class RandomEtcdHistory {
                 default -> events.set(index, new StoredKey(key.key(), "1", key.mod(), key.mod(), 1, 0));
             }
         }
-        watches.add(new WatchCall(range, start, events, progress));
+        List<Delivery> deliveries = new ArrayList<>();
+        events.stream()
+                .collect(Collectors.groupingBy(
+                        StoredKey::mod, TreeMap::new, Collectors.mapping(this::event, Collectors.toList())))
+                .forEach((revision, ofRevision) -> deliveries.add(new Delivery(revision, ofRevision, false, 0)));
+        deliveries.add(new Delivery(progress, List.of(), true, 0));
+        watches.add(new WatchCall(range, start, deliveries));
+    }
+
+    private Event event(StoredKey key) {
+        StoredKey before = store.keysAt(key.mod() - 1).get(key.key());
+        return new Event(key, before == null, random.nextBoolean() ? before : null);
     }
 
     private <T> T pick(List<T> choices) {
@@ -238,17 +251,17 @@ final class RandomEtcdHistory {
     }
 
     private static Map<String, Object> json(WatchCall watch) {
-        List<Object> responses = new ArrayList<>();
-        watch.events().stream()
-                .collect(Collectors.groupingBy(StoredKey::mod, TreeMap::new, Collectors.toList()))
-                .forEach((revision, keys) -> responses.add(Map.of(
+        List<Object> responses = watch.deliveries().stream()
+                .<Object>map(each -> Map.of(
                         "revision",
-                        revision,
+                        each.revision(),
+                        "progress",
+                        each.isProgress(),
+                        "compact",
+                        each.compacted(),
                         "events",
-                        keys.stream()
-                                .map(key -> Map.of("type", key.version() == 0 ? "delete" : "put", "kv", json(key)))
-                                .toList())));
-        responses.add(Map.of("revision", watch.progress(), "progress", true));
+                        each.events().stream().map(RandomEtcdHistory::json).toList()))
+                .toList();
         return Map.of(
                 "client",
                 0,
@@ -266,6 +279,19 @@ final class RandomEtcdHistory {
                 watch.start(),
                 "responses",
                 responses);
+    }
+
+    private static Map<String, Object> json(Event event) {
+        Map<String, Object> fields = new TreeMap<>(Map.of(
+                "type",
+                event.key().version() == 0 ? "delete" : "put",
+                "kv",
+                json(event.key()),
+                "create",
+                event.isCreate()));
+        StoredKey previous = event.previous();
+        fields.putAll(previous == null ? Map.of() : Map.of("prev", json(previous)));
+        return fields;
     }
 
     private static Map<String, Object> json(Step step) {

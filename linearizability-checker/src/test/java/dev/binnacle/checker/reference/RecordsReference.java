@@ -1,6 +1,7 @@
 package dev.binnacle.checker.reference;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,12 +78,11 @@ final class RecordsReference {
         }
         if (type.equals("ok") && !WITH_RESULT.contains(f) && format != FileFormat.EVENTS) {
             argument = argument == null
-                            && Set.of("write", "put", "append", "add", "enqueue")
+                            && Set.of("write", "put", "append", "add", "enqueue", "transfer", "broadcast")
                                     .contains(f)
                     ? repeated
                     : argument;
-            boolean isOtherStructure = (argument instanceof List) != (repeated instanceof List);
-            require(argument == null || repeated == null || isOtherStructure || argument.equals(repeated));
+            require(repeated == null || repeats(argument, repeated));
         }
         boolean isRefusal = format == FileFormat.FIRST_LOG && f.equals("cas") && type.equals("fail");
         add(new Call(
@@ -92,6 +92,17 @@ final class RecordsReference {
                 argument,
                 format == FileFormat.EVENTS ? completion.get("result") : repeated,
                 isRefusal ? "refused" : type));
+    }
+
+    /** A completion may add entries to a map. One of another structure is a result, and not the argument again. */
+    private static boolean repeats(@Nullable Object argument, @Nullable Object repeated) {
+        if (argument instanceof Map<?, ?> called && repeated instanceof Map<?, ?> completed) {
+            return called.keySet().stream().allMatch(name -> repeats(called.get(name), completed.get(name)));
+        }
+        return argument == null
+                || (argument instanceof Collection) != (repeated instanceof Collection)
+                || (argument instanceof Map) != (repeated instanceof Map)
+                || argument.equals(repeated);
     }
 
     private void add(Call call) {
@@ -105,7 +116,7 @@ final class RecordsReference {
         calls.add(new Call(call.interval(), call.key(), call.f(), argument, result, call.outcome()));
     }
 
-    private static List<?> withoutValuesRead(@Nullable Object steps) {
+    static List<?> withoutValuesRead(@Nullable Object steps) {
         return ((List<?>) Objects.requireNonNull(steps))
                 .stream()
                         .map(step -> (List<?>) step)

@@ -1,8 +1,11 @@
 package dev.binnacle.checker.reference;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.binnacle.checker.CheckOptions;
 import dev.binnacle.checker.cycles.ConsistencyModel;
 import dev.binnacle.checker.report.Report;
+import dev.binnacle.checker.workload.Workload;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +24,11 @@ class SentenceProperties {
 
     @Property(tries = 1)
     void about_a_violation_of_linearizability(@ForAll Random random) {
-        for (String model : ObjectProperties.FUNCTIONS.keySet()) {
+        for (String model : ObjectProperties.MODELS) {
             for (int found = 0; found < Agreement.HISTORIES / 5; ) {
                 Object initial = SequentialObjects.initial(model);
                 List<Call> calls = ObjectProperties.generate(random, model, initial, FileFormat.INTERVALS);
-                if (calls.stream().noneMatch(call -> call.f().equals("drain"))
-                        && !LinearizabilityReference.isLinearizable(model, initial, calls)) {
+                if (!LinearizabilityReference.isLinearizable(model, initial, calls)) {
                     found++;
                     Report report = check(calls, CheckOptions.defaults().withModel(model));
                     List<String> sentences = report.findings().get().sentences();
@@ -36,6 +38,54 @@ class SentenceProperties {
                     requireCounts(calls, report);
                 }
             }
+        }
+    }
+
+    @Property(tries = 1)
+    void about_workloads(@ForAll Random random) {
+        SentenceForms<WorkloadSentences.Facts> forms = WorkloadSentences.forms();
+        for (String workload : Workload.names()) {
+            for (int count = 0; count < Agreement.HISTORIES; count++) {
+                List<Call> calls = RandomWorkloads.generate(random, workload);
+                Object total = workload.equals("bank") && random.nextBoolean() ? random.nextLong(10, 12) : null;
+                CheckOptions options = CheckOptions.defaults().withModel(workload);
+                byte[] file = FileFormat.INTERVALS.write(calls);
+                List<String> sentences = calls.stream().allMatch(call -> call.is("fail"))
+                        ? List.of()
+                        : sentences(file, total == null ? options : options.withInitial(total));
+                forms.requireTrue(
+                        new WorkloadSentences.Facts(workload, total, calls, sentences),
+                        sentences,
+                        () -> workload + ", total " + total + "\n" + new String(file, StandardCharsets.UTF_8));
+            }
+        }
+        forms.requireManyToHaveOccurred();
+    }
+
+    @Property(tries = 1)
+    void about_histories_of_etcd(@ForAll Random random) {
+        SentenceForms<EtcdFacts> forms = EtcdSentences.forms();
+        for (int count = 0; count < 3 * Agreement.HISTORIES; count++) {
+            int size = 2 + random.nextInt(9);
+            RandomEtcdHistory history = random.nextBoolean()
+                    ? ChangedEtcdHistory.generate(random)
+                    : new RandomEtcdHistory(random, size, random.nextInt(5) * 0.2, random.nextInt(size + 1));
+            if (history.calls.stream().allMatch(call -> call.call() <= call.end())) {
+                List<String> sentences =
+                        sentences(history.jsonLines().getBytes(StandardCharsets.UTF_8), CheckOptions.defaults());
+                forms.requireTrue(new EtcdFacts(history, sentences), sentences, history::jsonLines);
+            }
+        }
+        forms.requireManyToHaveOccurred();
+    }
+
+    /** Returns none if the history has nothing to judge. */
+    private static List<String> sentences(byte[] file, CheckOptions options) {
+        try {
+            return Agreement.check(file, options).sentences();
+        } catch (IllegalArgumentException e) {
+            assertThat(e).hasMessageStartingWith("nothing can be judged");
+            return List.of();
         }
     }
 

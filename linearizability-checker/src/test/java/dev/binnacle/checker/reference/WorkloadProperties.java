@@ -2,11 +2,8 @@ package dev.binnacle.checker.reference;
 
 import dev.binnacle.checker.CheckOptions;
 import dev.binnacle.checker.workload.Workload;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -17,14 +14,10 @@ class WorkloadProperties {
         for (String workload : Workload.names()) {
             Agreement agreement = new Agreement(workload);
             while (agreement.isOpen()) {
-                Recorder recorder = new Recorder(random);
-                boolean readsSeveral = random.nextBoolean();
-                for (int count = 2 + random.nextInt(7); count > 0; count--) {
-                    add(recorder, workload, readsSeveral);
-                }
+
                 Object total = workload.equals("bank") && random.nextBoolean() ? (Object) 10L : null;
                 CheckOptions options = CheckOptions.defaults().withModel(workload);
-                List<Call> calls = recorder.calls();
+                List<Call> calls = RandomWorkloads.generate(random, workload);
                 agreement.expect(
                         WorkloadReference.isValid(workload, total, calls),
                         calls,
@@ -32,58 +25,6 @@ class WorkloadProperties {
                         total == null ? options : options.withInitial(total));
             }
             agreement.requireBothVerdicts();
-        }
-    }
-
-    private static void add(Recorder recorder, String workload, boolean readsSeveral) {
-        Object key = recorder.key();
-        Long number = recorder.pick(1L, 2L, 2L, 13L);
-        Object numberOrNil = recorder.pick(true, false, false) ? null : number;
-        boolean isRead = recorder.pick(true, true, false, !workload.equals("causal") && !workload.equals("set-full"));
-        String outcome = recorder.outcome();
-        if (!isRead) {
-            switch (workload) {
-                case "bank" ->
-                    recorder.add(key, "transfer", Map.of("from", "x", "to", "y", "amount", number), null, outcome);
-                case "long-fork" ->
-                    recorder.add(key, "write", List.of(List.of("w", recorder.pick("x", "y", "z"), 1L)), null, outcome);
-                default ->
-                    recorder.add(
-                            key,
-                            workload.equals("set-full")
-                                    ? recorder.pick("add", "broadcast")
-                                    : workload.equals("eventual-counter") ? "add" : "write",
-                            number,
-                            null,
-                            outcome);
-            }
-        } else if (workload.equals("long-fork") || (workload.equals("monotonic") && readsSeveral)) {
-            List<String> keys =
-                    recorder.pick(List.of("x", "y"), List.of("y", "x", "z"), List.of("y", "z"), List.of("x"));
-            Long value = workload.equals("long-fork") ? 1L : number;
-            recorder.add(
-                    key,
-                    "read",
-                    keys.stream().map(each -> Arrays.asList("r", each, null)).toList(),
-                    keys.stream()
-                            .map(each -> Arrays.asList("r", each, recorder.pick(true, false) ? value : null))
-                            .toList(),
-                    outcome);
-        } else {
-            Object result = switch (workload) {
-                case "bank" ->
-                    recorder.pick(true, true, true, false)
-                            ? recorder.pick(true, true, true, true, false)
-                                    ? Map.of("x", 4L, "y", 6L)
-                                    : Map.of("x", 4L, "y", 6L, "z", 0L)
-                            : numberOrNil == null ? null : Map.of("x", number, "y", recorder.pick(10 - number, 9L));
-                case "set-full" ->
-                    numberOrNil == null
-                            ? null
-                            : recorder.pick(Set.of(), Set.of(number), Set.of(1L, 2L), List.of(2L, number));
-                default -> numberOrNil;
-            };
-            recorder.add(key, "read", null, result, outcome);
         }
     }
 }

@@ -1,14 +1,15 @@
 package dev.binnacle.checker.reference;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,55 +17,110 @@ import org.jspecify.annotations.Nullable;
 final class WorkloadReference {
     private WorkloadReference() {}
 
+    /** @throws RuntimeException if a value does not have the shape that the workload takes */
     static boolean isValid(String workload, @Nullable Object initial, List<Call> calls) {
         if (workload.equals("causal")) {
-            return isCausal(
-                    calls.stream()
-                            .filter(call -> call.is("ok")
-                                    || (call.is("info") && call.f().equals("write")))
-                            .toList(),
-                    List.of());
+            return CausalReference.choices(calls).anyMatch(CausalReference::isValid);
         }
-        return Call.byKey(calls).stream().allMatch(ofKey -> {
-            List<Call> reads = ofKey.stream()
-                    .filter(call -> call.is("ok") && call.f().equals("read"))
-                    .toList();
-            return switch (workload) {
-                case "bank" -> isBank(reads, initial) && hasSameAccounts(reads);
-                case "long-fork" ->
-                    reads.stream()
-                            .allMatch(one ->
-                                    reads.stream().noneMatch(other -> isAhead(one, other) && isAhead(other, one)));
-                case "eventual-counter" ->
-                    converges(ofKey.stream().filter(call -> !call.is("fail")).toList());
-                case "set-full" -> isFullSet(ofKey, reads);
-                default -> canGrow(reads);
-            };
-        });
+        return Call.byKey(calls.stream().filter(call -> !call.is("fail")).toList()).stream()
+                .map(ofKey -> {
+                    List<Call> reads = reads(ofKey);
+                    return switch (workload) {
+                        case "bank" ->
+                            isBank(reads, initial)
+                                    && reads.stream()
+                                                    .map(read -> fixedAccounts(read, ofKey))
+                                                    .distinct()
+                                                    .count()
+                                            <= 1;
+                        case "long-fork" ->
+                            reads.stream().allMatch(one -> reads.stream().allMatch(other -> agree(one, other)));
+                        case "eventual-counter" ->
+                            finalReads(ofKey).stream().allMatch(read -> isSum(count(read), additions(ofKey)));
+                        case "set-full" -> isFullSet(ofKey, reads);
+                        default -> canGrow(reads);
+                    };
+                })
+                .reduce(true, Boolean::logicalAnd);
     }
 
-    /** Transfers name the accounts x and y, and every read has these. */
-    private static boolean hasSameAccounts(List<Call> reads) {
-        return reads.stream()
-                        .map(read -> ((Map<?, ?>) Objects.requireNonNull(read.result())).keySet())
-                        .distinct()
-                        .count()
-                <= 1;
-    }
-
-    private static boolean converges(List<Call> calls) {
-        List<Call> adds = calls.stream().filter(call -> call.f().equals("add")).toList();
+    static List<Call> reads(List<Call> calls) {
         return calls.stream()
-                .filter(read -> read.is("ok") && read.f().equals("read"))
-                .filter(read -> calls.stream().noneMatch(read::precedesInSession))
-                .filter(read -> adds.stream()
+                .filter(call -> call.is("ok") && call.f().equals("read"))
+                .toList();
+    }
+
+    /** Returns the accounts of a read that no transfer can have opened or closed. */
+    static Set<String> fixedAccounts(Call read, List<Call> calls) {
+        Set<String> accounts = new HashSet<>(balances(read).keySet());
+        for (Call call :
+                calls.stream().filter(each -> each.f().equals("transfer")).toList()) {
+            if (!(call.argument() instanceof Map<?, ?> transfer)
+                    || transfer.get("from") == null
+                    || transfer.get("to") == null
+                    || transfer.values().stream().anyMatch(Objects::isNull)) {
+                return Set.of();
+            }
+            accounts.removeAll(List.of("" + transfer.get("from"), "" + transfer.get("to")));
+        }
+        return accounts;
+    }
+
+    /** A missing balance is -1. The accounts of a list are its positions. */
+    static Map<String, Long> balances(Call read) {
+        Map<String, Long> balances = new HashMap<>();
+        if (read.result() instanceof List<?> list) {
+            list.forEach(each -> balances.put("" + balances.size(), each == null ? -1 : (Long) each));
+        } else {
+            ((Map<?, ?>) Objects.requireNonNullElse(read.result(), Map.of("", -1L)))
+                    .forEach((account, each) -> balances.put("" + account, each == null ? -1 : (Long) each));
+        }
+        return balances;
+    }
+
+    static long total(Call read) {
+        return balances(read).values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Whether two reads have one value of each key, and do not each see a write that the other one misses. */
+    private static boolean agree(Call one, Call other) {
+        return !(seesMore(one, other) && seesMore(other, one))
+                && steps(one).entrySet().stream()
+                        .allMatch(each -> each.getValue() == null
+                                || steps(other).get(each.getKey()) == null
+                                || each.getValue().equals(steps(other).get(each.getKey())));
+    }
+
+    private static boolean seesMore(Call one, Call other) {
+        return steps(one).entrySet().stream()
+                .anyMatch(each -> each.getValue() != null
+                        && steps(other).containsKey(each.getKey())
+                        && steps(other).get(each.getKey()) == null);
+    }
+
+    static List<Call> additions(List<Call> calls) {
+        return calls.stream().filter(call -> call.f().equals("add")).toList();
+    }
+
+    /** Returns the reads that are the last operation of their client and follow all additions. */
+    static List<Call> finalReads(List<Call> calls) {
+        return reads(calls).stream()
+                .filter(read -> calls.stream()
+                        .noneMatch(other -> other.interval().client()
+                                        == read.interval().client()
+                                && other.interval().call() > read.interval().call()))
+                .filter(read -> additions(calls).stream()
                         .allMatch(add -> add.is("info")
                                 ? add.interval().call() < read.interval().call()
                                 : add.returnedBefore(read)))
-                .allMatch(read -> isSum(read.result() instanceof Long value ? value : 0, adds));
+                .toList();
     }
 
-    private static boolean isSum(long value, List<Call> adds) {
+    static long count(Call read) {
+        return (Long) Objects.requireNonNullElse(read.result(), 0L);
+    }
+
+    static boolean isSum(long value, List<Call> adds) {
         if (adds.isEmpty()) {
             return value == 0;
         }
@@ -74,28 +130,29 @@ final class WorkloadReference {
     }
 
     private static boolean isBank(List<Call> reads, @Nullable Object total) {
-        Set<Object> totals = new HashSet<>(total == null ? Set.of() : Set.of(total));
-        for (Call read : reads) {
-            if (!(read.result() instanceof Map<?, ?> balances)
-                    || balances.values().stream().anyMatch(each -> (Long) each < 0)) {
-                return false;
-            }
-            totals.add(balances.values().stream().mapToLong(Long.class::cast).sum());
-        }
-        return totals.size() <= 1;
+        return reads.stream().flatMap(read -> balances(read).values().stream()).allMatch(balance -> balance >= 0)
+                && Stream.concat(Stream.ofNullable(total), reads.stream().map(WorkloadReference::total))
+                                .distinct()
+                                .count()
+                        <= 1;
     }
 
     /** Whether one read has a greater value of some register than the other. Nil is the least value. */
-    private static boolean isAhead(Call one, Call other) {
-        return values(one).entrySet().stream()
-                .anyMatch(each -> each.getValue() > values(other).getOrDefault(each.getKey(), Long.MAX_VALUE));
+    static boolean isAhead(Call one, Call other) {
+        return steps(one).entrySet().stream()
+                .anyMatch(each -> steps(other).containsKey(each.getKey())
+                        && (Long) Objects.requireNonNullElse(each.getValue(), -1L)
+                                > (Long) Objects.requireNonNullElse(steps(other).get(each.getKey()), -1L));
     }
 
-    private static Map<Object, Long> values(Call read) {
-        Map<Object, Long> values = new HashMap<>();
+    /** Returns the value that a read has for each register. */
+    static Map<@Nullable Object, @Nullable Object> steps(Call read) {
+        Map<@Nullable Object, @Nullable Object> values = new HashMap<>();
         for (Object step :
-                read.result() instanceof List<?> steps ? steps : List.of(Arrays.asList("r", "", read.result()))) {
-            values.put(((List<?>) step).get(1), ((List<?>) step).get(2) instanceof Long value ? value : -1L);
+                read.result() instanceof List<?> steps ? steps : List.of(Arrays.asList("r", null, read.result()))) {
+            if (((List<?>) step).get(0).equals("r")) {
+                values.put(((List<?>) step).get(1), ((List<?>) step).get(2));
+            }
         }
         return values;
     }
@@ -111,66 +168,44 @@ final class WorkloadReference {
     }
 
     private static boolean isFullSet(List<Call> calls, List<Call> reads) {
-        for (Call witness : reads.isEmpty()
-                ? reads
-                : calls.stream().filter(call -> call.is("ok")).toList()) {
-            Call last = reads.get(reads.size() - 1);
-            if (Set.copyOf(elements(witness)).size() < elements(witness).size()) {
-                return false;
-            }
-            for (Object element : elements(witness)) {
-                boolean isAdded = calls.stream()
-                        .anyMatch(add ->
-                                element.equals(add.argument()) && !add.is("fail") && !witness.returnedBefore(add));
-                if (!isAdded || (witness.returnedBefore(last) && !elements(last).contains(element))) {
-                    return false;
-                }
-            }
-        }
-        return true;
+        return reads.isEmpty()
+                || (lost(calls).isEmpty()
+                        && reads.stream()
+                                .allMatch(read -> repeated(read).isEmpty()
+                                        && unexpected(read, calls).isEmpty()));
     }
 
-    private static Collection<?> elements(Call call) {
-        return call.argument() != null
-                ? Set.of(call.argument())
-                : call.result() instanceof Collection<?> set ? set : Set.of();
+    /** Returns the elements that the last read misses, although an operation with them had returned before its call. */
+    static List<?> lost(List<Call> calls) {
+        Call last = reads(calls).get(reads(calls).size() - 1);
+        return calls.stream()
+                .filter(call -> call.returnedBefore(last))
+                .flatMap(call -> elements(call).stream())
+                .filter(each -> !elements(last).contains(each))
+                .distinct()
+                .toList();
     }
 
-    /** @param sources for the first operations: the write that each one read, or -1 */
-    private static boolean isCausal(List<Call> calls, List<Integer> sources) {
-        if (sources.size() < calls.size()) {
-            Call read = calls.get(sources.size());
-            return IntStream.range(-1, calls.size())
-                    .filter(source -> source < 0
-                            ? read.result() == null
-                            : read.result() != null
-                                    && writes(calls.get(source), read)
-                                    && read.result().equals(calls.get(source).argument()))
-                    .anyMatch(source -> isCausal(
-                            calls,
-                            Stream.concat(sources.stream(), Stream.of(source)).toList()));
-        }
-        int size = calls.size();
-        boolean[][] before = new boolean[size][size];
-        for (int pair = 0; pair < size * size; pair++) {
-            before[pair / size][pair % size] = calls.get(pair / size).precedesInSession(calls.get(pair % size))
-                    || sources.get(pair % size) == pair / size;
-        }
-        for (int via = 0; via < size; via++) {
-            for (int pair = 0; pair < size * size; pair++) {
-                before[pair / size][pair % size] |= before[pair / size][via] && before[via][pair % size];
-            }
-        }
-        return IntStream.range(0, size)
-                .noneMatch(read -> before[read][read]
-                        || (calls.get(read).f().equals("read")
-                                && IntStream.range(0, size)
-                                        .anyMatch(write -> writes(calls.get(write), calls.get(read))
-                                                && before[write][read]
-                                                && (sources.get(read) < 0 || before[sources.get(read)][write]))));
+    /** Returns the elements of a read that no addition called before its return has. */
+    static List<?> unexpected(Call read, List<Call> calls) {
+        return elements(read).stream()
+                .filter(each -> calls.stream()
+                        .noneMatch(add ->
+                                !add.f().equals("read") && elements(add).contains(each) && !read.returnedBefore(add)))
+                .toList();
     }
 
-    private static boolean writes(Call write, Call read) {
-        return write.f().equals("write") && Objects.equals(write.key(), read.key());
+    static List<?> repeated(Call read) {
+        return elements(read).stream()
+                .filter(each -> Collections.frequency(elements(read), each) > 1)
+                .distinct()
+                .toList();
+    }
+
+    static List<@Nullable Object> elements(Call call) {
+        return new ArrayList<>(
+                !call.f().equals("read")
+                        ? Collections.singleton(call.argument())
+                        : (Collection<?>) Objects.requireNonNullElse(call.result(), List.of()));
     }
 }
