@@ -16,8 +16,18 @@ final class EventPlaces {
 
     private final BitSet finals = new BitSet(); // by operation
 
+    private boolean hasFinalMark; // also on an operation that was left out
+
+    /** @param operation -1 for one that is left out */
     void markFinal(int operation) {
-        finals.set(operation);
+        hasFinalMark = true;
+        if (operation >= 0) {
+            finals.set(operation);
+        }
+    }
+
+    boolean hasFinalMark() {
+        return hasFinalMark;
     }
 
     boolean isFinal(int operation) {
@@ -47,10 +57,11 @@ final class EventPlaces {
 
     /** Returns the places of these operations, renumbered. */
     EventPlaces inOrder(int[] operations) {
-        if (lines.length == 0 && finals.isEmpty()) {
+        if (lines.length == 0 && !hasFinalMark) {
             return NONE;
         }
         EventPlaces ordered = new EventPlaces();
+        ordered.hasFinalMark = hasFinalMark;
         ordered.lines = new int[2 * operations.length];
         ordered.indexes = new int[indexes.length == 0 ? 0 : 2 * operations.length];
         for (int number = 0; number < operations.length; number++) {

@@ -96,6 +96,11 @@ public final class History {
         return places.isFinal(operation);
     }
 
+    /** Whether the file marks any operation as final, even one that failed and was left out. */
+    public boolean marksFinalReads() {
+        return places.hasFinalMark();
+    }
+
     /**
      * Returns the history that these operations alone would have been, in the same order.
      *

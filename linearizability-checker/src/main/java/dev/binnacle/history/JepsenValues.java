@@ -1,6 +1,7 @@
 package dev.binnacle.history;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -88,10 +89,28 @@ final class JepsenValues implements HistoryBuilder.ShapeChange {
         if (WRITES.contains(function) || WITHOUT_RESULT.contains(function)) {
             argument = argument == Nil.NIL && WRITES.contains(function) ? result : argument;
             result = result.equals(argument) ? Nil.NIL : result;
-        } else if (WITHOUT_ARGUMENT.contains(function) && !(function.equals("read") && argument instanceof List)) {
-            argument = Nil.NIL; // a read of several registers names them
+        } else if (WITHOUT_ARGUMENT.contains(function) && !namesWhatItReads(shape)) {
+            argument = Nil.NIL;
         }
         return new Shape(function, shape.key(), argument, result, shape.outcome());
+    }
+
+    /** Whether the call names several registers, or a key that the result repeats beside the value. */
+    private static boolean namesWhatItReads(Shape shape) {
+        Object argument = shape.argument();
+        if (argument instanceof Map<?, ?> called && shape.result() instanceof Map<?, ?> completed) {
+            List<?> named = called.entrySet().stream()
+                    .filter(each -> each.getValue() != Nil.NIL)
+                    .toList();
+            return !named.isEmpty()
+                    && named.size() < completed.size()
+                    && completed.entrySet().containsAll(named);
+        }
+        return (argument instanceof List && shape.function().equals("read"))
+                || (argument != Nil.NIL
+                        && shape.result() instanceof List<?> pair
+                        && pair.size() == 2
+                        && pair.get(0).equals(argument));
     }
 
     private static Shape withKey(Shape shape) {

@@ -115,7 +115,7 @@ final class JsonLinesFormat {
         hasIntervals = isInterval;
         skipped.addUnknownFields(record, isInterval ? INTERVAL_FIELDS : EVENT_FIELDS);
         int operation = isInterval ? readInterval(client, record, line) : readEvent(client, record, line);
-        if (operation >= 0 && Boolean.TRUE.equals(record.get("final"))) {
+        if (Boolean.TRUE.equals(record.get("final"))) {
             builder.markFinal(operation);
         }
     }

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -44,6 +45,13 @@ public final class EtcdJsonLines {
                     .split(" ", -1));
 
     private static final Set<String> FUNCTIONS_WITH_KEY = Set.of("put", "delete", "range", "get");
+
+    private static final List<String> PARTS =
+            List.of("kvs", "prev", "compare", "success", "failure", "results", "responses", "events", "kv");
+    private static final Set<String> FIELDS_OF_PARTS =
+            Set.of(("f key end value lease limit keysOnly countOnly target op kvs count deleted prev create mod version"
+                            + " revision events progress compact type kv")
+                    .split(" ", -1));
 
     private EtcdJsonLines() {}
 
@@ -71,6 +79,7 @@ public final class EtcdJsonLines {
                 EtcdJsonFields fields = EtcdJsonFields.of(next.get());
                 if (fields.has("f")) {
                     skipped.addUnknownFields(fields.map(), FIELDS);
+                    addUnknownFieldsOfParts(fields.map(), skipped);
                     if (keyword(fields, "outcome").equals("fail")) {
                         skipped.addFailed();
                     } else {
@@ -109,7 +118,7 @@ public final class EtcdJsonLines {
         String function = keyword(fields, "f");
         Object request = function.equals("watch") ? watch(fields) : request(fields);
         if (!isUnknown && !fields.has("error")) {
-            requireKeys(fields);
+            requireFields(fields);
         }
         Object response = isUnknown || function.equals("watch") ? Nil.NIL : response(fields);
         Shape shape = new Shape(
@@ -122,15 +131,35 @@ public final class EtcdJsonLines {
         builder.locate(operation, false, line, -1);
     }
 
-    /** etcd refuses a request without a key, so in one that succeeded the field is missing by mistake. */
-    private static void requireKeys(EtcdJsonFields fields) throws IOException {
-        if (FUNCTIONS_WITH_KEY.contains(keyword(fields, "f")) && !fields.has("key") && !fields.has("end")) {
-            throw new IOException("the " + keyword(fields, "f") + " has no \"key\"");
+    private static void addUnknownFieldsOfParts(Map<?, ?> record, SkippedInput skipped) {
+        for (String name : PARTS) {
+            Object value = record.get(name);
+            for (Object part : value instanceof List<?> items ? items : value == null ? List.of() : List.of(value)) {
+                if (part instanceof Map<?, ?> fields) {
+                    skipped.addUnknownFields(fields, FIELDS_OF_PARTS);
+                    addUnknownFieldsOfParts(fields, skipped);
+                }
+            }
         }
-        for (Object step : keyword(fields, "f").equals("txn")
-                ? fields.list(fields.flag("succeeded") ? "success" : "failure")
-                : List.of()) {
-            requireKeys(EtcdJsonFields.of(step));
+    }
+
+    /** An absent field counts as zero or empty. Where no successful request can have that, it is missing by mistake. */
+    private static void requireFields(EtcdJsonFields fields) throws IOException {
+        String function = keyword(fields, "f");
+        if (FUNCTIONS_WITH_KEY.contains(function) && !fields.has("key") && !fields.has("end")) {
+            throw new IOException("the " + function + " has no \"key\"");
+        }
+        if (!function.equals("txn")) {
+            return;
+        }
+        if (!fields.has("succeeded") && fields.list("compare").isEmpty()) {
+            throw new IOException("the txn has no \"succeeded\", which says which branch it took");
+        }
+        for (Object step : fields.list(fields.flag("succeeded") ? "success" : "failure")) {
+            if (!fields.has("results")) {
+                throw new IOException("the txn has no \"results\"; it needs an object for each step, {} for a put");
+            }
+            requireFields(EtcdJsonFields.of(step));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.binnacle.checker.report;
 
 import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.explain.Attempt;
+import dev.binnacle.history.SkippedInput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -113,8 +114,8 @@ public record Report(
 
     /** The verdict in one line. */
     public String headline() {
-        return header.word() + "  " + header.title() + "  (" + timeline.size()
-                + " operations, model " + header.model()
+        return header.word() + "  " + header.title() + "  (" + SkippedInput.count(timeline.size(), "operation")
+                + ", model " + header.model()
                 + (header.guarantee().isEmpty() ? "" : ", " + header.guarantee())
                 + ", " + DurationFormat.format(header.checkNs()) + ")";
     }

@@ -182,7 +182,10 @@ final class RevisionReplay {
                         "PHANTOM_WRITE",
                         "revision " + revision
                                 + " exists, but no write claims it. Neither a request without a response nor the end of a lease explains"
-                                + " it together with all responses." + gaps.describe(revision))));
+                                + " it together with all responses." + gaps.describe(revision)
+                                + (revision == 2
+                                        ? " The check needs a history that begins with an empty store."
+                                        : ""))));
             }
             if (candidates.length > 1 || selection.hasLessLikely()) {
                 choices.push(new GapChoice(revision, candidates, 1, selection.hasLessLikely()));

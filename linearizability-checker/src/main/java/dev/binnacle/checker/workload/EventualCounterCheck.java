@@ -8,7 +8,6 @@ import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
 import dev.binnacle.history.SkippedInput;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -98,12 +97,13 @@ final class EventualCounterCheck {
                         Math.max(lastAddition, positions[History.eventOf(operation, shape.outcome() == Outcome.OK)]);
             }
         }
-        boolean hasMarks = Arrays.stream(operations).anyMatch(history::isFinal);
+
         List<Integer> reads = new ArrayList<>();
         for (int operation : operations) {
             boolean isLast = Objects.equals(lastOfClient.get(history.client(operation)), operation)
                     && positions[History.eventOf(operation, false)] > lastAddition;
-            if (Workload.isOk(history, operation, "read") && (hasMarks ? history.isFinal(operation) : isLast)) {
+            if (Workload.isOk(history, operation, "read")
+                    && (history.marksFinalReads() ? history.isFinal(operation) : isLast)) {
                 reads.add(operation);
             }
         }
@@ -119,11 +119,11 @@ final class EventualCounterCheck {
                         .mapToLong(operations ->
                                 finalReads(history, positions, operations).size())
                         .sum();
-        boolean hasMarks = IntStream.range(0, history.size()).anyMatch(history::isFinal);
+
         return others == 0
                 ? List.of()
                 : List.of(SkippedInput.count(others, "read")
-                        + (hasMarks
+                        + (history.marksFinalReads()
                                 ? " not marked as final"
                                 : " other than the last one of a client after all additions"));
     }

@@ -73,7 +73,9 @@ public final class Workload {
                 eachKey(
                         history,
                         operations -> EventualCounterCheck.check(history, positions, operations, initial),
-                        "final read: one marked :final?, or the last operation of a client after all additions");
+                        history.marksFinalReads()
+                                ? "read marked as final that succeeded"
+                                : "final read: one marked :final?, or the last operation of a client after all additions");
             case "monotonic" ->
                 eachKey(history, operations -> MonotonicCheck.check(history, operations), "two reads of numbers");
             case "causal" -> CausalCheck.check(history, initial);

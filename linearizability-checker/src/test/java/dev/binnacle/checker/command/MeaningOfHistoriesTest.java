@@ -58,6 +58,8 @@ class MeaningOfHistoriesTest {
                 VERSIONED + "[7 [2 4]] | --model cas-register | Models that fit, for --model: versioned-register.",
                 "0 write 1; 1 read nil -> {:value 1} | | line 4: 'read -> {value 1}' shows a map",
                 "0 write [:x 1]; 1 read :x -> 1 | | line 4: 'read -> 1' shows a number",
+                "0 write [:x 1]; 0 write [:y 2]; 1 read :x -> [:x 1] | | line 5: 'read' takes nothing",
+                "0 write {:k 1 :v 2}; 0 write {:k 2 :v 3}; 1 read {:k 1 :v nil} -> {:k 1 :v 2} | | line 5: 'read' takes nothing",
                 "0 write 1; 1 read nil -> \"1\" | | line 4: 'read -> \"1\"' shows text",
                 "0 enqueue 1; 1 dequeue nil -> 1; 1 dequeue nil -> :empty | | name it with --model queue",
                 "0 append 1; 1 get nil -> [1] | | line 4: 'get -> [1]' shows a list",
@@ -113,6 +115,41 @@ class MeaningOfHistoriesTest {
     void a_history_that_fits_is_judged(String operations, @Nullable String options, int code, String text)
             throws IOException {
         Output output = check(operations, options);
+
+        assertThat(output.code).as(output.text).isEqualTo(code);
+        assertThat(output.text).contains(text);
+    }
+
+    @Test
+    void an_earlier_read_is_not_taken_as_final_if_the_final_one_failed() throws IOException {
+        String history = """
+            {:process 0 :type :invoke :f :add :value 1} {:process 0 :type :ok :f :add :value 1}
+            {:process 0 :type :invoke :f :read} {:process 0 :type :ok :f :read :value 0}
+            {:process 1 :type :invoke :f :read :final? true} {:process 1 :type :fail :f :read :final? true}
+            """;
+
+        assertThat(run(history, "--model eventual-counter").text)
+                .contains("has no read marked as final that succeeded");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "'f':'put','Key':'a','call':1,'return':2 | 3 | history:2: the put has no",
+                "'f':'txn','success':[{'f':'put','key':'a'}],'results':[{}] | 3 | history:2: the txn has no \"succeeded\"",
+                "'f':'txn','success':[{'f':'put','key':'a'}],'succeeded':true | 3 | history:2: the txn has no \"results\"",
+                "'f':'put','key':'a','call':1 | 0 | Not judged: the real time of 1 operation without a time",
+                "'f':'txn','success':[{'f':'put','key':'a','ttl':5}],'succeeded':true,'results':[{}] | 0 | does not define: ttl",
+                "'f':'watch','key':'a','responses':[{'revision':1,'events':[{'type':'put','kv':{'key':'a'}}]}] | 2 | has no revision"
+            })
+    void a_request_to_etcd_that_lacks_a_field_is_not_blamed(String fields, int code, String text) throws IOException {
+        String history =
+                "{'format':'binnacle-history','version':1,'model':'etcd'}\n{'client':1,'outcome':'ok','revision':2,"
+                        + fields + "}\n";
+
+        Output output = run(history.replace('\'', '"'), "");
 
         assertThat(output.code).as(output.text).isEqualTo(code);
         assertThat(output.text).contains(text);

@@ -51,14 +51,12 @@ final class EtcdSentences {
         String phantom =
                 "PHANTOM_WRITE: revision # exists, but no write claims it. Neither a request without a response nor"
                         + " the end of a lease explains it together with all responses.";
+        String start = " The check needs a history that begins with an empty store.";
+        String shown = " Responses show these keys from that revision: [%].";
         forms.add(phantom, EtcdSentences::isUnexplained);
-        forms.add(
-                phantom + " Responses show these keys from that revision: [%].",
-                (facts, parts) -> isUnexplained(facts, parts)
-                        && Stream.of(parts.text(1).split("(?<=\\)), ", -1))
-                                .allMatch(text -> facts.shownKeys()
-                                        .anyMatch(key -> parts.is(0, key.mod())
-                                                && EtcdTexts.of(key).equals(text))));
+        forms.add(phantom + start, EtcdSentences::isUnexplained);
+        forms.add(phantom + shown, EtcdSentences::isShownAndUnexplained);
+        forms.add(phantom + shown + start, EtcdSentences::isShownAndUnexplained);
         forms.add(
                 "This assumes the following writers for revisions that no write claims. Every other choice contradicts"
                         + " some response too:",
@@ -81,6 +79,14 @@ final class EtcdSentences {
         return parts.number(0) <= facts.lastRevision()
                 && facts.claimedWriter(parts.number(0)).isEmpty()
                 && !facts.isValid();
+    }
+
+    private static boolean isShownAndUnexplained(EtcdFacts facts, SentenceForms.Parts parts) {
+        return isUnexplained(facts, parts)
+                && Stream.of(parts.text(1).split("(?<=\\)), ", -1))
+                        .allMatch(text -> facts.shownKeys()
+                                .anyMatch(key -> parts.is(0, key.mod())
+                                        && EtcdTexts.of(key).equals(text)));
     }
 
     private static boolean returned(Call call, String text) {

@@ -42,8 +42,12 @@ final class RandomWorkloads {
                             outcome);
             }
         } else if (workload.equals("long-fork") || (workload.equals("monotonic") && readsSeveral)) {
-            List<String> keys =
-                    recorder.pick(List.of("x", "y"), List.of("y", "x", "z"), List.of("y", "z"), List.of("x"));
+            List<String> keys = recorder.pick(
+                    List.of("x", "y"),
+                    List.of("y", "x", "z"),
+                    List.of("y", "z"),
+                    List.of("x"),
+                    recorder.pick(List.of("x", "y"), List.of("x", "y", "x")));
             Long value =
                     workload.equals("long-fork") && recorder.pick(true, true, true, true, true, false) ? 1L : number;
             recorder.add(

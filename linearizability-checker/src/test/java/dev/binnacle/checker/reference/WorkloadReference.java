@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,7 @@ final class WorkloadReference {
                         case "eventual-counter" ->
                             finalReads(ofKey).stream().allMatch(read -> isSum(count(read), additions(ofKey)));
                         case "set-full" -> isFullSet(ofKey, reads);
-                        default -> canGrow(reads);
+                        default -> reads.stream().noneMatch(WorkloadReference::shrinks) && canGrow(reads);
                     };
                 })
                 .reduce(true, Boolean::logicalAnd);
@@ -145,16 +146,27 @@ final class WorkloadReference {
                                 > (Long) Objects.requireNonNullElse(steps(other).get(each.getKey()), -1L));
     }
 
-    /** Returns the value that a read has for each register. */
+    /** Returns the first value that a read has for each register. */
     static Map<@Nullable Object, @Nullable Object> steps(Call read) {
         Map<@Nullable Object, @Nullable Object> values = new HashMap<>();
         for (Object step :
                 read.result() instanceof List<?> steps ? steps : List.of(Arrays.asList("r", null, read.result()))) {
-            if (((List<?>) step).get(0).equals("r")) {
+            if (((List<?>) step).get(0).equals("r") && !values.containsKey(((List<?>) step).get(1))) {
                 values.put(((List<?>) step).get(1), ((List<?>) step).get(2));
             }
         }
         return values;
+    }
+
+    /** Whether a read shows a lower value of a register after a higher one. */
+    static boolean shrinks(Call read) {
+        List<?> steps = read.result() instanceof List<?> list ? list : List.of();
+        List<Call> single = steps.stream()
+                .map(step -> new Call(read.interval(), read.key(), "read", null, List.of(step), "ok"))
+                .toList();
+        return IntStream.range(0, single.size())
+                .anyMatch(later ->
+                        single.subList(0, later).stream().anyMatch(earlier -> isAhead(earlier, single.get(later))));
     }
 
     private static boolean canGrow(List<Call> reads) {

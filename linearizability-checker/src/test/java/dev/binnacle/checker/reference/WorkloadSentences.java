@@ -215,6 +215,9 @@ final class WorkloadSentences {
                                         || cycle.get(index).precedesInSession(next);
                             });
                 });
+        forms.add(
+                "A register shrinks within one transaction:",
+                (facts, parts) -> WorkloadReference.shrinks(facts.listed().get(0)));
         forms.add("  %: % -> %", (facts, parts) -> parts.is(1, text(facts.call(parts, 0))) && shows(facts, parts, 2));
     }
 
