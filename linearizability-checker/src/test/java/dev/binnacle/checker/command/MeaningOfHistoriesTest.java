@@ -58,6 +58,8 @@ class MeaningOfHistoriesTest {
                 VERSIONED + "[7 [2 4]] | --model cas-register | Models that fit, for --model: versioned-register.",
                 "0 write 1; 1 read nil -> {:value 1} | | line 4: 'read -> {value 1}' shows a map",
                 "0 write [:x 1]; 1 read :x -> 1 | | line 4: 'read -> 1' shows a number",
+                "0 add 1; 1 contains 1 -> 5 | | line 4: 'contains 1' returns true or false in the model set, not 5",
+                "0 write [nil 3] -> [1 4] | --model versioned-register | line 2: the completion [1 4] does not repeat",
                 "0 write [:x 1]; 0 write [:y 2]; 1 read :x -> [:x 1] | | line 5: 'read' takes nothing",
                 "0 write {:k 1 :v 2}; 0 write {:k 2 :v 3}; 1 read {:k 1 :v nil} -> {:k 1 :v 2} | | line 5: 'read' takes nothing",
                 "0 write 1; 1 read nil -> \"1\" | | line 4: 'read -> \"1\"' shows text",
@@ -163,6 +165,12 @@ class MeaningOfHistoriesTest {
                 .contains("VALID", "Not judged: the order within each session");
         assertThat(run(WRITE_SKEW, "--consistency strict-serializable").text).contains("depends on real time");
         assertThat(run(WRITE_SKEW + "r(1,1,3)\n", "").text).contains("history:7: expected r or w(");
+    }
+
+    @Test
+    void in_the_text_of_plume_a_write_of_0_counts_unless_it_begins_its_session() throws IOException {
+        assertThat(run("w(1,5,0,0)\nw(1,0,0,1)\nr(1,0,0,2)\n", "").code).isZero();
+        assertThat(run("w(1,5,0,0)\nw(1,0,0,1)\nr(1,5,0,2)\n", "").code).isEqualTo(1);
     }
 
     @Test
