@@ -17,7 +17,7 @@ class SimulatedYearTest {
         new LongRun(1, Duration.ofDays(60), RARELY, RARELY, LongRun.Expiry.LIFECYCLE_RULE).run(40);
     }
 
-    @Tag("slow")
+    @Tag("exhaustive")
     @ParameterizedTest
     @CsvSource({"2, LIFECYCLE_RULE", "3, PERIODIC_BASES"})
     void a_backup_is_left_alone_for_a_year(long seed, LongRun.Expiry expiry) throws IOException {
