@@ -48,6 +48,7 @@ final class Retention {
 
     // of the running pass
     private final Map<TimelineFolder, List<BackupFile.Base>> bases = new LinkedHashMap<>();
+    private Set<String> ownNames = Set.of();
     private long nowMs;
 
     private record Pass(long monotonicMs, long timeMs) {}
@@ -68,6 +69,7 @@ final class Retention {
     void apply(List<TimelineFolder> timelines, Set<String> ownNames, TimelineFolder current) throws IOException {
         nowMs = context.clock().wallTimeMs()
                 - (context.target().disagrees() ? Math.max(0, context.target().offsetMs()) : 0);
+        this.ownNames = ownNames;
         bases.clear();
         for (TimelineFolder folder : timelines) {
             bases.put(folder, folder.list(FileKind.BASES));
@@ -222,12 +224,13 @@ final class Retention {
         return context.nowMs() - end.sinceMs >= policy.window().toMillis();
     }
 
-    /** Whether the same members have begun another timeline before the window, by a clock that nothing doubts. */
+    /** Whether its members or this cluster have begun a later timeline before the window, by an undoubted clock. */
     private boolean wasReplaced(TimelineFolder folder, List<TimelineFolder> later, long limitMs) throws IOException {
         for (TimelineFolder other : later) {
             boolean isOld = wellTimed(other).stream()
                     .anyMatch(position -> basesOf(other).get(position).point().timeMs() < limitMs);
-            if (isOld && !Collections.disjoint(folder.writers(), other.writers())) {
+            boolean isOwn = ownNames.contains(other.timeline().name());
+            if (isOld && (isOwn || !Collections.disjoint(folder.writers(), other.writers()))) {
                 return true;
             }
         }
