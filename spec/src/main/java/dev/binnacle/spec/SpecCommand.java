@@ -88,6 +88,12 @@ public final class SpecCommand extends Subcommand {
     private int voterCountMax = CodeProof.Bounds.DEFAULT.voterCountMax();
 
     @Option(
+            names = "--learners",
+            paramLabel = "<count>",
+            description = "With --prove: the most learners in the proof of the code. Default: ${DEFAULT-VALUE}.")
+    private int learnerCountMax = CodeProof.Bounds.DEFAULT.learnerCountMax();
+
+    @Option(
             names = "--smt",
             paramLabel = "<dir>",
             description = "With --prove: write the questions about the code as SMT-LIB. Each answer must be unsat.")
@@ -168,11 +174,10 @@ public final class SpecCommand extends Subcommand {
     }
 
     private int prove(String name) {
-        if (voterCountMax < 1) {
-            throw usageError("--voters must be at least 1");
+        if (voterCountMax < 1 || learnerCountMax < 1) {
+            throw usageError("--voters and --learners must be at least 1");
         }
-        var code =
-                CodeProof.ofClassPath(new CodeProof.Bounds(voterCountMax, CodeProof.Bounds.DEFAULT.learnerCountMax()));
+        var code = CodeProof.ofClassPath(new CodeProof.Bounds(voterCountMax, learnerCountMax));
         boolean isProved;
         if (code.partNames().contains(name)) {
             isProved = print(code.prove(List.of(name), this::writeScript));
@@ -187,7 +192,8 @@ public final class SpecCommand extends Subcommand {
 
     private boolean print(CodeProof.Report report) {
         report.failures().forEach(out()::println);
-        out().println("spec: code, up to " + voterCountMax + " voters: " + report.summary());
+        out().println("spec: code, voters up to " + voterCountMax + ", learners up to " + learnerCountMax + ": "
+                + report.summary());
         return report.isProved();
     }
 

@@ -31,7 +31,7 @@ public final class CodeProof {
 
     /** The largest membership for which the proof holds. Nothing else has a bound. */
     public record Bounds(int voterCountMax, int learnerCountMax) {
-        public static final Bounds DEFAULT = new Bounds(3, 1);
+        public static final Bounds DEFAULT = new Bounds(5, 1);
     }
 
     /**

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 /** Z3, with premises that grow. It gets the same text that a second solver can check. */
 public final class Solver implements AutoCloseable {
     /** For one answer, in units of the solver's work, so that results do not depend on the machine. */
-    private static final int WORK_MAX = 200_000_000;
+    private static final int WORK_MAX = 1_000_000_000;
 
     /** Most questions need few instances, and each needless one slows the solver down. So it gets more step by step. */
     private static final List<Depths> DEPTHS =
@@ -68,6 +68,8 @@ public final class Solver implements AutoCloseable {
             evaluate(END_OF_QUESTION);
             if (verdict == Verdict.IMPOSSIBLE) {
                 transcript.accept(text + END_OF_QUESTION);
+            }
+            if (verdict != Verdict.POSSIBLE) {
                 break;
             }
         }

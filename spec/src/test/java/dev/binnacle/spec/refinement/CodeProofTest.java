@@ -19,11 +19,12 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** The proof of the code fails for code that it does not cover, and for planted bugs. */
 class CodeProofTest {
+    private static final CodeProof.Bounds SMALL = new CodeProof.Bounds(3, 1);
     private static final Path SOURCES = Path.of("../impl/raft/src/main/java/dev/binnacle/raft");
 
     @Test
     void every_input_output_and_instruction_is_covered_and_votes_are_proved() {
-        CodeProof proof = CodeProof.ofClassPath(CodeProof.Bounds.DEFAULT);
+        CodeProof proof = CodeProof.ofClassPath(SMALL);
 
         proof.checkCoverage();
         CodeProof.Report report = proof.prove(List.of("VoteRequest"), (name, script) -> {});
@@ -36,7 +37,7 @@ class CodeProofTest {
     void a_kind_of_input_without_a_proof_is_an_error() {
         String text = ProofModel.read("core.proof").replace("(input Tick)", "");
 
-        assertThatThrownBy(new CodeProof(text, Program::fromClassPath, CodeProof.Bounds.DEFAULT)::checkCoverage)
+        assertThatThrownBy(new CodeProof(text, Program::fromClassPath, SMALL)::checkCoverage)
                 .hasMessage("the input Tick has no proof in core.proof");
     }
 
@@ -44,7 +45,7 @@ class CodeProofTest {
     void assumptions_that_contradict_each_other_fail_the_proof() {
         String text = ProofModel.read("core.proof").replace("(requires (!= restoring 0))", "(requires (= self 0))");
 
-        CodeProof.Report report = new CodeProof(text, Program::fromClassPath, CodeProof.Bounds.DEFAULT)
+        CodeProof.Report report = new CodeProof(text, Program::fromClassPath, SMALL)
                 .prove(List.of("restore-before-crash"), (name, script) -> {});
 
         assertThat(report.failures()).containsExactly("VACUOUS: no path of restore-before-crash reaches its end");
@@ -103,8 +104,8 @@ class CodeProofTest {
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
                 .isZero();
 
-        CodeProof.Report report = new CodeProof(name -> classFile(directory, name), CodeProof.Bounds.DEFAULT)
-                .prove(List.of(part), (name, script) -> {});
+        CodeProof.Report report =
+                new CodeProof(name -> classFile(directory, name), SMALL).prove(List.of(part), (name, script) -> {});
 
         assertThat(report.failures()).hasSize(1);
         return report.failures().get(0);
