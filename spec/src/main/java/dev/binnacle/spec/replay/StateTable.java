@@ -42,6 +42,9 @@ public final class StateTable {
                 others.add(relation);
             }
         }
+        if (!before.vocabulary().sorts().contains("server")) {
+            return aligned(facts(others));
+        }
         List<List<String>> rows = new ArrayList<>();
         rows.add(header(ofServers));
         for (int server = 0; server < before.size("server"); server++) {
