@@ -50,7 +50,7 @@ final class TraceMerger {
                 List<TraceLine> lines = traces.get(i);
                 while (next[i] < lines.size() && canFollow(lines.get(next[i]), sent)) {
                     TraceLine line = lines.get(next[i]++);
-                    sent.addAll(line.sent());
+                    line.sent().forEach(message -> addForms(message, sent));
                     merged.add(line);
                     hasAdvanced = true;
                 }
@@ -64,6 +64,18 @@ final class TraceMerger {
             }
         }
         return new MergedTrace(merged, unsentMessage);
+    }
+
+    /**
+     * On a slow link the transport sends a second heartbeat ahead of the entries. It has the header of the leader's
+     * heartbeat, and 0 as previous index, commit index and read round.
+     */
+    private static void addForms(List<String> message, Set<List<String>> sent) {
+        sent.add(message);
+        if (message.get(0).equals("append-request") && message.get(6).equals("-")) {
+            sent.add(
+                    List.of("append-request", message.get(1), message.get(2), message.get(3), "0", "0", "-", "0", "0"));
+        }
     }
 
     private static boolean canFollow(TraceLine line, Set<List<String>> sent) {

@@ -17,4 +17,18 @@ class TraceMergerTest {
         assertThat(merged.lines()).hasSize(1);
         assertThat(merged.unsentMessage()).startsWith("m1:2: receives a message that no line sends");
     }
+
+    @Test
+    void a_heartbeat_may_arrive_at_index_0_but_only_with_the_term_and_the_receiver_that_the_leader_gave_it() {
+        assertThat(unsentAfterHeartbeat("3 1 2 0 0 - 0 0")).isEmpty();
+        assertThat(unsentAfterHeartbeat("4 1 2 0 0 - 0 0")).isNotEmpty();
+        assertThat(unsentAfterHeartbeat("3 1 5 0 0 - 0 0")).isNotEmpty();
+        assertThat(unsentAfterHeartbeat("3 1 2 0 0 - 8 0")).isNotEmpty();
+    }
+
+    private static String unsentAfterHeartbeat(String received) {
+        TraceLine sender = TraceLine.parse("m1:1", "1 tick ; send append-request 3 1 2 9 3 - 8 4 = LEADER 3 1 8 9 1");
+        TraceLine receiver = TraceLine.parse("m2:1", "2 receive append-request " + received + " = FOLLOWER 3 1 0 0 1");
+        return TraceMerger.merge(List.of(List.of(receiver), List.of(sender))).unsentMessage();
+    }
 }

@@ -51,14 +51,14 @@ public final class SimulatedNetwork {
         return listener != null && listener.isOpen() ? listener : null;
     }
 
-    /** Runs {@code arrival} later, or never. */
-    void send(int from, int to, boolean mayBeDuplicated, Runnable arrival) {
+    /** Runs {@code arrival} later, or never. Sometimes it also runs {@code duplicate}, unless that is null. */
+    void send(int from, int to, Runnable arrival, @Nullable Runnable duplicate) {
         Link link = link(from, to);
         if (settings.loss() == 0 || !link.random.nextBoolean(settings.loss())) {
             deliver(link, arrival);
         }
-        if (mayBeDuplicated && settings.doubling() > 0 && link.random.nextBoolean(settings.doubling())) {
-            deliver(link, arrival);
+        if (duplicate != null && settings.doubling() > 0 && link.random.nextBoolean(settings.doubling())) {
+            deliver(link, duplicate);
         }
     }
 

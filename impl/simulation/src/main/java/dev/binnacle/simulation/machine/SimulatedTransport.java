@@ -10,6 +10,7 @@ import dev.binnacle.transport.PeerStats;
 import dev.binnacle.transport.Responder;
 import dev.binnacle.transport.Transport;
 import dev.binnacle.transport.TransportConfig;
+import dev.binnacle.transport.UrgentMessages;
 import dev.binnacle.transport.codec.Hello;
 import dev.binnacle.transport.codec.HelloReply;
 import dev.binnacle.transport.netty.HandshakeCheck;
@@ -224,8 +225,11 @@ final class SimulatedTransport implements Transport {
             // The core would append a duplicated proposal twice. Real connections never duplicate anything.
             boolean isProposal =
                     message instanceof Message.ForwardedProposals || message instanceof Message.ForwardedChange;
-            network.send(
-                    number, target.number, !isProposal, () -> target.onLoop(() -> target.handler.onMessage(message)));
+            Runnable arrival = () -> target.onLoop(() -> target.handler.onMessage(message));
+            // Half of the duplicates are what the real transport sends ahead on a slow link.
+            Message ahead = events.nowMs() % 2 == 0 ? UrgentMessages.aheadOf(message) : null;
+            Runnable duplicate = ahead == null ? arrival : () -> target.onLoop(() -> target.handler.onMessage(ahead));
+            network.send(number, target.number, arrival, isProposal ? null : duplicate);
         }
     }
 

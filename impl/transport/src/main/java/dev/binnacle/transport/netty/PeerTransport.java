@@ -9,6 +9,7 @@ import dev.binnacle.transport.PeerUrl;
 import dev.binnacle.transport.Transport;
 import dev.binnacle.transport.TransportConfig;
 import dev.binnacle.transport.TransportStats;
+import dev.binnacle.transport.UrgentMessages;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.Future;

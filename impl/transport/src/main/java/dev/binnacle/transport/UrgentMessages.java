@@ -1,4 +1,4 @@
-package dev.binnacle.transport.netty;
+package dev.binnacle.transport;
 
 import dev.binnacle.raft.Message;
 import java.util.List;
@@ -7,13 +7,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses what overtakes entries on a slow link, so that no election timeout ends while they are under way. The
  * original message keeps its place as well. Raft tolerates duplicated and reordered messages, and members of every
- * release understand these.
+ * release understand these. The heartbeat at index 0 changes no log and no commit index, so the specification allows
+ * it whenever the leader may send any heartbeat.
  */
-final class UrgentMessages {
+public final class UrgentMessages {
     private UrgentMessages() {}
 
     /** Returns the message to send ahead of {@code message}, or null if it can wait. */
-    static @Nullable Message aheadOf(Message message) {
+    public static @Nullable Message aheadOf(Message message) {
         if (message instanceof Message.AppendRequest request
                 && request.entries().isEmpty()) {
             // The follower would reject the heartbeat itself, because it lacks the entries before it. Index 0 matches
