@@ -11,7 +11,10 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +54,7 @@ final class RequestOrder {
     private final @Nullable EtcdState keys; // null if the writers of the gaps are left open
     private final int[] dueCounts; // by revision: the remaining entries that must precede the next revision
     private final List<Integer> unansweredCompactions = new ArrayList<>();
+    private final NavigableSet<Long> compactedRevisions = new TreeSet<>(); // of the compactions that succeeded
     private final Set<OrderedRequests.Fingerprint> deadEnds = new HashSet<>();
     private int furthestRevision = 1;
     private int longest = -1;
@@ -72,9 +76,13 @@ final class RequestOrder {
             dueCounts[dueRevision(entry)]++;
         }
         for (int operation : operations.others()) {
-            if (operations.response(operation) == null
-                    && operations.request(operation) instanceof EtcdRequest.Compact) {
+            if (!(operations.request(operation) instanceof EtcdRequest.Compact compact)) {
+                continue;
+            }
+            if (operations.response(operation) == null) {
                 unansweredCompactions.add(operation);
+            } else if (operations.kind(operation) != EtcdOperations.OperationKind.ERROR) {
+                compactedRevisions.add(compact.at());
             }
         }
     }
@@ -341,7 +349,7 @@ final class RequestOrder {
             };
         }
         if (request instanceof EtcdRequest.Compact compact) {
-            boolean isPossible = ordered.compacted() < compact.at() && compact.at() <= ordered.revision();
+            boolean isPossible = compact.at() == nextCompactedRevision() && compact.at() <= ordered.revision();
             ordered.compact(compact.at());
             return isPossible;
         }
@@ -358,6 +366,14 @@ final class RequestOrder {
                 && end(revoke.lease());
     }
 
+    /**
+     * Compactions succeed only in the order of their revisions. Without this rule, the search would learn of a skipped
+     * compaction only when its response is due, and would try all orders of the requests in between.
+     */
+    private long nextCompactedRevision() {
+        return Objects.requireNonNullElse(compactedRevisions.higher(ordered.compacted()), Long.MAX_VALUE);
+    }
+
     private boolean makeExist(long lease) {
         return ordered.exists(lease) || ordered.grantUnanswered(lease, leases.of(lease).unansweredGrants);
     }
@@ -371,7 +387,7 @@ final class RequestOrder {
     /** Appends the lowest compaction without a response that explains the refusal; a higher one can still follow. */
     private boolean compactUnanswered(@Nullable EtcdRequest refused) {
         int lowest = -1;
-        long lowestAt = ordered.revision() + 1L;
+        long lowestAt = Math.min(ordered.revision() + 1L, nextCompactedRevision());
         for (int operation : unansweredCompactions) {
             if (operations.request(operation) instanceof EtcdRequest.Compact compact
                     && compact.at() < lowestAt

@@ -179,6 +179,19 @@ class RevisionCheckerTest {
     }
 
     @Test
+    void a_slow_compaction_that_a_later_one_overtakes_is_decided_beside_many_concurrent_grants() throws Exception {
+        String line = "{\"client\":%d,\"call\":%d,\"return\":%d,\"outcome\":\"ok\",\"revision\":3,%s}\n";
+        StringBuilder lines = new StringBuilder()
+                .append(line.formatted(2, 5, 100, "\"f\":\"compact\",\"at\":2"))
+                .append(line.formatted(3, 6, 7, "\"f\":\"compact\",\"at\":3"));
+        for (int lease = 1; lease <= 30; lease++) {
+            lines.append(line.formatted(10 + lease, 10, 20 + lease, "\"f\":\"grant\",\"lease\":" + lease));
+        }
+
+        assertThat(check(PUT_A, PUT_B, lines.toString()).verdict()).isEqualTo(Verdict.LINEARIZABLE);
+    }
+
+    @Test
     void a_correct_watch_passes() throws Exception {
         String watch = watch(event(KV_1, ",\"create\":true") + "," + event(KV_2, ",\"create\":false,\"prev\":" + KV_1)
                 + ",{\"revision\":3,\"progress\":true}");
