@@ -20,7 +20,7 @@ public final class DataLostException extends RuntimeException {
         FILES,
         /** The files are in order, but other members know that they are not the newest ones of this member. */
         PEERS,
-        /** The files have never been used, and the other members have a restored cluster that this member can join. */
+        /** The member has no files, or has never used them. So it may join a restored cluster that it finds. */
         UNUSED_FILES
     }
 

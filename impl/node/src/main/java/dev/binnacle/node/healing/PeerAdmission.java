@@ -76,10 +76,14 @@ public final class PeerAdmission {
         boolean knowsDataDirs = peer.own().id() != 0;
         if (knowsDataDirs && hasForgotten(own(), isNew(), peer.expected(), peer.hasReceiverStarted())) {
             // An operator who restores members one after the other does not want the others to bring the old data back.
-            if (record.origin() != DataDirRecord.Origin.RESTORED || hasMet(peerId, peer)) {
-                giveUp(new DataLostException(
-                        "member " + Long.toHexString(peerId) + " knows this member with another data dir",
-                        urlsOf(peer)));
+            boolean isOfFormerCluster = (record.history() != 0 && peer.history() != record.history())
+                    || (record.origin() == DataDirRecord.Origin.RESTORED && !hasMet(peerId, peer));
+            if (!isOfFormerCluster) {
+                String finding = "member " + Long.toHexString(peerId) + " knows this member with another data dir";
+                giveUp(
+                        isUnused() && record.history() == 0
+                                ? DataLostException.ofUnusedFiles(finding, urlsOf(peer))
+                                : new DataLostException(finding, urlsOf(peer)));
             } else {
                 reportRefusal(peerId, "it knows this member from before the restore");
             }
@@ -117,13 +121,16 @@ public final class PeerAdmission {
         return peer.own().equals(record.peers().get(peerId));
     }
 
-    /** A member that has only the first entries from its flags loses nothing if it joins the restored members. */
-    private void onOtherHistory(long peerId, Introduction peer) {
-        boolean isUnused = record.origin() == DataDirRecord.Origin.EMPTY
+    /** A member that has only the first entries from its flags loses nothing if it joins restored members. */
+    private boolean isUnused() {
+        return record.origin() == DataDirRecord.Origin.EMPTY
                 && record.generation() == 0
                 && isNew()
                 && members.get().stream().noneMatch(ClusterMember::hasStarted);
-        if (isUnused && peer.history() != 0) {
+    }
+
+    private void onOtherHistory(long peerId, Introduction peer) {
+        if (isUnused() && peer.history() != 0) {
             giveUp(DataLostException.ofUnusedFiles(
                     "member " + Long.toHexString(peerId) + " has restored data, and this member has none",
                     urlsOf(peer)));

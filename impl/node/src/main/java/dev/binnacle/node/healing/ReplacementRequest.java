@@ -51,7 +51,11 @@ public final class ReplacementRequest {
     private final CompletableFuture<Optional<Granted>> result = new CompletableFuture<>();
     private volatile String obstacle = NO_MAJORITY;
     private long nextReportNs;
-    private boolean isKnownToOther; // the leader may never have met this member
+
+    // The leader may never have met this member, so the word of a follower counts too. A follower is asked for its
+    // word again and again, because an operator may empty or restore it.
+    private final Set<URI> knowing = new HashSet<>();
+    private final Set<URI> notKnowing = new HashSet<>();
 
     /** With this the member creates a new data dir. */
     public record Granted(InitialState state, int generation) {}
@@ -133,10 +137,15 @@ public final class ReplacementRequest {
         } else {
             long memberId = self.get().memberId();
             urls.addAll(DataDirRecord.urlsOfOthers(cluster.members(), memberId));
+            boolean isKnownToOther = notKnowing.contains(url) && !knowing.isEmpty();
             client.replaceDataDir(url, memberId, isKnownToOther, TIMEOUT, (granted, failure) -> {
                 if (granted != null) {
                     grant(memberId, granted.cluster(), cluster.history(), granted.generation());
                 } else {
+                    if (failure == RequestFailure.NOT_LEADER && !isKnownToOther) {
+                        notKnowing.remove(url);
+                        knowing.add(url);
+                    }
                     onRefusal(url, memberId, failure);
                 }
             });
@@ -164,12 +173,14 @@ public final class ReplacementRequest {
 
     private void onRefusal(URI url, long memberId, @Nullable RequestFailure failure) {
         asked.remove(url);
+        if (failure == RequestFailure.MEMBER_NOT_FOUND) {
+            knowing.remove(url);
+            notKnowing.add(url);
+        }
         if (failure == RequestFailure.MEMBER_NOT_FOUND && loss.witnesses().contains(url)) {
             result.complete(Optional.empty());
         } else if (failure == RequestFailure.MEMBER_NOT_FOUND && memberId == 0) {
             obstacle = "the member at " + url + " knows no member with the URLs of --initial-advertise-peer-urls";
-        } else if (failure == RequestFailure.NOT_LEADER) {
-            isKnownToOther = true;
         } else if (failure == PeerRpcCodec.ALREADY_RUNNING) {
             obstacle = "another process runs as this member";
         } else if (failure == PeerRpcCodec.RELEASE_TOO_OLD) {

@@ -76,7 +76,7 @@ public final class Bootstrap {
         if (findSelf(config, cluster.members())
                 .filter(ClusterMember::hasStarted)
                 .isPresent()) {
-            throw new DataLostException(
+            throw DataLostException.ofUnusedFiles(
                     "the data dir " + config.directories().dataDir() + " is empty, but the member at " + witness
                             + " knows that this member has already been bootstrapped",
                     List.of(witness));

@@ -54,6 +54,9 @@ enum FixedBug {
     TWO_MEMBERS_WITHOUT_RECORD(
             new SourceChange("simulation/machine/Machine", "&& !receiver.dataDir.hasLostRecord()", "")),
     LOG_WITHOUT_ADDRESSES(new SourceChange("datadir/StorageOpener", "config.cluster().otherUrls()", "List.of()")),
+    RESTORE_WHILE_EMPTIED_MEMBERS_WAIT(
+            new SourceChange("node/healing/PeerAdmission", "(record.history() != 0 && ", "(false && "),
+            new SourceChange("node/healing/ReplacementRequest", "notKnowing.contains(url) && !knowing", "!knowing")),
     LEADER_STOPS_TO_HEAL(new SourceChange("simulation/machine/Machine", "dataDir.server().reportLeaderLoss();", "")),
     LEARNER_KNOWS_OF_REMOVAL_FIRST(
             new SourceChange("node/peer/PeerRequestHandler", "return voters.size() == 1 && ", "return false && "));
