@@ -271,6 +271,7 @@ enum CodeMutant {
             "node/runtime/TaskQueue",
             "        count.incrementAndGet();",
             "while (isFull()) { java.util.concurrent.locks.LockSupport.park(); } count.incrementAndGet();"),
+    HEARTBEAT_WAITS_BEHIND_ENTRIES("transport/netty/PeerChannel", "urgent != null && backlog.isLate()", "false"),
     COMPARE_ONLY_TXN_IS_STALE("etcd/kv/KvService", "return !hasOnlyCompares && ", "return "),
     RANGE_IS_STALE(
             "etcd/kv/KvService",

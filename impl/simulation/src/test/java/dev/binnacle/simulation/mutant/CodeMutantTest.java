@@ -3,6 +3,7 @@ package dev.binnacle.simulation.mutant;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN;
 
 import dev.binnacle.simulation.mutant.MutantTable.MutantRow;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,6 +96,8 @@ class CodeMutantTest {
 
         assertThatThrownBy(() -> ReflectionSupport.invokeMethod(test, instance))
                 .isInstanceOfAny(AssertionError.class, RuntimeException.class);
+        ReflectionSupport.findMethods(type, method -> method.isAnnotationPresent(AfterEach.class), TOP_DOWN)
+                .forEach(method -> ReflectionSupport.invokeMethod(method, instance));
     }
 
     static Set<CodeMutant> mutants_with_own_tests() {

@@ -122,6 +122,9 @@ final class MutantTable {
                     CodeMutant.NEWEST_HASH_TAKEN_FROM_A_COMPACTION,
                     "store.mvcc.KeySpaceTest#the_hash_of_a_compaction_to_revision_0_is_not_that_of_the_newest"),
             Map.entry(
+                    CodeMutant.HEARTBEAT_WAITS_BEHIND_ENTRIES,
+                    "transport.netty.SlowLinkTest#a_heartbeat_overtakes_an_entry_in_a_form_that_no_follower_rejects"),
+            Map.entry(
                     CodeMutant.FULL_DISK_IGNORED,
                     "simulation.machine.ModelledLogTest#an_append_that_does_not_fit_on_the_disk_fails"),
             Map.entry(
