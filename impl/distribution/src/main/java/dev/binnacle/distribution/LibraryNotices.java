@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,10 +21,12 @@ final class LibraryNotices {
 
     private static final String OWN_PREFIX = "binnacle-";
     private static final Pattern NOTICE_FILE = Pattern.compile("(?i)(.*[/-])?(licen[sc]e|notice|copying)[^/]*");
+    private static final Pattern NEEDS_ITS_TEXT = Pattern.compile("(?i).*\\b(BSD|MIT(?!-0))\\b.*");
     private static final String INTRODUCTION = """
             Binnacle contains the libraries below. Each jar is listed with its Maven coordinates, under which its
-            authors publish it, and with the licenses that they declare for it. The license and notice files inside
-            the jars follow the list. A package with a Java runtime has the notices of the runtime in runtime/legal.
+            authors publish it, and with the licenses that they declare for it. Their sources are published under
+            the same coordinates. The license and notice files of the libraries follow the list. A package with a
+            Java runtime has the notices of the runtime in runtime/legal.
 
             The packages change some jars: signatures and native libraries for other platforms are removed.
             """;
@@ -49,27 +52,44 @@ final class LibraryNotices {
             LibraryPom pom = LibraryPom.of(jar);
             text.append(
                     "\n%s\n    %s\n    %s\n".formatted(name, pom.coordinates(), String.join("\n    ", pom.licenses())));
-            collectNotices(jar, name, jarsByNotice);
+            for (String notice : noticesOf(jar, pom)) {
+                jarsByNotice
+                        .computeIfAbsent(notice.replace("\r", "").strip(), unused -> new TreeSet<>())
+                        .add(name);
+            }
         }
         jarsByNotice.forEach((notice, jars) ->
                 text.append("\n%s\nFrom %s\n\n%s\n".formatted("=".repeat(80), String.join("\n     ", jars), notice)));
         return text.toString();
     }
 
-    private static void collectNotices(Path jar, String name, Map<String, Set<String>> jarsByNotice)
-            throws IOException {
+    /** The MIT and BSD licenses require their text in every copy, but some authors leave it out of their jars. */
+    private static List<String> noticesOf(Path jar, LibraryPom pom) throws IOException {
+        List<String> notices = noticesIn(jar);
+        if (!notices.isEmpty() || !pom.licenses().stream().allMatch(NEEDS_ITS_TEXT.asMatchPredicate())) {
+            return notices;
+        }
+        String resource = "licenses/" + pom.coordinates().split(":", 2)[0] + ".txt";
+        try (InputStream file = LibraryNotices.class.getResourceAsStream(resource)) {
+            if (file == null) {
+                throw new IOException(jar.getFileName() + " lacks the text of its license; add it as " + resource);
+            }
+            return List.of(new String(file.readAllBytes(), StandardCharsets.UTF_8));
+        }
+    }
+
+    private static List<String> noticesIn(Path jar) throws IOException {
+        List<String> notices = new ArrayList<>();
         try (ZipFile content = new ZipFile(jar.toFile())) {
             for (ZipEntry entry : Collections.list(content.entries())) {
                 if (NOTICE_FILE.matcher(entry.getName()).matches()
                         && !entry.getName().endsWith(".class")) {
                     try (InputStream file = content.getInputStream(entry)) {
-                        String notice = new String(file.readAllBytes(), StandardCharsets.UTF_8);
-                        jarsByNotice
-                                .computeIfAbsent(notice.replace("\r", "").strip(), unused -> new TreeSet<>())
-                                .add(name);
+                        notices.add(new String(file.readAllBytes(), StandardCharsets.UTF_8));
                     }
                 }
             }
         }
+        return notices;
     }
 }

@@ -50,6 +50,20 @@ class LibraryNoticesTest {
     }
 
     @Test
+    void a_license_text_that_a_jar_lacks_is_added_or_the_jar_is_refused(@TempDir Path repository) throws IOException {
+        Path known = library(repository, "a", "<groupId>org.codehaus.mojo</groupId>" + MIT);
+        Path unknown = library(repository, "b", GROUP + MIT);
+        for (Path jar : List.of(known, unknown)) {
+            new ZipOutputStream(Files.newOutputStream(jar)).close();
+        }
+
+        assertThat(LibraryNotices.of(List.of("a-1.0.jar"), List.of(known))).contains("Permission is hereby granted");
+        assertThatIOException()
+                .isThrownBy(() -> LibraryNotices.of(List.of("b-1.0.jar"), List.of(unknown)))
+                .withMessageContaining("add it as licenses/org.example.txt");
+    }
+
+    @Test
     void a_jar_of_unknown_origin_is_refused() {
         assertThatIOException()
                 .isThrownBy(() -> LibraryNotices.of(List.of("a-1.0.jar"), List.of()))
