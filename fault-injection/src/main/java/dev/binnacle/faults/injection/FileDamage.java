@@ -25,8 +25,8 @@ final class FileDamage {
     private static final String LOG_DIRECTORY = "member/wal";
     private static final List<String> DATABASE_DIRECTORIES = List.of("member/kv", "member/snap");
 
-    /** Files that only people read: what a member has set aside as damaged, notes, and the text logs of RocksDB. */
-    private static final Pattern UNUSED = Pattern.compile("set-aside|/(LOG|OPTIONS|README)[^/]*$");
+    /** Files that no member reads: what it has set aside, notes, the text logs of RocksDB, and spare files of the log. */
+    private static final Pattern UNUSED = Pattern.compile("set-aside|/(LOG|OPTIONS|README|spare-)[^/]*$");
 
     /** The kinds of files in a data dir. */
     enum FileKind {

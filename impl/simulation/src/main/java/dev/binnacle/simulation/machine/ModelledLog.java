@@ -8,6 +8,7 @@ import dev.binnacle.simulation.invariant.InvariantViolation;
 import dev.binnacle.simulation.invariant.LogContents;
 import dev.binnacle.wal.format.WalException;
 import dev.binnacle.wal.format.WalIdentity;
+import dev.binnacle.wal.log.EntryBatch;
 import dev.binnacle.wal.log.IdentityFile;
 import dev.binnacle.wal.log.PlainFileLog;
 import dev.binnacle.wal.log.RecoveredLog;
@@ -107,8 +108,9 @@ final class ModelledLog {
          * is being replaced. spec: Raft!Crash.
          */
         @Override
-        public void append(@Nullable HardState hardState, List<Entry> entries) {
+        public void append(@Nullable HardState hardState, EntryBatch batch) {
             requireUsable();
+            List<Entry> entries = batch.toList();
             if (hardState != null && !entries.isEmpty()) {
                 long commitIndex =
                         Math.min(hardState.commitIndex(), entries.get(0).index() - 1);
@@ -119,7 +121,7 @@ final class ModelledLog {
             if (hardState != null) {
                 unconfirmed.add(contents -> contents.with(hardState));
             }
-            log.append(hardState, entries);
+            log.append(hardState, batch);
         }
 
         @Override

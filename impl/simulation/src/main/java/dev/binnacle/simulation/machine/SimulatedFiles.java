@@ -236,6 +236,12 @@ final class SimulatedFiles implements WalStorage {
             content.durable = content.lostSectors.isEmpty() ? content.now : withoutLostSectors();
         }
 
+        /** Some parts of a reused file keep their old records, and others get zeros. */
+        @Override
+        public boolean isCached(long from, long to) {
+            return from / (to - from) % 4 != 2;
+        }
+
         private byte[] withoutLostSectors() {
             byte[] written = content.now.clone();
             content.lostSectors.stream().map(sector -> sector * SECTOR_BYTES).forEach(from -> {

@@ -11,6 +11,7 @@ import dev.binnacle.wal.log.WalConfig;
 import dev.binnacle.wal.log.WriteAheadLog;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.Optional;
 
 /** Opens the write-ahead log of a member, with segments in Chronicle Queue. */
@@ -47,7 +48,12 @@ public final class ChronicleLog {
     }
 
     static WriteAheadLog open(WalConfig config, WalStorage storage) {
-        return LogDamagedException.ifSeenTwice(
-                () -> new LogOpener(config, storage, new MixedSegmentFiles(config, storage), "chronicle").open());
+        return LogDamagedException.ifSeenTwice(() -> new LogOpener(
+                        config,
+                        storage,
+                        new MixedSegmentFiles(config, storage),
+                        "chronicle",
+                        () -> new SecureRandom().nextLong())
+                .open());
     }
 }

@@ -7,6 +7,7 @@ import dev.binnacle.wal.format.RecordHeader;
 import dev.binnacle.wal.format.WalStorage;
 import dev.binnacle.wal.log.PreallocatedFile;
 import dev.binnacle.wal.log.SegmentFiles;
+import dev.binnacle.wal.log.SpareFiles.SpareFile;
 import dev.binnacle.wal.log.WalConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,6 +22,7 @@ import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueStore;
 import net.openhft.chronicle.wire.DocumentContext;
 import net.openhft.posix.PosixAPI;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 final class ChronicleSegmentFiles implements SegmentFiles {
     /** Upper bound for the excerpt header and an index page that Chronicle may write before an excerpt. */
     private static final int FRAMING_BYTES_MAX = 32 << 10;
+
+    /** Chronicle takes zeros after an excerpt for the end of the queue. A reused file has none there. */
+    private static final int END_ZEROS_BYTES = 16;
 
     /** How long Chronicle waits for its own lock. It is always free, since the directory is already locked. */
     private static final long LOCK_TIMEOUT_MS = 500;
@@ -81,6 +86,10 @@ final class ChronicleSegmentFiles implements SegmentFiles {
 
     @Override
     public long numberOf(Path path) {
+        return segmentNumberOf(path);
+    }
+
+    static long segmentNumberOf(Path path) {
         String name = String.valueOf(path.getFileName());
         return SegmentRollCycle.numberOf(
                 name.endsWith(SEALED_SUFFIX) ? name.substring(0, name.length() - SEALED_SUFFIX.length()) : name);
@@ -105,10 +114,11 @@ final class ChronicleSegmentFiles implements SegmentFiles {
     }
 
     @Override
-    public void startSegment(long number, int payloadBytesMax) throws IOException {
+    public void startSegment(long number, int payloadBytesMax, @Nullable SpareFile spare) throws IOException {
         cycle.setSegment(number);
         closeFile();
-        file = new PreallocatedFile(storage, precreatedPath(number), zeros);
+        file = new PreallocatedFile(storage, precreatedPath(number), spare, zeros);
+        file.clearHead(FRAMING_BYTES_MAX);
         writtenBytes = 0;
         forcedBytes = 0;
         if (queue == null) {
@@ -152,8 +162,8 @@ final class ChronicleSegmentFiles implements SegmentFiles {
     }
 
     @Override
-    public void write(RecordHeader header, byte[] payload, int payloadBytes) throws IOException {
-        int recordBytes = RecordCodec.recordBytes(payloadBytes);
+    public void write(RecordHeader header, DirectBuffer payload) throws IOException {
+        int recordBytes = RecordCodec.recordBytes(payload.capacity());
         activeFile().ensureAllocated(writtenBytes + FRAMING_BYTES_MAX + recordBytes);
         requireUnchangedHeader();
         try (DocumentContext document =
@@ -163,7 +173,7 @@ final class ChronicleSegmentFiles implements SegmentFiles {
                         .bytes();
                 lastRecordOffset = bytes.writePosition();
                 firstByteOfRecord.put(0, header.bytes[0]);
-                copyRecord(bytes, header, payload, payloadBytes, recordBytes);
+                copyRecord(bytes, header, payload, recordBytes);
                 checkFileNames();
                 writtenBytes = bytes.writePosition();
             } catch (IOException | RuntimeException | Error e) {
@@ -201,17 +211,18 @@ final class ChronicleSegmentFiles implements SegmentFiles {
         }
     }
 
-    private void copyRecord(Bytes<?> bytes, RecordHeader header, byte[] payload, int payloadBytes, int recordBytes) {
+    private void copyRecord(Bytes<?> bytes, RecordHeader header, DirectBuffer payload, int recordBytes) {
+        int changedBytes = recordBytes + END_ZEROS_BYTES;
         Invariant.check(
-                bytes.writeRemaining() >= recordBytes,
+                bytes.writeRemaining() >= changedBytes,
                 "a record of %d bytes fits into the %d mapped",
                 recordBytes,
                 bytes.writeRemaining());
-        mappedBuffer.wrap(bytes.addressForWrite(bytes.writePosition()), recordBytes);
+        mappedBuffer.wrap(bytes.addressForWrite(bytes.writePosition()), changedBytes);
         mappedBuffer.putBytes(0, header.bytes);
-        mappedBuffer.putBytes(RecordCodec.HEADER_BYTES, payload, 0, payloadBytes);
-        int end = RecordCodec.HEADER_BYTES + payloadBytes;
-        mappedBuffer.setMemory(end, recordBytes - end, (byte) 0);
+        mappedBuffer.putBytes(RecordCodec.HEADER_BYTES, payload, 0, payload.capacity());
+        int end = RecordCodec.HEADER_BYTES + payload.capacity();
+        mappedBuffer.setMemory(end, changedBytes - end, (byte) 0);
         bytes.writeSkip(recordBytes);
     }
 

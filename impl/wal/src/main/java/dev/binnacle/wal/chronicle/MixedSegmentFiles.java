@@ -5,12 +5,15 @@ import dev.binnacle.wal.format.WalStorage;
 import dev.binnacle.wal.log.PlainSegmentFiles;
 import dev.binnacle.wal.log.PreallocatedFile;
 import dev.binnacle.wal.log.SegmentFiles;
+import dev.binnacle.wal.log.SpareFiles.SpareFile;
 import dev.binnacle.wal.log.WalConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores segments in Chronicle Queue, or in plain files where its memory mappings do not fit: for entries that are
@@ -57,7 +60,7 @@ final class MixedSegmentFiles implements SegmentFiles {
     }
 
     @Override
-    public void startSegment(long number, int payloadBytesMax) throws IOException {
+    public void startSegment(long number, int payloadBytesMax, @Nullable SpareFile spare) throws IOException {
         if (active == chronicle && !(chronicle.accepts(payloadBytesMax) && storage.reservesSpace(directory))) {
             chronicle.close();
             active = plain;
@@ -65,7 +68,7 @@ final class MixedSegmentFiles implements SegmentFiles {
         if (active == plain) {
             plainSegments.add(number);
         }
-        active.startSegment(number, payloadBytesMax);
+        active.startSegment(number, payloadBytesMax, spare);
     }
 
     @Override
@@ -74,8 +77,8 @@ final class MixedSegmentFiles implements SegmentFiles {
     }
 
     @Override
-    public void write(RecordHeader header, byte[] payload, int payloadBytes) throws IOException {
-        active.write(header, payload, payloadBytes);
+    public void write(RecordHeader header, DirectBuffer payload) throws IOException {
+        active.write(header, payload);
     }
 
     @Override

@@ -8,11 +8,13 @@ import dev.binnacle.wal.format.RecordScanner;
 import dev.binnacle.wal.format.SegmentStart;
 import dev.binnacle.wal.format.WalException;
 import dev.binnacle.wal.log.IdentityFile;
+import dev.binnacle.wal.log.PlainSegmentFiles;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -63,23 +65,24 @@ public final class WalDump {
         out.println("log of " + identity.identity() + " (" + identity.kind() + ")");
         for (Path file : segments(directory)) {
             out.println("segment " + file.getFileName());
-            print(file, new RecordCodec(identity.identity()));
+            print(file, identity.codecOf(numberOf(file)));
         }
     }
 
-    /** Returns the segment files in the order of their numbers, which is also the order of their names. */
+    /** Returns the segment files in the order of their numbers. */
     private static List<Path> segments(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             throw new NotDirectoryException(directory.toString());
         }
         try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(WalDump::isSegment).sorted().toList();
+            return files.filter(file -> numberOf(file) >= 0)
+                    .sorted(Comparator.comparingLong(WalDump::numberOf))
+                    .toList();
         }
     }
 
-    private static boolean isSegment(Path file) {
-        String name = String.valueOf(file.getFileName());
-        return name.endsWith(".cq4") || name.endsWith(".cq4.sealed") || name.endsWith(".wal");
+    private static long numberOf(Path file) {
+        return Math.max(ChronicleSegmentFiles.segmentNumberOf(file), PlainSegmentFiles.segmentNumberOf(file));
     }
 
     private void print(Path file, RecordCodec codec) throws IOException {

@@ -158,7 +158,7 @@ public final class FileSystemStorage implements WalStorage {
 
     private static final class ChannelFile implements StorageFile {
         private final FileChannel channel;
-        private @Nullable MappedByteBuffer mapping; // only for msync; it is never read or written
+        private @Nullable MappedByteBuffer mapping; // only for msync and mincore; it is never read or written
 
         ChannelFile(FileChannel channel) {
             this.channel = channel;
@@ -189,15 +189,27 @@ public final class FileSystemStorage implements WalStorage {
         /** Calls msync, which on Linux is fdatasync for a range, whatever mapping has changed its pages. */
         @Override
         public void forceRange(long from, long to) throws IOException {
-            if (mapping == null || mapping.capacity() < to) {
-                unmap();
-                mapping = channel.map(FileChannel.MapMode.READ_WRITE, 0, channel.size());
-            }
             try {
-                mapping.force(Math.toIntExact(from), Math.toIntExact(to - from));
+                mappingThrough(to).force(Math.toIntExact(from), Math.toIntExact(to - from));
             } catch (UncheckedIOException e) {
                 throw e.getCause();
             }
+        }
+
+        @Override
+        public boolean isCached(long from, long to) throws IOException {
+            MappedByteBuffer whole = mappingThrough(to);
+            return to <= whole.capacity()
+                    && whole.slice(Math.toIntExact(from), Math.toIntExact(to - from))
+                            .isLoaded();
+        }
+
+        private MappedByteBuffer mappingThrough(long end) throws IOException {
+            if (mapping == null || mapping.capacity() < end) {
+                unmap();
+                mapping = channel.map(FileChannel.MapMode.READ_WRITE, 0, channel.size());
+            }
+            return mapping;
         }
 
         private void unmap() {

@@ -2,11 +2,12 @@ package dev.binnacle.wal.format;
 
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.HardState;
-import dev.binnacle.raft.Invariant;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
+import org.agrona.DirectBuffer;
 
 /**
  * Encodes and decodes records. All logs use the same layout, little-endian, and each record starts at a multiple of
@@ -27,11 +28,16 @@ import java.util.zip.CRC32C;
  * </pre>
  *
  * The checksum includes the log's identity, so records of another member's log never pass as valid. A client may store
- * such records as a value, for example. Not thread-safe. Encoding and checking allocate nothing.
+ * such records as a value, for example.
+ *
+ * <p>In version 2, the magic number and the checksum also depend on the number of the segment and on a random salt. A
+ * reused file still holds records of its earlier segment, and parts of their values. Those records fail under the new
+ * number, and a client, which does not know the salt, cannot write a value that passes as a record.
+ *
+ * <p>Not thread-safe. Encoding and checking allocate nothing.
  */
 public final class RecordCodec {
-    static final int MAGIC = 0x4C_41_57_42; // "BWAL"
-    public static final int VERSION = 1;
+    private static final int VERSION_1_MAGIC = 0x4C_41_57_42; // "BWAL"
     public static final int HEADER_BYTES = 48;
     public static final int ALIGNMENT_BYTES = 4;
 
@@ -48,12 +54,29 @@ public final class RecordCodec {
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-    private final byte[] identity = new byte[2 * Long.BYTES];
+    private final int magic;
+    private final byte version;
+    private final byte[] checksumPrefix;
     private final CRC32C crc32c = new CRC32C();
 
+    /** For records of version 1. */
     public RecordCodec(WalIdentity identity) {
-        LONG.set(this.identity, 0, identity.clusterId());
-        LONG.set(this.identity, Long.BYTES, identity.memberId());
+        this(VERSION_1_MAGIC, 1, identity.clusterId(), identity.memberId());
+    }
+
+    /** For records of version 2 in the segment with this number. */
+    public static RecordCodec salted(WalIdentity identity, long salt, long segment) {
+        int magic = ((int) (salt + segment) << 1) | 1; // never zero, like unused space
+        return new RecordCodec(magic, 2, identity.clusterId(), identity.memberId(), salt, segment);
+    }
+
+    private RecordCodec(int magic, int version, long... checksumPrefix) {
+        this.magic = magic;
+        this.version = (byte) version;
+        this.checksumPrefix = new byte[checksumPrefix.length * Long.BYTES];
+        for (int i = 0; i < checksumPrefix.length; i++) {
+            LONG.set(this.checksumPrefix, i * Long.BYTES, checksumPrefix[i]);
+        }
     }
 
     /** Returns the size of a record in its file, padding included. */
@@ -83,31 +106,36 @@ public final class RecordCodec {
     /**
      * Encodes the fields of {@code header} and a checksum into {@link RecordHeader#bytes}.
      *
-     * @param payloadBytes how many bytes from the start of {@code payload} belong to the record
+     * @param payload wraps an array, or a {@link ByteBuffer} whose position no other thread uses
      */
-    public void encodeHeader(RecordHeader header, byte[] payload, int payloadBytes) {
-        Invariant.check(
-                payloadBytes <= payload.length,
-                "the payload of %d bytes fits into its array of %d bytes",
-                payloadBytes,
-                payload.length);
+    public void encodeHeader(RecordHeader header, DirectBuffer payload) {
         byte[] bytes = header.bytes;
-        INT.set(bytes, 0, MAGIC);
+        int payloadBytes = payload.capacity();
+        INT.set(bytes, 0, magic);
         INT.set(bytes, PAYLOAD_BYTES_OFFSET, payloadBytes);
         bytes[RECORD_KIND_OFFSET] = (byte) header.kind.ordinal();
         bytes[ENTRY_KIND_OFFSET] = (byte) header.entryKind;
-        bytes[VERSION_OFFSET] = VERSION;
+        bytes[VERSION_OFFSET] = version;
         bytes[VERSION_OFFSET + 1] = 0;
         LONG.set(bytes, SEQUENCE_OFFSET, header.sequence);
         LONG.set(bytes, SYNCED_THROUGH_OFFSET, header.syncedThrough);
         LONG.set(bytes, INDEX_OFFSET, header.index);
         LONG.set(bytes, TERM_OFFSET, header.term);
-        INT.set(bytes, CRC_OFFSET, crc(bytes, 0, payload, 0, payloadBytes));
+        startChecksum(bytes, 0);
+        int start = payload.wrapAdjustment();
+        if (payload.byteArray() != null) {
+            crc32c.update(payload.byteArray(), start, payloadBytes);
+        } else {
+            ByteBuffer memory = payload.byteBuffer();
+            crc32c.update(memory.limit(start + payloadBytes).position(start));
+            memory.clear();
+        }
+        INT.set(bytes, CRC_OFFSET, (int) crc32c.getValue());
     }
 
     /** Returns whether the four bytes at {@code offset} are the magic number. */
-    static boolean startsWithMagic(byte[] bytes, int offset) {
-        return (int) INT.get(bytes, offset) == MAGIC;
+    boolean startsWithMagic(byte[] bytes, int offset) {
+        return (int) INT.get(bytes, offset) == magic;
     }
 
     /** Returns the payload length in the header at {@code offset}. It may be any value if the header is damaged. */
@@ -122,7 +150,7 @@ public final class RecordCodec {
         int storedCrc = (int) INT.get(bytes, offset + CRC_OFFSET);
         return storedCrc == crc(bytes, offset, bytes, offset + HEADER_BYTES, payloadBytes(bytes, offset))
                 && RecordKind.isValidCode(bytes[offset + RECORD_KIND_OFFSET])
-                && bytes[offset + VERSION_OFFSET] == VERSION;
+                && bytes[offset + VERSION_OFFSET] == version;
     }
 
     /** Decodes the header of a valid record. */
@@ -142,10 +170,14 @@ public final class RecordCodec {
     }
 
     private int crc(byte[] header, int headerOffset, byte[] payload, int payloadOffset, int payloadBytes) {
-        crc32c.reset();
-        crc32c.update(identity, 0, identity.length);
-        crc32c.update(header, headerOffset + PAYLOAD_BYTES_OFFSET, HEADER_BYTES - PAYLOAD_BYTES_OFFSET);
+        startChecksum(header, headerOffset);
         crc32c.update(payload, payloadOffset, payloadBytes);
         return (int) crc32c.getValue();
+    }
+
+    private void startChecksum(byte[] header, int headerOffset) {
+        crc32c.reset();
+        crc32c.update(checksumPrefix, 0, checksumPrefix.length);
+        crc32c.update(header, headerOffset + PAYLOAD_BYTES_OFFSET, HEADER_BYTES - PAYLOAD_BYTES_OFFSET);
     }
 }

@@ -53,7 +53,7 @@ public final class RecordScanner implements Closeable {
     public boolean next() throws IOException {
         invalidOffset = NONE;
         while (ensureBuffered(Integer.BYTES)) {
-            if (!RecordCodec.startsWithMagic(buffer, position)) {
+            if (!codec.startsWithMagic(buffer, position)) {
                 position += RecordCodec.ALIGNMENT_BYTES;
             } else if (isValidRecordHere()) {
                 acceptRecord();

@@ -80,5 +80,10 @@ public interface WalStorage {
         default void forceRange(long from, long to) throws IOException {
             force();
         }
+
+        /** Whether the bytes from {@code from} to before {@code to} can be changed without reading the disk first. */
+        default boolean isCached(long from, long to) throws IOException {
+            return true;
+        }
     }
 }

@@ -5,7 +5,6 @@ import dev.binnacle.wal.format.RecordCodec;
 import dev.binnacle.wal.format.RecordHeader;
 import dev.binnacle.wal.format.RecordKind;
 import dev.binnacle.wal.format.RecordScanner;
-import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.format.WalStorage;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -15,10 +14,10 @@ import java.util.List;
 final class EntryReader {
     private final WalStorage storage;
     private final SegmentFiles segments;
-    private final WalIdentity identity;
+    private final IdentityFile identity;
     private final EntryPositions positions;
 
-    EntryReader(WalStorage storage, SegmentFiles segments, WalIdentity identity, EntryPositions positions) {
+    EntryReader(WalStorage storage, SegmentFiles segments, IdentityFile identity, EntryPositions positions) {
         this.storage = storage;
         this.segments = segments;
         this.identity = identity;
@@ -55,8 +54,8 @@ final class EntryReader {
         List<Entry> entries = new ArrayList<>();
         long sizeBytes = 0;
         long index = fromIndex;
-        try (RecordScanner scanner =
-                new RecordScanner(storage, segments.file(run.segment()), new RecordCodec(identity), run.offset())) {
+        try (RecordScanner scanner = new RecordScanner(
+                storage, segments.file(run.segment()), identity.codecOf(run.segment()), run.offset())) {
             while (index <= throughIndex && sizeBytes < sizeBytesMax && scanner.next()) {
                 RecordHeader header = scanner.header();
                 if (header.kind == RecordKind.ENTRY && header.index == index) {

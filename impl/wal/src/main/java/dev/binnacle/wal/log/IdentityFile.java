@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.zip.CRC32C;
 
 /**
@@ -20,12 +21,30 @@ import java.util.zip.CRC32C;
  * written last when a log is created, so a directory that has segments but no identity was never opened successfully.
  *
  * @param kind format of the segments, {@code chronicle} or {@code plain}
+ * @param salt a random number in the checksums of the records of version 2
+ * @param firstSaltedSegment the first segment with records of version 2. A segment before it was written before this
+ *     file was durable. A log of version 1 has {@link #NOT_SALTED}
  */
-public record IdentityFile(WalIdentity identity, String kind) {
+public record IdentityFile(WalIdentity identity, String kind, long salt, long firstSaltedSegment) {
+    private static final long NOT_SALTED = Long.MAX_VALUE;
+    private static final Set<String> KNOWN_VERSIONS = Set.of("1", "2");
     private static final String NAME = "identity";
     private static final int SIZE_BYTES_MAX = 1 << 10;
     private static final String VERSION_PREFIX = "binnacle write-ahead log, version ";
-    private static final String FIRST_LINE = VERSION_PREFIX + RecordCodec.VERSION;
+
+    /** A log of version 1. */
+    IdentityFile(WalIdentity identity, String kind) {
+        this(identity, kind, 0, NOT_SALTED);
+    }
+
+    boolean isSalted() {
+        return firstSaltedSegment != NOT_SALTED;
+    }
+
+    /** Returns a new codec for the records of the segment with this number. */
+    public RecordCodec codecOf(long segment) {
+        return segment < firstSaltedSegment ? new RecordCodec(identity) : RecordCodec.salted(identity, salt, segment);
+    }
 
     /**
      * Reads the file in {@code directory}. Returns nothing if no log was created there.
@@ -52,12 +71,12 @@ public record IdentityFile(WalIdentity identity, String kind) {
         String firstLine = text.lines().findFirst().orElse("");
         String lines = text.substring(0, text.lastIndexOf("\ncrc32c ") + 1);
         if (firstLine.startsWith(VERSION_PREFIX)
-                && !firstLine.equals(FIRST_LINE)
+                && !KNOWN_VERSIONS.contains(firstLine.substring(VERSION_PREFIX.length()))
                 && withChecksum(lines).equals(text)) {
             throw new WalException(
                     Reason.NEWER_FORMAT,
                     file + " belongs to a log of version " + firstLine.substring(VERSION_PREFIX.length())
-                            + ", and this release reads only version " + RecordCodec.VERSION
+                            + ", and this release reads only versions 1 and 2"
                             + "; start the release that wrote it, or a later one",
                     null);
         }
@@ -77,11 +96,14 @@ public record IdentityFile(WalIdentity identity, String kind) {
     private static Optional<IdentityFile> parse(String text) {
         List<String> lines = text.lines().toList();
         try {
+            boolean isSalted = value(lines, 0, VERSION_PREFIX).equals("2");
             IdentityFile parsed = new IdentityFile(
                     new WalIdentity(
                             Long.parseUnsignedLong(value(lines, 1, "cluster "), 16),
                             Long.parseUnsignedLong(value(lines, 2, "member "), 16)),
-                    value(lines, 3, "written by "));
+                    value(lines, 3, "written by "),
+                    isSalted ? Long.parseUnsignedLong(value(lines, 4, "salt "), 16) : 0,
+                    isSalted ? Long.parseLong(value(lines, 5, "from segment ")) : NOT_SALTED);
             return parsed.text().equals(text) ? Optional.of(parsed) : Optional.empty();
         } catch (NumberFormatException | IndexOutOfBoundsException e) {
             return Optional.empty();
@@ -92,7 +114,7 @@ public record IdentityFile(WalIdentity identity, String kind) {
         return lines.get(number).substring(name.length());
     }
 
-    /** Atomically creates the file. It is durable when this returns. */
+    /** Atomically creates or replaces the file. It is durable when this returns. */
     void write(Path directory, WalStorage storage) throws IOException {
         Path temporaryFile = directory.resolve(NAME + ".new");
         if (storage.exists(temporaryFile)) {
@@ -107,8 +129,10 @@ public record IdentityFile(WalIdentity identity, String kind) {
     }
 
     private String text() {
-        return withChecksum(FIRST_LINE + "\ncluster " + Long.toHexString(identity.clusterId()) + "\nmember "
-                + Long.toHexString(identity.memberId()) + "\nwritten by " + kind + "\n");
+        String saltLines = "salt " + Long.toHexString(salt) + "\nfrom segment " + firstSaltedSegment + "\n";
+        return withChecksum(VERSION_PREFIX + (isSalted() ? 2 : 1) + "\ncluster "
+                + Long.toHexString(identity.clusterId()) + "\nmember " + Long.toHexString(identity.memberId())
+                + "\nwritten by " + kind + "\n" + (isSalted() ? saltLines : ""));
     }
 
     private static String withChecksum(String lines) {

@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** Opens or creates the log in a directory: locks the directory, checks its identity and recovers its records. */
 public final class LogOpener {
@@ -22,8 +23,11 @@ public final class LogOpener {
     private final WalStorage storage;
     private final SegmentFiles segments;
     private final IdentityFile identity;
+    private final LongSupplier newSalt;
 
-    public LogOpener(WalConfig config, WalStorage storage, SegmentFiles segments, String kind) {
+    /** @param newSalt is asked if the log has no salt yet */
+    public LogOpener(WalConfig config, WalStorage storage, SegmentFiles segments, String kind, LongSupplier newSalt) {
+        this.newSalt = newSalt;
         this.config = config;
         this.directory = config.directory();
         this.storage = storage;
@@ -87,30 +91,30 @@ public final class LogOpener {
     private WriteAheadLog openLocked(Closeable lock) throws IOException {
         Optional<IdentityFile> found = IdentityFile.read(storage, directory);
         found.ifPresent(this::requireSameIdentity);
-        deletePrecreatedFiles();
+        deleteUnusedFiles();
         segments.sealExisting(files());
         List<Long> numbers = segmentNumbers();
-        SegmentedLog log;
-        if (found.isPresent()) {
-            log = new SegmentedLog(config, storage, segments, recover(numbers), lock);
-            log.startNewSegment();
-        } else {
-            deleteUnfinishedCreation(numbers);
-            log = new SegmentedLog(
-                    config,
-                    storage,
-                    segments,
-                    new ExistingLog(
-                            new LogState(), List.of(), new EntryPositions(), List.of(), 0, ConfirmedEnd.among(files())),
-                    lock);
-            log.startNewSegment();
-            identity.write(directory, storage);
+        ExistingLog existing = found.isPresent() ? recover(found.get(), numbers) : create(numbers);
+        // The segment that starts now has no salt yet: it must be readable if a crash prevents the new identity file.
+        IdentityFile salted = found.filter(IdentityFile::isSalted)
+                .orElseGet(() -> new IdentityFile(
+                        config.identity(), identity.kind(), newSalt.getAsLong(), existing.lastSegment() + 2));
+        SegmentedLog log = new SegmentedLog(config, storage, segments, salted, existing, lock);
+        log.startNewSegment();
+        if (!found.equals(Optional.of(salted))) {
+            salted.write(directory, storage);
         }
         return log;
     }
 
+    private ExistingLog create(List<Long> numbers) throws IOException {
+        deleteUnfinishedCreation(numbers);
+        return new ExistingLog(
+                new LogState(), List.of(), new EntryPositions(), List.of(), 0, ConfirmedEnd.among(files()));
+    }
+
     private void requireSameIdentity(IdentityFile found) {
-        if (!found.equals(identity)) {
+        if (!found.identity().equals(identity.identity()) || !found.kind().equals(identity.kind())) {
             throw new WalException(
                     Reason.FOREIGN,
                     directory + " is the log of " + found.identity() + " (" + found.kind() + "), not of "
@@ -120,14 +124,14 @@ public final class LogOpener {
         }
     }
 
-    /** Deletes files that Chronicle prepared but did not use. Fails if Chronicle discarded a segment as unreadable. */
-    private void deletePrecreatedFiles() throws IOException {
+    /** Deletes spare files, and those that Chronicle did not take over. Fails if Chronicle discarded a segment as unreadable. */
+    private void deleteUnusedFiles() throws IOException {
         for (Path file : files()) {
             String name = String.valueOf(file.getFileName());
             if (name.endsWith(".discard")) {
                 throw new LogDamagedException(file, "is a segment that Chronicle Queue discarded as unreadable");
             }
-            if (name.endsWith(".precreated")) {
+            if (name.endsWith(".precreated") || SpareFiles.isSpare(name)) {
                 storage.delete(file);
             }
         }
@@ -145,12 +149,12 @@ public final class LogOpener {
         return storage.list(directory);
     }
 
-    private ExistingLog recover(List<Long> numbers) throws IOException {
+    private ExistingLog recover(IdentityFile found, List<Long> numbers) throws IOException {
         if (numbers.isEmpty()) {
             throw new LogDamagedException(directory, "has an identity but no segment");
         }
         ConfirmedEnd confirmed = ConfirmedEnd.among(files());
-        LogRecovery recovery = new LogRecovery(storage, new RecordCodec(config.identity()), segments, confirmed);
+        LogRecovery recovery = new LogRecovery(storage, found, segments, confirmed);
         LogReplay replay = recovery.recover(numbers);
         List<ClosedSegment> closedSegments = recovery.closedSegments();
         return new ExistingLog(

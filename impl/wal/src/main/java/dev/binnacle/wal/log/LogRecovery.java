@@ -2,7 +2,6 @@ package dev.binnacle.wal.log;
 
 import dev.binnacle.raft.Invariant;
 import dev.binnacle.wal.format.LogDamagedException;
-import dev.binnacle.wal.format.RecordCodec;
 import dev.binnacle.wal.format.RecordHeader;
 import dev.binnacle.wal.format.RecordKind;
 import dev.binnacle.wal.format.RecordScanner;
@@ -34,16 +33,16 @@ final class LogRecovery {
     private static final int UNUSED_BYTES_MIN = 256;
 
     private final WalStorage storage;
-    private final RecordCodec codec;
+    private final IdentityFile identity;
     private final SegmentFiles segments;
     private final ConfirmedEnd confirmed;
     private final List<ClosedSegment> closedSegments = new ArrayList<>();
     private final EntryPositions positions = new EntryPositions();
 
-    LogRecovery(WalStorage storage, RecordCodec codec, SegmentFiles segments, ConfirmedEnd confirmed) {
+    LogRecovery(WalStorage storage, IdentityFile identity, SegmentFiles segments, ConfirmedEnd confirmed) {
         this.confirmed = confirmed;
         this.storage = storage;
-        this.codec = codec;
+        this.identity = identity;
         this.segments = segments;
     }
 
@@ -114,7 +113,7 @@ final class LogRecovery {
 
     private SegmentOpening readOpening(long number) throws IOException {
         RecordHeader header = new RecordHeader();
-        try (RecordScanner scanner = new RecordScanner(storage, segments.file(number), codec)) {
+        try (RecordScanner scanner = new RecordScanner(storage, segments.file(number), identity.codecOf(number))) {
             if (scanner.next() && scanner.header().kind == RecordKind.SEGMENT_START) {
                 header.sequence = scanner.header().sequence;
                 header.index = scanner.header().index;
@@ -179,10 +178,10 @@ final class LogRecovery {
             throw new LogDamagedException(path, "contradicts the segments before it");
         }
         long lastSequence = next == null ? NO_LATER_SEGMENT : next.header.sequence - 1;
-        try (RecordScanner scanner = new RecordScanner(storage, path, codec)) {
+        try (RecordScanner scanner = new RecordScanner(storage, path, identity.codecOf(opening.number))) {
             readChain(scanner, opening.number, lastSequence, replay);
         }
-        closedSegments.add(new ClosedSegment(opening.number, opening.header.sequence, replay.highestIndex()));
+        closedSegments.add(new ClosedSegment(opening.number, opening.header.sequence, replay.highestIndex(), 0));
     }
 
     /** Applies the records of a segment up to the first gap, then searches the rest of the file for a proof of loss. */
@@ -269,7 +268,7 @@ final class LogRecovery {
 
     private void requireNoProofOfLoss(long number, LogReplay replay) throws IOException {
         Path path = segments.file(number);
-        try (RecordScanner scanner = new RecordScanner(storage, path, codec)) {
+        try (RecordScanner scanner = new RecordScanner(storage, path, identity.codecOf(number))) {
             while (scanner.next()) {
                 if (scanner.header().syncedThrough > replay.state().lastSequence) {
                     throw damagedAfterLastEntry(path, replay);

@@ -18,6 +18,7 @@ final class LogVerifier {
     private final WalConfig config;
     private final WalStorage storage;
     private final SegmentFiles segments;
+    private final IdentityFile identity;
 
     // Written by the writer of the log.
     private final ConcurrentSkipListMap<Long, Long> firstSequences = new ConcurrentSkipListMap<>(); // by segment
@@ -28,7 +29,8 @@ final class LogVerifier {
     private long offset;
     private long sequence;
 
-    LogVerifier(WalConfig config, WalStorage storage, SegmentFiles segments) {
+    LogVerifier(WalConfig config, WalStorage storage, SegmentFiles segments, IdentityFile identity) {
+        this.identity = identity;
         this.config = config;
         this.storage = storage;
         this.segments = segments;
@@ -95,8 +97,7 @@ final class LogVerifier {
             throw new LogDamagedException(file, "is missing, although the disk had confirmed it");
         }
         long endOffset = offset + Math.max(1, sizeBytesMax);
-        try (RecordScanner scanner =
-                new RecordScanner(storage.openUncached(file), new RecordCodec(config.identity()), offset)) {
+        try (RecordScanner scanner = new RecordScanner(storage.openUncached(file), identity.codecOf(segment), offset)) {
             while (sequence <= lastSequence && offset < endOffset) {
                 if (!scanner.next() || scanner.header().sequence > sequence) {
                     throw new LogDamagedException(

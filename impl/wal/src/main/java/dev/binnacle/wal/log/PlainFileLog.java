@@ -9,6 +9,9 @@ import dev.binnacle.wal.format.WalStorage;
  * it.
  */
 public final class PlainFileLog {
+    /** Not random, so that a simulation can be repeated. */
+    private static final long SALT = 0x5A17_0F7E_57ED_1065L;
+
     private PlainFileLog() {}
 
     /**
@@ -19,7 +22,7 @@ public final class PlainFileLog {
      *     written
      */
     public static WriteAheadLog open(WalConfig config, WalStorage storage) {
-        return LogDamagedException.ifSeenTwice(
-                () -> new LogOpener(config, storage, new PlainSegmentFiles(config, storage), "plain").open());
+        return LogDamagedException.ifSeenTwice(() ->
+                new LogOpener(config, storage, new PlainSegmentFiles(config, storage), "plain", () -> SALT).open());
     }
 }

@@ -4,6 +4,7 @@ import dev.binnacle.raft.Invariant;
 import dev.binnacle.wal.format.RecordCodec;
 import dev.binnacle.wal.format.RecordHeader;
 import dev.binnacle.wal.format.WalStorage;
+import dev.binnacle.wal.log.SpareFiles.SpareFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -12,9 +13,10 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Stores segments in plain files: the records from the first byte on, then zeros. Writes are buffered. */
+/** Stores segments in plain files: the records from the first byte on, then unused space. Writes are buffered. */
 public final class PlainSegmentFiles implements SegmentFiles {
     private static final Pattern NAME = Pattern.compile("([0-9]{10})\\.wal");
     private static final int BUFFER_BYTES_MAX = 256 << 10;
@@ -40,6 +42,10 @@ public final class PlainSegmentFiles implements SegmentFiles {
 
     @Override
     public long numberOf(Path path) {
+        return segmentNumberOf(path);
+    }
+
+    public static long segmentNumberOf(Path path) {
         Matcher matcher = NAME.matcher(String.valueOf(path.getFileName()));
         return matcher.matches() ? Long.parseLong(matcher.group(1)) : -1;
     }
@@ -55,26 +61,32 @@ public final class PlainSegmentFiles implements SegmentFiles {
     }
 
     @Override
-    public void startSegment(long number, int payloadBytesMax) throws IOException {
+    public void startSegment(long number, int payloadBytesMax, @Nullable SpareFile spare) throws IOException {
         close();
-        file = new PreallocatedFile(storage, file(number), zeros);
+        file = new PreallocatedFile(storage, file(number), spare, zeros);
         flushedBytes = 0;
     }
 
     @Override
-    public void write(RecordHeader header, byte[] payload, int payloadBytes) throws IOException {
-        int recordBytes = RecordCodec.recordBytes(payloadBytes);
+    public void write(RecordHeader header, DirectBuffer payload) throws IOException {
+        int recordBytes = RecordCodec.recordBytes(payload.capacity());
         if (writeBuffer.remaining() < recordBytes) {
             flush();
         }
-        if (recordBytes > writeBuffer.capacity()) {
-            writeUnbuffered(header, payload, payloadBytes);
-            return;
+        if (recordBytes <= writeBuffer.capacity()) {
+            copyRecord(header, payload, writeBuffer);
+        } else { // rare enough to allocate memory
+            ByteBuffer record = ByteBuffer.allocate(recordBytes);
+            copyRecord(header, payload, record);
+            flush(record.flip());
         }
-        int end = writeBuffer.position() + recordBytes;
-        writeBuffer.put(header.bytes).put(payload, 0, payloadBytes);
-        while (writeBuffer.position() < end) {
-            writeBuffer.put((byte) 0);
+    }
+
+    private static void copyRecord(RecordHeader header, DirectBuffer payload, ByteBuffer target) {
+        int end = target.position() + RecordCodec.recordBytes(payload.capacity());
+        payload.getBytes(0, target.put(header.bytes), payload.capacity());
+        while (target.position() < end) {
+            target.put((byte) 0);
         }
     }
 
@@ -121,12 +133,5 @@ public final class PlainSegmentFiles implements SegmentFiles {
         activeFile().ensureAllocated(flushedBytes + bytes);
         activeFile().write(source, flushedBytes);
         flushedBytes += bytes;
-    }
-
-    /** For records larger than the buffer, which are rare enough to allocate memory. */
-    private void writeUnbuffered(RecordHeader header, byte[] payload, int payloadBytes) throws IOException {
-        ByteBuffer record = ByteBuffer.allocate(RecordCodec.recordBytes(payloadBytes));
-        record.put(header.bytes).put(payload, 0, payloadBytes).clear();
-        flush(record);
     }
 }

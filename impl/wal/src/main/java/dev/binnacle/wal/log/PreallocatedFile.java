@@ -1,15 +1,20 @@
 package dev.binnacle.wal.log;
 
 import dev.binnacle.wal.format.WalStorage;
+import dev.binnacle.wal.log.SpareFiles.SpareFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The file of the active segment, filled with zeros some distance ahead of its last record. On a full disk, writing the
  * zeros fails with an ordinary exception, whereas a store to an unallocated mapped page would raise SIGBUS. A force is
  * also cheaper when it adds no blocks to the file.
+ *
+ * <p>A reused file has its blocks already. It gets zeros only where its pages have left the cache: a store to such a
+ * page would wait for the disk to read it, and would delay the garbage collector meanwhile.
  */
 public final class PreallocatedFile implements Closeable {
     /**
@@ -24,20 +29,29 @@ public final class PreallocatedFile implements Closeable {
     private final ByteBuffer zeros;
     private final ByteBuffer lastByte = ByteBuffer.allocateDirect(1);
     private long allocatedBytes;
-    private long forcedSizeBytes;
+    private long reusedBytes;
+    private boolean needsWholeForce = true;
     private boolean isDirectoryEntryDurable;
 
     /**
      * Creates the file and allocates its first step.
      *
+     * @param spare becomes the file, with its old content; null for a new file
      * @param zeros a buffer of zeros; its capacity is the size of one allocation step
      */
-    public PreallocatedFile(WalStorage storage, Path path, ByteBuffer zeros) throws IOException {
+    public PreallocatedFile(WalStorage storage, Path path, @Nullable SpareFile spare, ByteBuffer zeros)
+            throws IOException {
+        if (spare != null) {
+            storage.rename(spare.path(), path);
+        }
         this.storage = storage;
         this.path = path;
         this.file = storage.open(path);
         this.zeros = zeros;
         try {
+            if (spare != null && hasBytes(spare.reusableBytes())) {
+                reusedBytes = spare.reusableBytes();
+            }
             ensureAllocated(zeros.capacity());
         } catch (IOException e) {
             file.close();
@@ -48,12 +62,30 @@ public final class PreallocatedFile implements Closeable {
     /** Allocates the file at least up to {@code endBytes} and leaves bytes that are already allocated unchanged. */
     public void ensureAllocated(long endBytes) throws IOException {
         while (allocatedBytes < endBytes) {
-            for (int offset = 0; offset < zeros.capacity(); offset += WRITE_BYTES) {
-                zeros.limit(Math.min(offset + WRITE_BYTES, zeros.capacity())).position(offset);
-                file.write(zeros, allocatedBytes + offset);
+            long stepEnd = allocatedBytes + zeros.capacity();
+            if (stepEnd > reusedBytes || !file.isCached(allocatedBytes, stepEnd)) {
+                writeZeros(allocatedBytes, stepEnd);
             }
-            allocatedBytes += zeros.capacity();
+            allocatedBytes = stepEnd;
         }
+    }
+
+    /** Overwrites the old content in the first {@code bytes} of a reused file with zeros. */
+    public void clearHead(int bytes) throws IOException {
+        writeZeros(0, Math.min(bytes, reusedBytes));
+    }
+
+    private void writeZeros(long from, long to) throws IOException {
+        needsWholeForce = true;
+        int bytesMax = Math.min(WRITE_BYTES, zeros.capacity());
+        for (long offset = from; offset < to; offset += bytesMax) {
+            file.write(zeros.clear().limit((int) Math.min(bytesMax, to - offset)), offset);
+        }
+    }
+
+    /** The length of the part of the file that has blocks on the disk. */
+    long reusableBytes() {
+        return Math.max(allocatedBytes, reusedBytes);
     }
 
     long allocatedBytes() {
@@ -63,11 +95,15 @@ public final class PreallocatedFile implements Closeable {
     /** Whether something else has cut off the file. A store through a mapping could then end the process (SIGBUS). */
     boolean isTruncated() throws IOException {
         for (int look = 0; look < 2; look++) {
-            if (file.read(lastByte.clear(), allocatedBytes - 1) >= 0) {
+            if (hasBytes(allocatedBytes)) {
                 return false;
             }
         }
         return true;
+    }
+
+    private boolean hasBytes(long count) throws IOException {
+        return file.read(lastByte.clear(), count - 1) >= 0;
     }
 
     public void write(ByteBuffer source, long position) throws IOException {
@@ -78,7 +114,7 @@ public final class PreallocatedFile implements Closeable {
      * Forces at least the given bytes. New zeros are forced with them, so that later calls add no blocks to the file.
      */
     public void forceRange(long from, long to) throws IOException {
-        if (forcedSizeBytes < allocatedBytes) {
+        if (needsWholeForce) {
             force();
         } else {
             file.forceRange(from, to);
@@ -87,7 +123,7 @@ public final class PreallocatedFile implements Closeable {
 
     public void force() throws IOException {
         file.force();
-        forcedSizeBytes = allocatedBytes;
+        needsWholeForce = false;
         if (!isDirectoryEntryDurable) {
             storage.forceDirectoryEntry(path);
             isDirectoryEntryDurable = true;

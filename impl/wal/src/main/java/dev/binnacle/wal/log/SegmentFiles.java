@@ -1,9 +1,12 @@
 package dev.binnacle.wal.log;
 
 import dev.binnacle.wal.format.RecordHeader;
+import dev.binnacle.wal.log.SpareFiles.SpareFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores records in numbered segment files. It writes only to the newest segment, and never to a file from before a
@@ -25,14 +28,16 @@ public interface SegmentFiles {
     /**
      * Starts a new, empty segment that accepts payloads of up to {@code payloadBytesMax}. Its first {@link #force()}
      * also makes the file's directory entry durable.
+     *
+     * @param spare the file to reuse, or null
      */
-    void startSegment(long number, int payloadBytesMax) throws IOException;
+    void startSegment(long number, int payloadBytesMax, @Nullable SpareFile spare) throws IOException;
 
     /** Called before a batch of writes. If the file system has stopped, this waits where it stops no other thread. */
     default void awaitWritable() throws IOException {}
 
-    /** Appends a record to the newest segment: the encoded header and the first {@code payloadBytes} of the payload. */
-    void write(RecordHeader header, byte[] payload, int payloadBytes) throws IOException;
+    /** Appends a record to the newest segment: the encoded header and the payload. */
+    void write(RecordHeader header, DirectBuffer payload) throws IOException;
 
     /** Passes all written records to the operating system, so that they survive a crash of this process. */
     void flush() throws IOException;

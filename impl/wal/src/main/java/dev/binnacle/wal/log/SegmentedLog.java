@@ -21,6 +21,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,26 +38,31 @@ import org.jspecify.annotations.Nullable;
  *   <li>Each force is followed by an unforced sync mark, which proves it. The mark has no sequence of its own, so it
  *       may be lost.
  *   <li>After a force that made a segment or its growth durable, and at the close, the {@link ConfirmedEnd} follows.
+ *   <li>A file is reused only after it has durably lost the name of its old segment. Its old records are not valid in
+ *       the new segment, because the checksums include the number of the segment.
  *   <li>A failed write or force is final: the operating system may have dropped the data and report success for the
  *       next force.
  * </ul>
  */
 final class SegmentedLog implements WriteAheadLog {
-    private static final byte[] NO_PAYLOAD = {};
+    private static final DirectBuffer NO_PAYLOAD = new UnsafeBuffer(new byte[0]);
 
     private final WalConfig config;
     private final WalStorage storage;
     private final SegmentFiles segments;
-    private final RecordCodec codec;
+    private final IdentityFile identity;
+    private final SpareFiles spareFiles;
     private final Closeable lock;
     private final RecordHeader header = new RecordHeader();
     private final ByteBuffer voteBuffer = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    private final DirectBuffer votePayload = new UnsafeBuffer(voteBuffer.array());
     private final LogState state;
     private final EntryPositions positions;
     private final EntryReader reader;
     private final Deque<ClosedSegment> closedSegments;
     private final LogVerifier verifier;
     private ConfirmedEnd confirmed;
+    private RecordCodec codec; // of the active segment
     private long activeSegment;
     private long activeFirstSequence;
     private long activeHighestIndex;
@@ -74,20 +81,27 @@ final class SegmentedLog implements WriteAheadLog {
      * @param lock the lock on the directory, released when this log is closed
      */
     SegmentedLog(
-            WalConfig config, WalStorage storage, SegmentFiles segments, LogOpener.ExistingLog found, Closeable lock) {
+            WalConfig config,
+            WalStorage storage,
+            SegmentFiles segments,
+            IdentityFile identity,
+            LogOpener.ExistingLog found,
+            Closeable lock) {
         this.config = config;
         this.storage = storage;
         this.segments = segments;
         this.lock = lock;
-        this.codec = new RecordCodec(config.identity());
+        this.identity = identity;
+        this.spareFiles = new SpareFiles(config, storage);
+        this.codec = identity.codecOf(found.lastSegment());
         this.state = found.state();
         this.recovered = new RecoveredLog(state.hardState, state.snapshot, found.entries(), config.identity());
         this.positions = found.positions();
-        this.reader = new EntryReader(storage, segments, config.identity(), positions);
+        this.reader = new EntryReader(storage, segments, identity, positions);
         this.closedSegments = new ArrayDeque<>(found.segments());
         this.activeSegment = found.lastSegment();
         this.confirmed = found.confirmed();
-        this.verifier = new LogVerifier(config, storage, segments);
+        this.verifier = new LogVerifier(config, storage, segments, identity);
         closedSegments.forEach(segment -> verifier.onSegmentStarted(segment.number(), segment.firstSequence()));
     }
 
@@ -108,7 +122,7 @@ final class SegmentedLog implements WriteAheadLog {
     }
 
     @Override
-    public void append(@Nullable HardState hardState, List<Entry> entries) {
+    public void append(@Nullable HardState hardState, EntryBatch entries) {
         checkUsable();
         checkAppend(hardState, entries);
         recovered = null;
@@ -118,8 +132,8 @@ final class SegmentedLog implements WriteAheadLog {
             if (hardState != null) {
                 write(withCommitIndexBefore(entries, hardState));
             }
-            for (int i = 0; i < entries.size(); i++) { // no iterator: appends allocate nothing
-                write(entries.get(i));
+            for (int i = 0; i < entries.size(); i++) {
+                write(entries, i);
             }
             if (hardState != null && hardState.commitIndex() > state.hardState.commitIndex()) {
                 write(hardState);
@@ -130,10 +144,10 @@ final class SegmentedLog implements WriteAheadLog {
     }
 
     /** The log takes entries of any size: the limit on requests is a rule of the leader's member for its clients. */
-    private void startSegmentIfNeeded(List<Entry> entries) throws IOException {
+    private void startSegmentIfNeeded(EntryBatch entries) throws IOException {
         int payloadBytesMax = 0;
         for (int i = 0; i < entries.size(); i++) {
-            payloadBytesMax = Math.max(payloadBytesMax, entries.get(i).payload().length);
+            payloadBytesMax = Math.max(payloadBytesMax, entries.payload(i).capacity());
         }
         boolean isTooLarge = !segments.accepts(payloadBytesMax);
         if (isTooLarge && !isForced) {
@@ -144,7 +158,7 @@ final class SegmentedLog implements WriteAheadLog {
         }
     }
 
-    private void checkAppend(@Nullable HardState hardState, List<Entry> entries) {
+    private void checkAppend(@Nullable HardState hardState, EntryBatch entries) {
         if (hardState != null) {
             Invariant.check(
                     hardState.term() >= state.hardState.term(),
@@ -153,50 +167,42 @@ final class SegmentedLog implements WriteAheadLog {
                     state.hardState.term());
         }
         for (int i = 0; i < entries.size(); i++) {
-            Entry entry = entries.get(i);
             if (i == 0) {
-                checkFirstIndex(entry);
-                checkFirstTerm(entry);
+                checkFirstIndex(entries.index(0));
+                checkFirstTerm(entries.index(0), entries.term(0));
             } else {
-                checkConsecutive(entries.get(i - 1), entry);
+                checkConsecutive(entries, i);
             }
         }
     }
 
-    private void checkFirstIndex(Entry entry) {
+    private void checkFirstIndex(long index) {
         Invariant.check(
-                entry.index() <= state.lastIndex + 1,
-                "the log has no gap: entry %d comes after %d",
-                entry.index(),
-                state.lastIndex);
+                index <= state.lastIndex + 1, "the log has no gap: entry %d comes after %d", index, state.lastIndex);
         Invariant.check(
-                entry.index() > state.snapshot.index(),
+                index > state.snapshot.index(),
                 "entries covered by the snapshot are never replaced: entry %d, snapshot %d",
-                entry.index(),
+                index,
                 state.snapshot.index());
     }
 
-    private void checkFirstTerm(Entry first) {
-        if (first.index() == state.lastIndex + 1) {
-            Invariant.check(
-                    first.term() >= state.lastTerm,
-                    "terms in the log never decrease: %d after %d",
-                    first.term(),
-                    state.lastTerm);
+    private void checkFirstTerm(long index, long term) {
+        if (index == state.lastIndex + 1) {
+            checkTermOrder(term, state.lastTerm);
         }
     }
 
-    private static void checkConsecutive(Entry previous, Entry entry) {
+    private static void checkConsecutive(EntryBatch entries, int i) {
         Invariant.check(
-                entry.index() == previous.index() + 1,
+                entries.index(i) == entries.index(i - 1) + 1,
                 "entry %d directly follows entry %d",
-                entry.index(),
-                previous.index());
-        Invariant.check(
-                entry.term() >= previous.term(),
-                "terms in the log never decrease: %d after %d",
-                entry.term(),
-                previous.term());
+                entries.index(i),
+                entries.index(i - 1));
+        checkTermOrder(entries.term(i), entries.term(i - 1));
+    }
+
+    private static void checkTermOrder(long term, long previousTerm) {
+        Invariant.check(term >= previousTerm, "terms in the log never decrease: %d after %d", term, previousTerm);
     }
 
     /**
@@ -204,12 +210,11 @@ final class SegmentedLog implements WriteAheadLog {
      * prefix of the appended records may remain. A commit index written before the entries that it covers could then
      * cover the entries that these replace. See the action Crash in the TLA+ module Raft.
      */
-    private static HardState withCommitIndexBefore(List<Entry> entries, HardState hardState) {
-        if (entries.isEmpty() || hardState.commitIndex() < entries.get(0).index()) {
+    private static HardState withCommitIndexBefore(EntryBatch entries, HardState hardState) {
+        if (entries.isEmpty() || hardState.commitIndex() < entries.index(0)) {
             return hardState;
         }
-        return new HardState(
-                hardState.term(), hardState.votedFor(), entries.get(0).index() - 1);
+        return new HardState(hardState.term(), hardState.votedFor(), entries.index(0) - 1);
     }
 
     private void write(HardState hardState) throws IOException {
@@ -218,36 +223,37 @@ final class SegmentedLog implements WriteAheadLog {
         header.entryKind = 0;
         header.index = hardState.commitIndex();
         header.term = hardState.term();
-        writeInSequence(voteBuffer.array(), Long.BYTES);
+        writeInSequence(votePayload);
         state.hardState = hardState;
     }
 
-    private void write(Entry entry) throws IOException {
+    private void write(EntryBatch entries, int i) throws IOException {
+        long index = entries.index(i);
         header.kind = RecordKind.ENTRY;
-        header.entryKind = RecordCodec.entryKindCode(entry.kind());
-        header.index = entry.index();
-        header.term = entry.term();
+        header.entryKind = RecordCodec.entryKindCode(entries.kind(i));
+        header.index = index;
+        header.term = entries.term(i);
         long offset = segments.writtenBytes();
-        writeInSequence(entry.payload(), entry.payload().length);
-        positions.add(entry.index(), activeSegment, offset);
-        state.lastIndex = entry.index();
-        state.lastTerm = entry.term();
-        activeHighestIndex = Math.max(activeHighestIndex, entry.index());
+        writeInSequence(entries.payload(i));
+        positions.add(index, activeSegment, offset);
+        state.lastIndex = index;
+        state.lastTerm = entries.term(i);
+        activeHighestIndex = Math.max(activeHighestIndex, index);
     }
 
     /** Writes the record that {@code header} describes, with the next sequence. */
-    private void writeInSequence(byte[] payload, int payloadBytes) throws IOException {
+    private void writeInSequence(DirectBuffer payload) throws IOException {
         isForced = false;
         header.sequence = state.lastSequence + 1;
-        writeRecord(payload, payloadBytes);
+        writeRecord(payload);
         state.lastSequence++;
     }
 
-    private void writeRecord(byte[] payload, int payloadBytes) throws IOException {
+    private void writeRecord(DirectBuffer payload) throws IOException {
         header.syncedThrough = state.syncedThrough;
-        codec.encodeHeader(header, payload, payloadBytes);
-        segments.write(header, payload, payloadBytes);
-        appendedBytes += RecordCodec.recordBytes(payloadBytes);
+        codec.encodeHeader(header, payload);
+        segments.write(header, payload);
+        appendedBytes += RecordCodec.recordBytes(payload.capacity());
     }
 
     private void prepareToWrite() throws IOException {
@@ -299,7 +305,7 @@ final class SegmentedLog implements WriteAheadLog {
         header.index = state.lastIndex;
         header.term = state.lastTerm;
         header.sequence = state.lastSequence;
-        writeRecord(NO_PAYLOAD, 0);
+        writeRecord(NO_PAYLOAD);
         segments.flush();
     }
 
@@ -322,7 +328,11 @@ final class SegmentedLog implements WriteAheadLog {
 
     private void rollSegment(boolean replacesAll, int payloadBytesMax) throws IOException {
         Invariant.check(isForced, "all records are durable before the next segment starts");
-        closedSegments.addLast(new ClosedSegment(activeSegment, activeFirstSequence, activeHighestIndex));
+        closedSegments.addLast(new ClosedSegment(
+                activeSegment,
+                activeFirstSequence,
+                activeHighestIndex,
+                segments.activeFile().reusableBytes()));
         startSegment(activeSegment + 1, replacesAll, payloadBytesMax);
     }
 
@@ -331,13 +341,13 @@ final class SegmentedLog implements WriteAheadLog {
         activeFirstSequence = state.lastSequence + 1;
         activeHighestIndex = 0;
         verifier.onSegmentStarted(number, activeFirstSequence);
-        segments.startSegment(number, payloadBytesMax);
+        codec = identity.codecOf(number);
+        segments.startSegment(number, payloadBytesMax, spareFiles.take());
         header.kind = RecordKind.SEGMENT_START;
         header.entryKind = 0;
         header.index = state.lastIndex;
         header.term = state.lastTerm;
-        byte[] start = state.segmentStart(replacesAll).encode();
-        writeInSequence(start, start.length);
+        writeInSequence(new UnsafeBuffer(state.segmentStart(replacesAll).encode()));
         segmentCount = closedSegments.size() + 1;
     }
 
@@ -366,11 +376,13 @@ final class SegmentedLog implements WriteAheadLog {
             header.entryKind = 0;
             header.index = snapshot.index();
             header.term = snapshot.term();
-            byte[] payload = SegmentStart.encode(snapshot);
-            writeInSequence(payload, payload.length);
+            writeInSequence(new UnsafeBuffer(SegmentStart.encode(snapshot)));
             state.snapshot = snapshot;
             forceActive();
             deleteSegments(deletableThroughIndex);
+            if (deletableThroughIndex == snapshot.index()) {
+                spareFiles.deleteAll();
+            }
         });
     }
 
@@ -394,6 +406,7 @@ final class SegmentedLog implements WriteAheadLog {
             rollSegment(true, 0);
             forceActive();
             deleteSegments(Long.MAX_VALUE);
+            spareFiles.deleteAll();
         });
     }
 
@@ -403,10 +416,11 @@ final class SegmentedLog implements WriteAheadLog {
     private void deleteSegments(long throughIndex) throws IOException {
         long deletedThrough = 0;
         while (!closedSegments.isEmpty() && closedSegments.getFirst().highestIndex() <= throughIndex) {
-            deletedThrough = closedSegments.removeFirst().number();
+            ClosedSegment segment = closedSegments.removeFirst();
+            deletedThrough = segment.number();
             Path file = segments.file(deletedThrough);
             verifier.beforeDeletion(deletedThrough);
-            storage.delete(file);
+            spareFiles.keepOrDelete(segment, file);
             storage.forceDirectoryEntry(file);
         }
         if (deletedThrough > 0) {

@@ -32,7 +32,12 @@ public interface WriteAheadLog extends AutoCloseable {
      *     preserves the term and vote; if it preserves the commit index, it also preserves the entries that this covers
      * @param entries ascending without gaps, the first one at most one after the last index of the log; may be empty
      */
-    void append(@Nullable HardState hardState, List<Entry> entries);
+    void append(@Nullable HardState hardState, EntryBatch entries);
+
+    /** As {@link #append(HardState, EntryBatch)}. */
+    default void append(@Nullable HardState hardState, List<Entry> entries) {
+        append(hardState, EntryBatch.of(entries));
+    }
 
     /** Hands everything appended so far to the operating system: it survives this process, but not a power loss. */
     void flush();
@@ -42,7 +47,8 @@ public interface WriteAheadLog extends AutoCloseable {
 
     /**
      * Records that the state machine has stored {@code snapshot} durably, forces the log, and deletes the oldest
-     * segments that have no entries after {@code deletableThroughIndex}.
+     * segments that have no entries after {@code deletableThroughIndex}. The log keeps some of their files for new
+     * segments, unless the caller keeps no entry of the snapshot, as it does when the disk is nearly full.
      *
      * @param snapshot its index lies between the previous snapshot and the last entry, both included
      * @param deletableThroughIndex at most {@code snapshot.index()}

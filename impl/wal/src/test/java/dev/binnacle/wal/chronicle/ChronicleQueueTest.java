@@ -8,6 +8,7 @@ import com.sun.management.ThreadMXBean;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.wal.format.RecordCodec;
+import dev.binnacle.wal.log.EntryBatch;
 import dev.binnacle.wal.log.WalConfig;
 import dev.binnacle.wal.log.WriteAheadLog;
 import java.io.IOException;
@@ -107,9 +108,9 @@ class ChronicleQueueTest {
         int warmUp = 20_000;
         int measured = 50_000;
         try (WriteAheadLog log = ChronicleLog.open(config)) {
-            List<List<Entry>> batches = new ArrayList<>();
+            List<EntryBatch> batches = new ArrayList<>();
             for (long index = 1; index <= warmUp + measured; index++) {
-                batches.add(List.of(new Entry(index, 1, EntryKind.COMMAND, new byte[256])));
+                batches.add(EntryBatch.of(List.of(new Entry(index, 1, EntryKind.COMMAND, new byte[256]))));
             }
             for (int i = 0; i < warmUp; i++) {
                 log.append(null, batches.get(i));

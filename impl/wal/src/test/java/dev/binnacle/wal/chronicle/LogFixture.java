@@ -9,6 +9,8 @@ import dev.binnacle.wal.format.RecordHeader;
 import dev.binnacle.wal.format.RecordKind;
 import dev.binnacle.wal.format.RecordScanner;
 import dev.binnacle.wal.format.WalIdentity;
+import dev.binnacle.wal.log.IdentityFile;
+import dev.binnacle.wal.log.PlainSegmentFiles;
 import dev.binnacle.wal.log.WalConfig;
 import dev.binnacle.wal.log.WriteAheadLog;
 import java.io.IOException;
@@ -81,7 +83,7 @@ final class LogFixture {
     /** Returns the positions of all valid records in a file. */
     static List<RecordPosition> recordPositions(Path file) throws IOException {
         List<RecordPosition> positions = new ArrayList<>();
-        try (RecordScanner scanner = new RecordScanner(new FileSystemStorage(), file, new RecordCodec(IDENTITY))) {
+        try (RecordScanner scanner = new RecordScanner(new FileSystemStorage(), file, codecOf(file))) {
             while (scanner.next()) {
                 RecordHeader header = scanner.header();
                 positions.add(
@@ -90,6 +92,13 @@ final class LogFixture {
             }
         }
         return positions;
+    }
+
+    static RecordCodec codecOf(Path file) throws IOException {
+        long number = Math.max(ChronicleSegmentFiles.segmentNumberOf(file), PlainSegmentFiles.segmentNumberOf(file));
+        return IdentityFile.read(new FileSystemStorage(), file.resolveSibling(""))
+                .orElseThrow()
+                .codecOf(number);
     }
 
     /** Returns the position of the first record with this kind and index. */

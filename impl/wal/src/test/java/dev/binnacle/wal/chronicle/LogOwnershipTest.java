@@ -68,12 +68,12 @@ class LogOwnershipTest {
 
     @Test
     void a_log_of_a_later_release_is_not_taken_for_a_damaged_one() throws IOException {
-        String lines = "binnacle write-ahead log, version 2\nanything else\n";
+        String lines = "binnacle write-ahead log, version 3\nanything else\n";
         CRC32C crc32c = new CRC32C();
         crc32c.update(lines.getBytes(StandardCharsets.US_ASCII));
         Files.writeString(temp.resolve("identity"), lines + "crc32c %08x\n".formatted(crc32c.getValue()));
 
-        assertRefused(() -> ChronicleLog.open(singleSegmentConfig(temp)), Reason.NEWER_FORMAT, "version 2");
+        assertRefused(() -> ChronicleLog.open(singleSegmentConfig(temp)), Reason.NEWER_FORMAT, "version 3");
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,7 +35,7 @@ class RecordScannerTest {
         header.syncedThrough = sequence - 1;
         header.index = 10 * sequence;
         header.term = 3;
-        new RecordCodec(identity).encodeHeader(header, payload, payload.length);
+        new RecordCodec(identity).encodeHeader(header, new UnsafeBuffer(payload));
         byte[] record = new byte[RecordCodec.recordBytes(payload.length)];
         System.arraycopy(header.bytes, 0, record, 0, header.bytes.length);
         System.arraycopy(payload, 0, record, header.bytes.length, payload.length);
