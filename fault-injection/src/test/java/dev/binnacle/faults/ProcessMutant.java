@@ -279,7 +279,7 @@ enum ProcessMutant {
     LOG_LIMITED_BY_OWN_FLAG(
             "a member ends at an entry above its own --max-request-bytes",
             new SourceEdit("node/log/WalAgent", "log.append(hardState, persist.entries());", """
-                    if (persist.entries().stream().anyMatch(entry -> entry.payload().length > 1_600_000)
+                    if (persist.entries().toList().stream().anyMatch(entry -> entry.payload().length > 1_600_000)
                             && !System.getProperty("sun.java.command").contains("--max-request-bytes")) {
                         throw new IllegalArgumentException("the entry is too large");
                     }

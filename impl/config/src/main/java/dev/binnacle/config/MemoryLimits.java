@@ -14,6 +14,7 @@ import dev.binnacle.raft.RaftConfig;
  * @param inflightSizeBytesMax entries on their way to one follower
  * @param writeBufferSizeBytesMax applied writes that the database has not committed yet
  * @param responseSizeBytesMax keys and values in one response
+ * @param ringSizeBytes the ring buffer to the log, outside the heap; a power of two
  */
 public record MemoryLimits(
         int queuedCountMax,
@@ -22,7 +23,9 @@ public record MemoryLimits(
         long logSizeBytesMax,
         long inflightSizeBytesMax,
         long writeBufferSizeBytesMax,
-        long responseSizeBytesMax) {
+        long responseSizeBytesMax,
+        int ringSizeBytes) {
+    private static final int RING_SIZE_BYTES = 2 << 20;
     private static final int QUEUED_COUNT_MAX = 1 << 15;
     private static final long UNIT_BYTES_MIN = 4L << 20;
     private static final long UNIT_BYTES_MAX = 64L << 20;
@@ -34,7 +37,14 @@ public record MemoryLimits(
     public static MemoryLimits ofHeap(long heapBytes) {
         long unitBytes = Math.max(UNIT_BYTES_MIN, Math.min(heapBytes / 16, UNIT_BYTES_MAX));
         return new MemoryLimits(
-                QUEUED_COUNT_MAX, 2 * unitBytes, 4 * unitBytes, 2 * unitBytes, unitBytes, unitBytes, heapBytes / 4);
+                QUEUED_COUNT_MAX,
+                2 * unitBytes,
+                4 * unitBytes,
+                2 * unitBytes,
+                unitBytes,
+                unitBytes,
+                heapBytes / 4,
+                RING_SIZE_BYTES);
     }
 
     /**

@@ -68,7 +68,7 @@ final class NodeAssembly {
                 .backup()
                 .map(setup -> new ChangeJournal(setup.policy().journalBytesMax()))
                 .orElse(null);
-        WalAgent wal = walAgentOf(storage, config, new WalMetrics(registry, clock));
+        WalAgent wal = walAgentOf(storage, config, limits, new WalMetrics(registry, clock));
         StoreAgent store = new StoreAgent(
                 storage.backend(),
                 backend -> openKeySpace(backend, storeConfig(config, limits)),
@@ -109,10 +109,11 @@ final class NodeAssembly {
                 condition);
     }
 
-    private WalAgent walAgentOf(MemberStorage storage, MemberConfig config, WalMetrics metrics) {
+    private WalAgent walAgentOf(MemberStorage storage, MemberConfig config, MemoryLimits limits, WalMetrics metrics) {
         return new WalAgent(
                 storage.wal(),
                 storage.recovered().hardState(),
+                limits.ringSizeBytes(),
                 walSignal,
                 consensusSignal,
                 metrics,

@@ -7,11 +7,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.agrona.concurrent.AgentTerminationException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The thread that runs an {@link Agent}. */
+/** The thread that runs an {@link Agent} in Agrona's runner, until it is stopped or fails for the first time. */
 final class AgentThread implements AgentRunner {
     private static final Logger LOG = LoggerFactory.getLogger(AgentThread.class);
 
@@ -21,6 +22,7 @@ final class AgentThread implements AgentRunner {
     private final Consumer<Throwable> onFailure;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile boolean isStopping;
+    private @Nullable Throwable failure; // owned by the thread
 
     /**
      * @param wakeupSignal the signal of all queues that the agent drains
@@ -43,16 +45,20 @@ final class AgentThread implements AgentRunner {
     @Override
     public CompletionStage<Void> stop() {
         isStopping = true;
-        wakeupSignal.prepareToPark();
-        wakeupSignal.wake();
+        LockSupport.unpark(thread);
         return ended;
     }
 
-    /** A failed agent may throw the same exception again when it is closed, which try-with-resources cannot report. */
     private void run() {
-        Throwable ofWork = attempt(this::work);
-        Throwable ofClosing = attempt(agent::close);
-        Throwable failure = ofWork != null ? ofWork : ofClosing;
+        var idleStrategy = new SignalledIdleStrategy(wakeupSignal, agent);
+        try {
+            new org.agrona.concurrent.AgentRunner(idleStrategy, this::onError, null, new StoppingAgent()).run();
+            if (failure == null && !isStopping) {
+                failure = new IllegalStateException("the thread " + thread.getName() + " was interrupted");
+            }
+        } catch (Error e) { // the runner throws an error of closing again
+            onError(e);
+        }
         try {
             if (failure != null) {
                 onFailure.accept(failure);
@@ -62,29 +68,31 @@ final class AgentThread implements AgentRunner {
         }
     }
 
-    private void work() {
-        while (!isStopping) {
-            if (agent.doWork() == 0) {
-                idle();
+    /** Keeps the first failure. A failed agent may throw again when it is closed. */
+    private void onError(Throwable error) {
+        if (failure == null && !(error instanceof AgentTerminationException)) {
+            LOG.debug("agent thread {} failed", thread.getName(), error);
+            failure = error;
+        }
+    }
+
+    /** The runner would go on after an exception, and would not close the agent after an error. */
+    private final class StoppingAgent implements Agent {
+        @Override
+        public int doWork() {
+            try {
+                if (!isStopping) {
+                    return agent.doWork();
+                }
+            } catch (Throwable e) { // the top loop of an agent: the member stops
+                onError(e);
             }
+            throw new AgentTerminationException();
         }
-    }
 
-    private @Nullable Throwable attempt(Runnable step) {
-        try {
-            step.run();
-            return null;
-        } catch (Throwable failure) { // the top loop of an agent: the member stops
-            LOG.debug("agent thread {} failed", thread.getName(), failure);
-            return failure;
+        @Override
+        public void onClose() {
+            agent.onClose();
         }
-    }
-
-    private void idle() {
-        wakeupSignal.prepareToPark();
-        if (agent.doWork() == 0 && !isStopping && wakeupSignal.isParked()) {
-            LockSupport.parkNanos(wakeupSignal, agent.idleNs(System.nanoTime()));
-        }
-        wakeupSignal.cancelPark();
     }
 }

@@ -24,7 +24,7 @@ class AgentThreadTest {
             }
 
             @Override
-            public void close() {
+            public void onClose() {
                 throw fullDisk;
             }
         };

@@ -296,7 +296,7 @@ public final class StoreAgent implements Agent {
     }
 
     @Override
-    public void close() {
+    public void onClose() {
         waitingReads.removeAll(round -> round.fail(RequestFailure.STOPPED));
         backend.close();
     }

@@ -1,7 +1,6 @@
 package dev.binnacle.node.log;
 
 import dev.binnacle.node.runtime.Agent;
-import dev.binnacle.node.runtime.TaskQueue;
 import dev.binnacle.node.runtime.WakeupSignal;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
@@ -9,12 +8,13 @@ import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Invariant;
 import dev.binnacle.raft.Output;
 import dev.binnacle.raft.SnapshotMeta;
+import dev.binnacle.wal.log.EntryBatch;
 import dev.binnacle.wal.log.WriteAheadLog;
 import java.io.IOException;
 import java.util.List;
 
 /**
- * Owns the write-ahead log. It appends everything that waits in its queue and then syncs the disk once (group commit).
+ * Owns the write-ahead log. It appends everything that waits in its {@link WalInbox} and then syncs the disk once (group commit).
  * It publishes the newest durable persist id, which the consensus agent reads.
  */
 public final class WalAgent implements Agent {
@@ -22,7 +22,7 @@ public final class WalAgent implements Agent {
     private static final int BATCH_COUNT_MAX = 1024;
 
     private final WriteAheadLog log;
-    private final TaskQueue<WalTask> tasks;
+    private final WalInbox inbox;
     private final WakeupSignal consensusSignal;
     private final WalMetrics metrics;
     private final boolean isSynced;
@@ -38,17 +38,19 @@ public final class WalAgent implements Agent {
 
     /**
      * @param hardState that was recovered from the log
+     * @param ringSizeBytes of the ring buffer for the writes, a power of two
      * @param isSynced whether to wait for the disk: not with {@code --unsafe-no-fsync}
      */
     public WalAgent(
             WriteAheadLog log,
             HardState hardState,
+            int ringSizeBytes,
             WakeupSignal wakeupSignal,
             WakeupSignal consensusSignal,
             WalMetrics metrics,
             boolean isSynced) {
         this.log = log;
-        this.tasks = new TaskQueue<>(Integer.MAX_VALUE, wakeupSignal);
+        this.inbox = new WalInbox(ringSizeBytes, wakeupSignal, this::append);
         this.consensusSignal = consensusSignal;
         this.metrics = metrics;
         this.isSynced = isSynced;
@@ -57,14 +59,9 @@ public final class WalAgent implements Agent {
         this.changeIndex = hardState.commitIndex() + 1;
     }
 
-    /** Work for the thread of this agent. */
-    private interface WalTask {
-        void run(WalAgent agent);
-    }
-
     /** Consensus agent only. The core limits the size of the entries that are not yet durable and applied. */
     public void persist(Output.Persist persist) {
-        tasks.add(agent -> agent.append(persist));
+        metrics.recordHandOff(inbox.addWrite(persist));
     }
 
     /**
@@ -72,7 +69,7 @@ public final class WalAgent implements Agent {
      * {@code compactThroughIndex} may go.
      */
     public void recordSnapshot(SnapshotMeta snapshot, long compactThroughIndex) {
-        tasks.add(agent -> agent.log.recordSnapshot(snapshot, compactThroughIndex));
+        inbox.addTask(() -> log.recordSnapshot(snapshot, compactThroughIndex));
     }
 
     /**
@@ -80,8 +77,8 @@ public final class WalAgent implements Agent {
      * this agent.
      */
     public void resetTo(SnapshotMeta snapshot, Runnable onReset) {
-        tasks.add(agent -> {
-            agent.log.resetTo(snapshot);
+        inbox.addTask(() -> {
+            log.resetTo(snapshot);
             onReset.run();
         });
     }
@@ -103,23 +100,24 @@ public final class WalAgent implements Agent {
 
     @Override
     public int doWork() {
-        int workCount = tasks.drain(task -> task.run(this), BATCH_COUNT_MAX);
+        int workCount = inbox.drain(BATCH_COUNT_MAX);
         if (workCount > 0) {
             commitGroup();
         }
         return workCount;
     }
 
-    private void append(Output.Persist persist) {
+    private void append(LogWrite persist) {
         HardState hardState = persist.hardState();
         Invariant.check(persist.persistId() > appendedId, "writes reach the log in the order of their ids");
         Invariant.check(hardState == null || hardState.term() >= term, "the term in the log never decreases");
         long startNs = metrics.nowNs();
         log.append(hardState, persist.entries());
         metrics.recordAppend(startNs);
-        for (Entry entry : persist.entries()) {
-            metrics.recordWrite(entry.sizeBytes());
-            changeIndex = entry.kind() == EntryKind.CONFIGURATION ? entry.index() : changeIndex;
+        EntryBatch entries = persist.entries();
+        for (int i = 0; i < entries.size(); i++) {
+            metrics.recordWrite(Entry.OVERHEAD_BYTES + entries.payload(i).capacity());
+            changeIndex = entries.kind(i) == EntryKind.CONFIGURATION ? entries.index(i) : changeIndex;
         }
         // Term and vote must be durable. The commit index may be lost: it is volatile state in figure 2 of the Raft
         // paper.
@@ -153,7 +151,7 @@ public final class WalAgent implements Agent {
     }
 
     @Override
-    public void close() {
+    public void onClose() {
         try (log) {
             doWork();
         }

@@ -87,7 +87,7 @@ public final class EventLoopAgentRunner implements AgentRunner {
 
     private void closeAgent() {
         try {
-            agent.close();
+            agent.onClose();
         } catch (Throwable failure) { // the top loop of an agent
             onFailure.accept(failure);
         } finally {

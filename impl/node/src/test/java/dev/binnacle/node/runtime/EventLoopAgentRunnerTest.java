@@ -36,7 +36,7 @@ class EventLoopAgentRunnerTest {
             }
 
             @Override
-            public void close() {
+            public void onClose() {
                 closeCount.incrementAndGet();
             }
         });

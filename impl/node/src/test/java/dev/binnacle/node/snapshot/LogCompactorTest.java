@@ -54,6 +54,7 @@ class LogCompactorTest {
             WalAgent wal = new WalAgent(
                     log,
                     log.recovered().hardState(),
+                    1 << 10,
                     signal,
                     signal,
                     new WalMetrics(registry, new ManualClock()),

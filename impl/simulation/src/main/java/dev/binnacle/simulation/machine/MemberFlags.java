@@ -17,6 +17,9 @@ import java.util.stream.Collectors;
 final class MemberFlags {
 
     private static final int HEARTBEATS_PER_ELECTION_MIN = 5;
+    /** So small that the ring wraps and fills, and that some writes are too large for it. */
+    private static final int RING_SIZE_BYTES = 2 << 10;
+
     private static final long HEAP_BYTES = 64L << 20;
 
     private final SimulationConfig.MemberSettings settings;
@@ -121,7 +124,8 @@ final class MemberFlags {
                 usual.logSizeBytesMax(),
                 usual.inflightSizeBytesMax(),
                 usual.writeBufferSizeBytesMax(),
-                usual.responseSizeBytesMax());
+                usual.responseSizeBytesMax(),
+                RING_SIZE_BYTES);
     }
 
     /** No flag makes batches, windows and the spread of timeouts as small as the rare cases of Raft need them. */

@@ -153,7 +153,7 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
     }
 
     @Override
-    public void close() {
+    public void onClose() {
         requests.reads().failAll(RequestFailure.STOPPED);
     }
 }
