@@ -48,7 +48,7 @@ class StoreAgentTest {
 
     @AfterEach
     void close() {
-        store.close();
+        store.onClose();
     }
 
     private void commit(long index) {

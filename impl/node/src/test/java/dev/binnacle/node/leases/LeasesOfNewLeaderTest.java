@@ -70,7 +70,7 @@ class LeasesOfNewLeaderTest {
         store.doWork();
 
         assertThat(leases.renew(7)).isEqualTo(TTL_SECONDS);
-        store.close();
+        store.onClose();
     }
 
     @Test
@@ -86,6 +86,6 @@ class LeasesOfNewLeaderTest {
 
         assertThat(leases.renew(7)).isEqualTo(TTL_SECONDS);
         assertThat(leases.renew(8)).isEqualTo(TTL_SECONDS);
-        store.close();
+        store.onClose();
     }
 }

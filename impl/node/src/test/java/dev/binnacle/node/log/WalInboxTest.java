@@ -97,10 +97,10 @@ class WalInboxTest {
 
     @Test
     void the_order_also_holds_between_two_threads() {
-        CompletableFuture<List<String>> added = CompletableFuture.supplyAsync(() -> addMany(Thread::yield));
+        CompletableFuture<List<String>> added = CompletableFuture.supplyAsync(() -> addMany(() -> {}));
         while (!added.isDone()) {
             inbox.drain(5);
-            Thread.yield();
+            Thread.onSpinWait();
         }
         inbox.drain(Integer.MAX_VALUE);
 

@@ -7,12 +7,14 @@ import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Membership;
+import dev.binnacle.raft.SnapshotMeta;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.WalException;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.LogReconciliation;
 import dev.binnacle.wal.log.WriteAheadLog;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -97,6 +99,34 @@ class ModelledLogTest {
             tornCount += lastIndex > before && lastIndex < before + batch.size() ? 1 : 0;
         }
         assertThat(tornCount).isGreaterThan(5);
+    }
+
+    @Test
+    void a_torn_write_into_a_reused_file_brings_no_old_record_back() {
+        int reusedCount = 0;
+        for (int life = 0; life < 60; life++) {
+            for (int segment = 0; segment < 3; segment++) {
+                fillSegment();
+                log.recordSnapshot(new SnapshotMeta(lastIndex, 1, Membership.EMPTY), lastIndex - 1);
+            }
+            List<Path> spare = disk.files().list(SimulatedFiles.DIRECTORY).stream()
+                    .filter(file -> file.toString().contains("spare"))
+                    .toList();
+            long forced = lastIndex;
+            IntStream.range(0, random.between(1, 20)).forEach(i -> append());
+            reusedCount += spare.stream().allMatch(disk.files()::exists) ? 0 : 1;
+
+            crashWhileForcing();
+
+            assertThat(lastIndex).isGreaterThanOrEqualTo(forced);
+        }
+        assertThat(reusedCount).isEqualTo(60);
+    }
+
+    /** The next append starts a segment. */
+    private void fillSegment() {
+        IntStream.range(0, 60).forEach(i -> append());
+        log.force();
     }
 
     @Test

@@ -195,6 +195,7 @@ enum CodeMutant {
             "wal/log/SegmentedLog",
             "closedSegments.getFirst().highestIndex() <= throughIndex",
             "closedSegments.getFirst().highestIndex() <= throughIndex + 20"),
+    OLD_RECORDS_VALID_IN_REUSED_FILE("wal/log/IdentityFile", "(identity, salt, segment);", "(identity, salt, 0);"),
     UNSYNCED_TAIL_NOT_REWRITTEN(
             "wal/log/LogRecovery",
             "            while (offset < toOffset) {",

@@ -74,6 +74,9 @@ final class MutantTable {
     /** For the mutants that the simulation does not find in time: a test that fails with them, as class and method. */
     static final Map<CodeMutant, String> OWN_TESTS = Map.ofEntries(
             Map.entry(
+                    CodeMutant.OLD_RECORDS_VALID_IN_REUSED_FILE,
+                    "simulation.machine.ModelledLogTest#a_torn_write_into_a_reused_file_brings_no_old_record_back"),
+            Map.entry(
                     CodeMutant.SNAPSHOT_RESTORED_BEFORE_TERM_PERSISTED,
                     "raft.core.SnapshotPaperTest#a_snapshot_is_restored_when_the_term_of_its_leader_is_durable"),
             Map.entry(
