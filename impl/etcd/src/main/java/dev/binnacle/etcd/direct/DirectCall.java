@@ -1,15 +1,14 @@
 package dev.binnacle.etcd.direct;
 
 import com.google.protobuf.MessageLite;
+import dev.binnacle.etcd.rpc.ReceivedMessage;
 import io.grpc.Attributes;
-import io.grpc.KnownLength;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.netty.handler.codec.http2.Http2Error;
-import java.io.ByteArrayInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,12 +25,6 @@ final class DirectCall<Q, R> extends ServerCall<Q, R> implements CallReset {
     private @Nullable MessageLite response;
     private boolean isClosed;
     private boolean isCancelled;
-
-    private static final class RequestStream extends ByteArrayInputStream implements KnownLength {
-        RequestStream(byte[] bytes) {
-            super(bytes);
-        }
-    }
 
     DirectCall(
             ServerMethodDefinition<Q, R> method,
@@ -61,7 +54,7 @@ final class DirectCall<Q, R> extends ServerCall<Q, R> implements CallReset {
     void start(Metadata headers, byte[] request) {
         Listener<Q> started = method.getServerCallHandler().startCall(this, headers);
         listener = started;
-        started.onMessage(getMethodDescriptor().parseRequest(new RequestStream(request)));
+        started.onMessage(getMethodDescriptor().parseRequest(new ReceivedMessage.ArrayStream(request)));
         started.onHalfClose();
     }
 

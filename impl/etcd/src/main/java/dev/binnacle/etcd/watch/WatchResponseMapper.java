@@ -24,6 +24,7 @@ public final class WatchResponseMapper {
 
     private final ResponseMapper responseMapper;
     private final int fragmentBytesMax;
+    private final EventMessages eventMessages = new EventMessages();
 
     public WatchResponseMapper(ResponseMapper responseMapper, int fragmentBytesMax) {
         this.responseMapper = responseMapper;
@@ -55,7 +56,7 @@ public final class WatchResponseMapper {
     private void sendEvents(
             WatchResponse.Builder message, Events events, boolean usesFragments, Consumer<WatchResponse> receiver) {
         for (dev.binnacle.store.watch.WatchResponse.WatchedEvent event : events.events()) {
-            message.addEvents(ResponseMapper.event(event));
+            message.addEvents(eventMessages.messageOf(event));
         }
         WatchResponse fullResponse = message.build();
         if (!usesFragments

@@ -15,8 +15,6 @@ public final class CommandCodec {
     static final int DEPTH_MAX = 200;
 
     private static final int VERSION = 1;
-    /** Space for the numeric fields of most commands, which avoids growing the buffer. */
-    private static final int OVERHEAD_BYTES = 48;
 
     /** The ordinal is the encoded byte: append new constants, never reorder them. */
     private enum Kind {
@@ -47,11 +45,7 @@ public final class CommandCodec {
 
     /** @throws IllegalArgumentException if transactions are nested too deeply */
     public static byte[] encode(Command command) {
-        int payloadBytes = command instanceof TxnOp.Put put ? put.key().length + put.value().length : 0;
-        CommandWriter out = new CommandWriter(payloadBytes + OVERHEAD_BYTES);
-        out.rawByte(VERSION);
-        command.accept(new Encoder(out));
-        return out.toByteArray();
+        return CommandWriter.write(out -> command.accept(new Encoder(out.rawByte(VERSION))));
     }
 
     /**

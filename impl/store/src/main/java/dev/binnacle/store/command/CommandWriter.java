@@ -2,25 +2,33 @@ package dev.binnacle.store.command;
 
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.storage.EtcdRecordCodec;
-import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the fields of a command; {@link CommandReader} reads them. */
 final class CommandWriter {
-    private byte[] buffer;
+    private final byte @Nullable [] buffer;
     private int size;
 
-    CommandWriter(int capacityBytes) {
-        buffer = new byte[capacityBytes];
+    private CommandWriter(byte @Nullable [] buffer) {
+        this.buffer = buffer;
     }
 
-    byte[] toByteArray() {
-        return Arrays.copyOf(buffer, size);
+    /** Runs {@code fields} twice, first only to count the bytes, so that each value is copied once. */
+    static byte[] write(Consumer<CommandWriter> fields) {
+        CommandWriter counter = new CommandWriter(null);
+        fields.accept(counter);
+        byte[] bytes = new byte[counter.size];
+        fields.accept(new CommandWriter(bytes));
+        return bytes;
     }
 
     CommandWriter rawByte(int value) {
-        reserve(1);
-        buffer[size++] = (byte) value;
+        if (buffer != null) {
+            buffer[size] = (byte) value;
+        }
+        size++;
         return this;
     }
 
@@ -38,8 +46,9 @@ final class CommandWriter {
 
     CommandWriter bytes(byte[] value) {
         varint(value.length);
-        reserve(value.length);
-        System.arraycopy(value, 0, buffer, size, value.length);
+        if (buffer != null) {
+            System.arraycopy(value, 0, buffer, size, value.length);
+        }
         size += value.length;
         return this;
     }
@@ -65,12 +74,6 @@ final class CommandWriter {
             remaining >>>= 7;
         }
         return rawByte((int) remaining);
-    }
-
-    private void reserve(int sizeBytes) {
-        if (sizeBytes > buffer.length - size) {
-            buffer = Arrays.copyOf(buffer, Math.max(2 * buffer.length, size + sizeBytes));
-        }
     }
 
     /** Writes one element of a list. */
