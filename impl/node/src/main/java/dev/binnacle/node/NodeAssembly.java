@@ -21,6 +21,7 @@ import dev.binnacle.node.log.WalAgent;
 import dev.binnacle.node.log.WalMetrics;
 import dev.binnacle.node.peer.PeerNetwork;
 import dev.binnacle.node.runtime.Clock;
+import dev.binnacle.node.runtime.Scheduler;
 import dev.binnacle.node.runtime.TaskQueue;
 import dev.binnacle.node.runtime.Timers;
 import dev.binnacle.node.runtime.WakeupSignal;
@@ -59,7 +60,7 @@ final class NodeAssembly {
         Duration requestTimeout = Duration.ofMillis(config.timing().requestTimeoutMs());
         int pendingCountMax = 2 * limits.queuedCountMax();
         PrometheusRegistry registry = new PrometheusRegistry();
-        Timers timers = new Timers(clock, workers.apply("timers")::schedule);
+        Timers timers = new Timers(clock, workers.apply(Scheduler.TIMERS)::schedule);
         // Sequence numbers start above those of the time before a restart: a member handles less than 2^20 proposals
         // per ms.
         this.pendingProposals = new PendingProposals(

@@ -4,12 +4,15 @@ import dev.binnacle.node.runtime.Agent;
 import dev.binnacle.node.runtime.AgentRunner;
 import dev.binnacle.node.runtime.Scheduler;
 import dev.binnacle.node.runtime.WakeupSignal;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.channel.local.LocalIoHandler;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Gives each agent a thread, and each executor one while it has work. */
+/** Gives each agent and the timers a thread, and each other executor one while it has work. */
 public final class ThreadScheduler implements Scheduler {
     private static final long IDLE_SECONDS_MAX = 10;
 
@@ -21,12 +24,17 @@ public final class ThreadScheduler implements Scheduler {
     @Override
     public ScheduledExecutorService newExecutor(String name) {
         ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
-        var executor = new ScheduledThreadPoolExecutor(1, task -> {
+        ThreadFactory threads = task -> {
             Thread thread = new Thread(task, name);
             thread.setDaemon(true);
             thread.setContextClassLoader(classLoader);
             return thread;
-        });
+        };
+        if (name.equals(TIMERS)) {
+            // The queue of Netty's event loop is lock-free, and that of the JDK's executor is not.
+            return new SingleThreadIoEventLoop(null, threads, LocalIoHandler.newFactory());
+        }
+        var executor = new ScheduledThreadPoolExecutor(1, threads);
         executor.setKeepAliveTime(IDLE_SECONDS_MAX, TimeUnit.SECONDS);
         executor.allowCoreThreadTimeOut(true);
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
