@@ -76,6 +76,11 @@ final class BenchCluster implements AutoCloseable {
         return system;
     }
 
+    /** Has the data dirs and the logs, and is deleted with the cluster. */
+    Path directory() {
+        return directory;
+    }
+
     /** From the start of the processes to the first successful write. */
     double startMs() {
         return startMs;

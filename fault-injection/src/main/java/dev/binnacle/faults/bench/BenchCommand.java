@@ -48,7 +48,7 @@ import picocli.CommandLine.Option;
         exitCodeOnExecutionException = ExitCodes.ERROR,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./binnacle bench                                 the standard cases, about 50 minutes",
+            "  ./binnacle bench                                 the standard cases, about 75 minutes",
             "  ./binnacle bench --quick                         the most important cases, about 4 minutes",
             "  ./binnacle bench --etcd /opt/etcd-3.7/etcd       with another etcd than /usr/bin/etcd",
             "  ./binnacle bench --cases 'put-.*' --rounds 3",
@@ -69,6 +69,12 @@ public final class BenchCommand extends Subcommand {
             paramLabel = "FILE",
             description = "launcher of the Binnacle to measure, such as that of a package (default: this checkout)")
     private @Nullable Path launcher;
+
+    @Option(
+            names = "--kube-apiserver",
+            paramLabel = "FILE",
+            description = "also create pods through this API server (case: pods)")
+    private @Nullable Path apiServer;
 
     @Option(
             names = "--growth",
@@ -162,16 +168,22 @@ public final class BenchCommand extends Subcommand {
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException("--cases: " + e.getDescription() + " in " + cases);
         }
+        if (apiServer != null && !(Files.isRegularFile(apiServer) && Files.isExecutable(apiServer))) {
+            throw new IllegalArgumentException("--kube-apiserver: " + apiServer
+                    + " cannot be executed; name the program kube-apiserver of a Kubernetes release");
+        }
         BenchPlan.Scope scope = scope();
-        List<BenchCase> selectedCases = BenchPlan.casesOf(scope).stream()
+        List<BenchCase> selectedCases = BenchPlan.casesOf(scope, apiServer).stream()
                 .filter(benchCase -> namePattern.matcher(benchCase.name()).matches())
                 .toList();
         if (selectedCases.isEmpty()) {
             throw new IllegalArgumentException("--cases " + cases + " matches none of "
-                    + BenchPlan.casesOf(scope).stream().map(BenchCase::name).toList());
+                    + BenchPlan.casesOf(scope, apiServer).stream()
+                            .map(BenchCase::name)
+                            .toList());
         }
         double measurementSeconds = seconds == null ? (isQuick ? 2 : 3) : seconds;
-        return new BenchPlan(selectedCases, rounds, measurementSeconds);
+        return new BenchPlan(selectedCases, rounds, measurementSeconds, apiServer);
     }
 
     private BenchPlan.Scope scope() {
@@ -217,6 +229,7 @@ public final class BenchCommand extends Subcommand {
                                 Metric.P50_US,
                                 Metric.P99_US,
                                 Metric.CPU_US_PER_REQUEST,
+                                Metric.ANONYMOUS_MIB,
                                 Metric.OTHER_CORES,
                                 Metric.START_MS,
                                 Metric.DURATION_MS,

@@ -1,17 +1,24 @@
 package dev.binnacle.faults.bench;
 
 import dev.binnacle.reports.run.BenchCase;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cases to measure and the number of rounds.
  *
  * @param rounds in each round, every case is measured once for every system
+ * @param apiServer the program kube-apiserver, or null to leave out the case that needs it
  */
-record BenchPlan(List<BenchCase> cases, int rounds, double seconds) {
+record BenchPlan(
+        List<BenchCase> cases,
+        int rounds,
+        double seconds,
+        @Nullable Path apiServer) {
     static final int VALUE_BYTES = 256;
     static final int MEMBER_COUNT = 3;
     private static final List<String> OPERATIONS = List.of("put", "range");
@@ -32,20 +39,20 @@ record BenchPlan(List<BenchCase> cases, int rounds, double seconds) {
         }
     }
 
-    static List<BenchCase> casesOf(Scope scope) {
-        return experimentsOf(scope).stream()
+    static List<BenchCase> casesOf(Scope scope, @Nullable Path apiServer) {
+        return experimentsOf(scope, apiServer).stream()
                 .flatMap(each -> each.cases().stream())
                 .toList();
     }
 
     /** The experiments that measure the cases of this plan. */
     List<Experiment> experiments() {
-        return experimentsOf(Scope.LONG).stream()
+        return experimentsOf(Scope.LONG, apiServer).stream()
                 .filter(each -> !Collections.disjoint(each.cases(), cases))
                 .toList();
     }
 
-    private static List<Experiment> experimentsOf(Scope scope) {
+    private static List<Experiment> experimentsOf(Scope scope, @Nullable Path apiServer) {
         List<Experiment> experiments = new ArrayList<>();
         for (String operation : OPERATIONS) {
             experiments.add(RequestExperiments.closedLoop(operation, 1, 1));
@@ -55,6 +62,7 @@ record BenchPlan(List<BenchCase> cases, int rounds, double seconds) {
         if (scope != Scope.QUICK) {
             experiments.addAll(List.of(
                     KubernetesTraffic.updates(),
+                    KubernetesTraffic.calmStart(),
                     LifecycleExperiments.idle(),
                     LifecycleExperiments.firstRequests(),
                     RequestExperiments.putOnBusyCores(),
@@ -67,6 +75,9 @@ record BenchPlan(List<BenchCase> cases, int rounds, double seconds) {
                 Stream.of(500, 1000, 2000, 4000, 8000)
                         .forEach(rate -> experiments.add(RequestExperiments.openLoop(operation, rate)));
             }
+        }
+        if (apiServer != null) {
+            experiments.add(PodCreation.through(apiServer));
         }
         if (scope == Scope.LONG) {
             experiments.addAll(List.of(KubernetesTraffic.soak(), LargeStoreExperiments.objects(10_000_000)));

@@ -3,14 +3,18 @@ package dev.binnacle.faults.bench;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 /** One self-signed certificate with which all members and clients of a cluster prove themselves to each other. */
 record BenchTls(Path certificate, Path key) {
@@ -58,6 +62,23 @@ record BenchTls(Path certificate, Path key) {
                     port + "client-cert-auth"));
         }
         return flags;
+    }
+
+    /** For an HTTP client that trusts only this certificate. */
+    SSLContext trustingContext() throws IOException {
+        try (InputStream pem = Files.newInputStream(certificate)) {
+            KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+            trusted.load(null, null);
+            trusted.setCertificateEntry(
+                    NAME, CertificateFactory.getInstance("X.509").generateCertificate(pem));
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(trusted);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot read " + certificate, e);
+        }
     }
 
     SslContext clientContext() throws IOException {

@@ -46,6 +46,10 @@ final class CaseRecorder {
         return (long) (plan.seconds() * 1e9);
     }
 
+    boolean isSelected(BenchCase benchCase) {
+        return plan.cases().contains(benchCase);
+    }
+
     List<Measurement> measurements() {
         return measurements;
     }
@@ -81,6 +85,7 @@ final class CaseRecorder {
         double wallNs = interval.seconds() * 1e9;
         double otherProcessesNs = after.machineCpuNs() - before.machineCpuNs() - cpuNs - clientCpuNs;
         metrics.put(Metric.RSS_MIB, after.rssMiB());
+        metrics.put(Metric.ANONYMOUS_MIB, after.anonymousMiB());
         metrics.put(Metric.CLIENT_CORES, clientCpuNs / wallNs);
         metrics.put(Metric.OTHER_CORES, Math.max(0, otherProcessesNs / wallNs));
         histograms.add(
@@ -103,7 +108,7 @@ final class CaseRecorder {
 
     /** Records the time of a task, and the members' memory after it. Skips the task if its case is not selected. */
     void recordDuration(BenchCase benchCase, Task task) throws IOException, InterruptedException {
-        if (plan.cases().contains(benchCase)) {
+        if (isSelected(benchCase)) {
             long fromNs = runTimeNs.getAsLong();
             task.run();
             double durationMs = (runTimeNs.getAsLong() - fromNs) / 1e6;
@@ -127,7 +132,13 @@ final class CaseRecorder {
         add(
                 benchCase,
                 fromNs,
-                Map.of(Metric.CPU_MS, (after.cpuNs() - before.cpuNs()) / 1e6, Metric.RSS_MIB, after.rssMiB()));
+                Map.of(
+                        Metric.CPU_MS,
+                        (after.cpuNs() - before.cpuNs()) / 1e6,
+                        Metric.RSS_MIB,
+                        after.rssMiB(),
+                        Metric.ANONYMOUS_MIB,
+                        after.anonymousMiB()));
     }
 
     /** Records a time that has just ended. */
@@ -136,7 +147,7 @@ final class CaseRecorder {
     }
 
     private void add(BenchCase benchCase, long fromNs, Map<Metric, Double> metrics) {
-        if (plan.cases().contains(benchCase)) {
+        if (isSelected(benchCase)) {
             TimeInterval interval = new TimeInterval(fromNs, runTimeNs.getAsLong());
             measurements.add(new Measurement(cluster.system().name(), benchCase.name(), round, interval, metrics));
         }

@@ -32,10 +32,11 @@ final class KubernetesTraffic {
     private static final int WATCH_TIMEOUT_S = 120;
     private static final int SOAK_PERIOD_COUNT = 30;
 
-    /** In measurements of {@code --seconds}; by default 30 s and a minute. */
+    /** In measurements of {@code --seconds}; by default 30 s, a minute and 15 s. */
     private static final int FIRST_DURATION_FACTOR = 10;
 
     private static final int PERIOD_DURATION_FACTOR = 20;
+    private static final int SHORT_DURATION_FACTOR = 5;
 
     private final List<BenchMember> members;
     private final KubernetesObjects objects = new KubernetesObjects(VALUE_BYTES);
@@ -64,26 +65,45 @@ final class KubernetesTraffic {
         awaitEvents(1);
     }
 
-    /** A new cluster under full load, the same once it is warm, and then at a calm rate. */
+    /** A new cluster under full load, the same after that, again when the compilers are done, and at a calm rate. */
     static Experiment updates() {
         BenchCase first = saturated("kubernetes-first");
-        BenchCase warm = saturated("kubernetes-" + WRITER_COUNT);
-        BenchCase calm = new BenchCase(
-                "kubernetes-open-" + CALM_UPDATES_PER_SECOND,
-                "kubernetes",
-                new BenchCase.OpenLoop(CALM_UPDATES_PER_SECOND),
-                VALUE_BYTES);
-        return new Experiment(List.of(first, warm, calm), BenchPlan.MEMBER_COUNT, true, (cluster, recorder) -> {
+        BenchCase second = saturated("kubernetes-" + WRITER_COUNT);
+        BenchCase warm = saturated("kubernetes-warm");
+        BenchCase calm = calm("kubernetes-open-" + CALM_UPDATES_PER_SECOND);
+        return new Experiment(List.of(first, second, warm, calm), BenchPlan.MEMBER_COUNT, true, (cluster, recorder) -> {
             KubernetesTraffic traffic = new KubernetesTraffic(cluster);
             CaseRecorder.Load full = traffic.withEvents(ClientLoad.timed(WRITER_COUNT, traffic::update));
-            CaseRecorder.Load paced =
-                    traffic.withEvents(ClientLoad.paced(WRITER_COUNT, CALM_UPDATES_PER_SECOND, traffic::update));
             recorder.recordLoad(first, VALUE_BYTES, (warmUpNs, ns) -> full.run(0, FIRST_DURATION_FACTOR * ns));
-            recorder.recordLoad(warm, VALUE_BYTES, full);
-            // The first run lets the members finish the work that the full load has left.
-            paced.run(0, recorder.measureNs());
-            recorder.recordLoad(calm, VALUE_BYTES, (warmUpNs, ns) -> paced.run(0, FIRST_DURATION_FACTOR * ns));
+            recorder.recordLoad(second, VALUE_BYTES, full);
+            if (recorder.isSelected(warm)) {
+                full.run(0, PERIOD_DURATION_FACTOR * recorder.measureNs());
+                recorder.recordLoad(warm, VALUE_BYTES, (warmUpNs, ns) -> full.run(0, SHORT_DURATION_FACTOR * ns));
+            }
+            if (recorder.isSelected(calm)) {
+                CaseRecorder.Load paced = traffic.paced();
+                // The first run lets the members finish the work that the full load has left.
+                paced.run(0, recorder.measureNs());
+                recorder.recordLoad(calm, VALUE_BYTES, (warmUpNs, ns) -> paced.run(0, FIRST_DURATION_FACTOR * ns));
+            }
         });
+    }
+
+    /** A new cluster at a calm rate, from its first write on. */
+    static Experiment calmStart() {
+        BenchCase calm = calm("kubernetes-new-" + CALM_UPDATES_PER_SECOND);
+        return new Experiment(List.of(calm), BenchPlan.MEMBER_COUNT, true, (cluster, recorder) -> {
+            CaseRecorder.Load paced = new KubernetesTraffic(cluster).paced();
+            recorder.recordLoad(calm, VALUE_BYTES, (warmUpNs, ns) -> paced.run(0, SHORT_DURATION_FACTOR * ns));
+        });
+    }
+
+    private CaseRecorder.Load paced() {
+        return withEvents(ClientLoad.paced(WRITER_COUNT, CALM_UPDATES_PER_SECOND, this::update));
+    }
+
+    private static BenchCase calm(String name) {
+        return new BenchCase(name, "kubernetes", new BenchCase.OpenLoop(CALM_UPDATES_PER_SECOND), VALUE_BYTES);
     }
 
     /** Full load for 30 periods, each ended by a compaction of the one before. Fails if the data dirs keep growing. */

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BenchCommandTest {
-    private static final List<BenchCase> CASES = BenchPlan.casesOf(BenchPlan.Scope.STANDARD);
+    private static final List<BenchCase> CASES = BenchPlan.casesOf(BenchPlan.Scope.STANDARD, null);
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();

@@ -37,6 +37,7 @@ public final class BenchComparison {
             Metric.P99_US,
             Metric.CPU_US_PER_REQUEST,
             Metric.RSS_MIB,
+            Metric.ANONYMOUS_MIB,
             Metric.DISK_BYTES_PER_PAYLOAD_BYTE,
             Metric.START_MS,
             Metric.FAILOVER_MS,

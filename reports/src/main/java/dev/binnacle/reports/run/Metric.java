@@ -10,6 +10,7 @@ public enum Metric {
     MAX_US("maxUs", "latency max", "µs", BetterWhen.LOWER),
     CPU_US_PER_REQUEST("cpuUsPerRequest", "CPU per request", "µs", BetterWhen.LOWER),
     RSS_MIB("rssMiB", "memory (RSS)", "MiB", BetterWhen.LOWER),
+    ANONYMOUS_MIB("anonymousMiB", "anonymous memory of a member", "MiB", BetterWhen.LOWER),
     DISK_BYTES_PER_PAYLOAD_BYTE("diskBytesPerPayloadByte", "disk bytes per payload byte", "", BetterWhen.LOWER),
     START_MS("startMs", "start", "ms", BetterWhen.LOWER),
     FAILOVER_MS("failoverMs", "failover", "ms", BetterWhen.LOWER),
