@@ -67,14 +67,14 @@ choose_jvm_options() { # arguments of the member
     # Higher thresholds keep it from compiling what runs only at the start.
     jvm_options="$jvm_options -XX:MaxInlineLevel=7 -XX:InlineSmallCode=500 -XX:FreqInlineSize=100"
     jvm_options="$jvm_options -XX:CompileThresholdScaling=2"
+    # With an arena of malloc for each thread, each would keep the most memory that it has ever needed.
+    export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-2}"
     # In a virtual machine, the first use of small pages slows collections and the loading of the index.
     huge_pages=/sys/kernel/mm/transparent_hugepage/enabled
     small_heap=
     if has_little_memory; then
-        # The JVM and the database need about 100 MiB beside the heap. Huge pages and an arena of malloc for each thread
-        # would waste more.
+        # The JVM and the database need about 100 MiB beside the heap. Huge pages would waste more.
         small_heap="-Xmx$((limit_mib * 3 / 8))m -Xms32m"
-        export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-2}"
     elif [ -r $huge_pages ] && read -r modes <$huge_pages && [ "${modes#*\[never\]}" = "$modes" ]; then
         jvm_options="$jvm_options -XX:+UseTransparentHugePages"
     fi
@@ -96,7 +96,7 @@ choose_jvm_options() { # arguments of the member
     else
         # Requests in progress fit into the survivor spaces.
         jvm_options="$jvm_options -XX:+UseSerialGC -XX:SurvivorRatio=4"
-        heap_options='-Xms96m -XX:NewSize=48m -XX:MaxHeapFreeRatio=50 -XX:-ShrinkHeapInSteps'
+        heap_options='-Xms56m -XX:NewSize=30m -XX:MaxHeapFreeRatio=50 -XX:-ShrinkHeapInSteps'
         heap_options="$heap_options -Dbinnacle.limitHeapGrowth=true"
     fi
     # What survives a second collection belongs to the store, and is not copied again.

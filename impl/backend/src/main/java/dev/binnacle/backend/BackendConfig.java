@@ -32,6 +32,11 @@ public record BackendConfig(
         require(stallTimeoutMs > 0, "stallTimeoutMs must be positive", stallTimeoutMs);
     }
 
+    /** The memory outside the heap for writes and for the cache. The index of each open file adds to it. */
+    public long nativeSizeBytesMax() {
+        return 2 * writeBufferSizeBytesMax + cacheSizeBytes;
+    }
+
     private static void require(boolean holds, String rule, long value) {
         if (!holds) {
             throw new IllegalArgumentException(rule + ": " + value);

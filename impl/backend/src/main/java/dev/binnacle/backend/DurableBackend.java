@@ -74,6 +74,11 @@ public interface DurableBackend extends StorageBackend, AutoCloseable {
     /** Reads and copies in progress. Thread-safe. */
     int openReadCount();
 
+    /** The memory that the database takes outside the heap. Thread-safe. */
+    default long nativeMemoryBytes() {
+        return 0;
+    }
+
     /** Makes all applied log entries durable if possible, waits until all reads have ended, and closes the database. */
     @Override
     void close();

@@ -298,6 +298,19 @@ public final class RocksBackend implements DurableBackend {
     }
 
     @Override
+    public long nativeMemoryBytes() {
+        RocksFiles files = database.files();
+        if (!files.tryAcquire()) {
+            return 0;
+        }
+        try {
+            return files.memoryBytes();
+        } finally {
+            files.release();
+        }
+    }
+
+    @Override
     public long flushedIndex() {
         return database.flushedIndex();
     }

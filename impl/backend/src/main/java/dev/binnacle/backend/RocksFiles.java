@@ -213,6 +213,17 @@ final class RocksFiles {
         }
     }
 
+    /** The memory of the writes that are not flushed, of the indexes of the files, and of the cache. */
+    long memoryBytes() {
+        try {
+            return db.getAggregatedLongProperty("rocksdb.size-all-mem-tables")
+                    + db.getAggregatedLongProperty("rocksdb.estimate-table-readers-mem")
+                    + db.getLongProperty("rocksdb.block-cache-usage"); // the column families share the cache
+        } catch (RocksDBException e) {
+            throw failed("read", e);
+        }
+    }
+
     /** The size of the files with data. */
     long fileBytes() {
         try {

@@ -27,12 +27,13 @@ public record MemoryLimits(
         int ringSizeBytes) {
     private static final int RING_SIZE_BYTES = 2 << 20;
     private static final int QUEUED_COUNT_MAX = 1 << 15;
+    private static final long WRITE_BUFFER_BYTES_MAX = 16L << 20;
     private static final long UNIT_BYTES_MIN = 4L << 20;
     private static final long UNIT_BYTES_MAX = 64L << 20;
 
     /**
-     * The limits are 2, 4, 2, 1 and 1 sixteenths of the heap, and at most those of a heap of 1 GiB. A response may take
-     * a quarter.
+     * The limits are 2, 4, 2, 1 and 1 sixteenths of the heap, and at most those of a heap of 1 GiB. The write buffer
+     * ends at 16 MiB, because the memory of the database follows it. A response may take a quarter.
      */
     public static MemoryLimits ofHeap(long heapBytes) {
         long unitBytes = Math.max(UNIT_BYTES_MIN, Math.min(heapBytes / 16, UNIT_BYTES_MAX));
@@ -42,7 +43,7 @@ public record MemoryLimits(
                 4 * unitBytes,
                 2 * unitBytes,
                 unitBytes,
-                unitBytes,
+                Math.min(unitBytes, WRITE_BUFFER_BYTES_MAX),
                 heapBytes / 4,
                 RING_SIZE_BYTES);
     }
@@ -57,6 +58,11 @@ public record MemoryLimits(
     /** The index of the keys and the leases may take nearly half of the heap, so that deleting all of them fits. */
     public long indexSizeBytesMax() {
         return Math.max(2 * UNIT_BYTES_MIN, 2 * responseSizeBytesMax - UNIT_BYTES_MIN);
+    }
+
+    /** The database's cache of blocks, outside the heap. The page cache keeps the compressed files behind it. */
+    public long cacheSizeBytes() {
+        return writeBufferSizeBytesMax / 2;
     }
 
     /** Entries between two compactions of the log. A start loads those after the last one. */

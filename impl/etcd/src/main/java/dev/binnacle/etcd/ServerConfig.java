@@ -109,6 +109,11 @@ public record ServerConfig(
             return watchBytesMax;
         }
 
+        /** Of incomplete requests and of all responses that clients have not received yet. */
+        public long bufferedBytesMax() {
+            return incompleteRequestBytesMax() + responseBytesMax() + watchBytesMax;
+        }
+
         /** Largest message that is parsed. */
         public int messageBytesMax() {
             return Math.addExact(requestBytesMax, MESSAGE_OVERHEAD_BYTES);

@@ -10,6 +10,7 @@ import dev.binnacle.config.StartException;
 import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.MemberFiles;
 import dev.binnacle.datadir.disk.DiskFiles;
+import dev.binnacle.etcd.monitoring.MemoryMetrics;
 import dev.binnacle.node.MemberEnvironment;
 import dev.binnacle.node.Network;
 import dev.binnacle.node.consensus.agent.CoreFactory;
@@ -107,6 +108,11 @@ public final class SystemEnvironment implements MemberEnvironment {
 
     @Override
     public void addMonitors(NodeContext node) {
+        MemoryMetrics.register(
+                node.registry(),
+                () -> node.store().backend().nativeMemoryBytes(),
+                DiskFiles.backendConfig(config).nativeSizeBytesMax(),
+                config.clientPort().limits().bufferedBytesMax() + node.limits().ringSizeBytes());
         node.timers().every(HeapMonitor.INTERVAL, HeapMonitor::check);
         ManyKeysMark mark = new ManyKeysMark(DataDir.of(config).manyKeysMark(), MANY_KEYS);
         node.store()
@@ -116,6 +122,7 @@ public final class SystemEnvironment implements MemberEnvironment {
         if (Boolean.getBoolean(HeapGrowthLimit.PROPERTY)) {
             HeapGrowthLimit limit = new HeapGrowthLimit(Runtime.getRuntime()::totalMemory, System::gc);
             node.timers().nowAndEvery(HeapGrowthLimit.INTERVAL, limit::check);
+            node.timers().every(HeapGrowthLimit.LOAD_INTERVAL, () -> limit.checkLoad(HeapMonitor.collectionCount()));
         }
     }
 }

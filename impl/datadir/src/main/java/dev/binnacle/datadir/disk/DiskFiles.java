@@ -167,13 +167,13 @@ public final class DiskFiles implements MemberFiles {
     }
 
     public static BackendConfig backendConfig(MemberConfig config) {
-        long bufferBytes = MemoryLimits.ofHeap(Runtime.getRuntime().maxMemory()).writeBufferSizeBytesMax();
+        MemoryLimits limits = MemoryLimits.ofHeap(Runtime.getRuntime().maxMemory());
         return new BackendConfig(
                 config.storage().commitIntervalMs(),
                 Math.min(config.storage().commitCount(), COMMIT_WRITES_MAX),
                 BackendConfig.DEFAULT.flushIntervalMs(),
-                bufferBytes,
-                2 * bufferBytes,
+                limits.writeBufferSizeBytesMax(),
+                limits.cacheSizeBytes(),
                 BackendConfig.DEFAULT.stallTimeoutMs());
     }
 

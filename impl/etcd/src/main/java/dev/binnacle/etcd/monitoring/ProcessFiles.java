@@ -12,6 +12,8 @@ import java.util.regex.Pattern;
 final class ProcessFiles {
     private static final Path NETWORK = Path.of("/proc/self/net/netstat");
     private static final Path LIMITS = Path.of("/proc/self/limits");
+    private static final Path STATUS = Path.of("/proc/self/status");
+    private static final Pattern ANONYMOUS = Pattern.compile("RssAnon:\\s+(\\d+) kB");
     private static final Pattern ADDRESS_SPACE = Pattern.compile("Max address space +(\\S+)");
     private static final double UNLIMITED = 0x1p64;
 
@@ -24,6 +26,12 @@ final class ProcessFiles {
             return 0;
         }
         return limit.group(1).equals("unlimited") ? UNLIMITED : Double.parseDouble(limit.group(1));
+    }
+
+    /** The resident memory that is not a copy of a file, and that the kernel therefore cannot take back. */
+    static long anonymousBytes() {
+        Matcher size = ANONYMOUS.matcher(String.join("\n", read(STATUS)));
+        return size.find() ? Long.parseLong(size.group(1)) << 10 : 0;
     }
 
     /** Bytes received from the network by the system or container of this process. */

@@ -1,5 +1,6 @@
 package dev.binnacle.server.jvm;
 
+import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
@@ -33,6 +34,13 @@ public final class HeapMonitor {
                         2 * Runtime.getRuntime().maxMemory() / BYTES_PER_MB);
             }
         }
+    }
+
+    /** The number of garbage collections since the start. */
+    public static long collectionCount() {
+        return ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .mapToLong(GarbageCollectorMXBean::getCollectionCount)
+                .sum();
     }
 
     /** @param afterCollection null if the pool is not collected */
