@@ -269,7 +269,10 @@ enum ProcessMutant {
             new DetectionScenario(4, "workloads register", "at 2s small-disk all")),
     LOG_LIMITED_BY_COUNT(
             "the log in memory is limited by entries, not by bytes",
-            new SourceEdit("config/MemoryLimits", "4 * unitBytes, 2 * unitBytes,", "4 * unitBytes, 1L << 40,"),
+            new SourceEdit(
+                    "config/MemoryLimits",
+                    "4 * unitBytes,\n                2 * unitBytes,",
+                    "4 * unitBytes, 1L << 40,"),
             new DetectionScenario(3, "workloads register", "rate 50", "at 2s small-heap one")
                     .withFlags("--snapshot-count=10000")),
     WATCH_QUEUE_LIMITED_BY_COUNT(

@@ -25,7 +25,7 @@ final class FileDamage {
     private static final String LOG_DIRECTORY = "member/wal";
     private static final List<String> DATABASE_DIRECTORIES = List.of("member/kv", "member/snap");
 
-    /** Files that no member reads: what it has set aside, notes, the text logs of RocksDB, and spare files of the log. */
+    /** Files that no member reads: what it has set aside, notes, the text logs of RocksDB, and spare files. */
     private static final Pattern UNUSED = Pattern.compile("set-aside|/(LOG|OPTIONS|README|spare-)[^/]*$");
 
     /** The kinds of files in a data dir. */

@@ -18,6 +18,7 @@ import dev.binnacle.node.corruption.CorruptionChecks;
 import dev.binnacle.node.feature.MemberCondition;
 import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.node.log.WalAgent;
+import dev.binnacle.node.log.WalInbox;
 import dev.binnacle.node.log.WalMetrics;
 import dev.binnacle.node.peer.PeerNetwork;
 import dev.binnacle.node.runtime.Clock;
@@ -114,8 +115,7 @@ final class NodeAssembly {
         return new WalAgent(
                 storage.wal(),
                 storage.recovered().hardState(),
-                limits.ringSizeBytes(),
-                walSignal,
+                new WalInbox(limits.ringSizeBytes(), walSignal),
                 consensusSignal,
                 metrics,
                 config.storage().isSynced());

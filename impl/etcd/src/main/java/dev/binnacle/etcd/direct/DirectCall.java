@@ -1,7 +1,6 @@
 package dev.binnacle.etcd.direct;
 
 import com.google.protobuf.MessageLite;
-import dev.binnacle.etcd.rpc.ReceivedMessage;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -54,7 +53,7 @@ final class DirectCall<Q, R> extends ServerCall<Q, R> implements CallReset {
     void start(Metadata headers, byte[] request) {
         Listener<Q> started = method.getServerCallHandler().startCall(this, headers);
         listener = started;
-        started.onMessage(getMethodDescriptor().parseRequest(new ReceivedMessage.ArrayStream(request)));
+        started.onMessage(getMethodDescriptor().parseRequest(new RequestBytes(request)));
         started.onHalfClose();
     }
 

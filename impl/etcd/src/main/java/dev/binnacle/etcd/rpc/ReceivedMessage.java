@@ -1,16 +1,13 @@
 package dev.binnacle.etcd.rpc;
 
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
-import com.google.protobuf.UnsafeByteOperations;
+import dev.binnacle.etcd.direct.RequestBytes;
 import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -23,25 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param error OK if there is a message
  */
 public record ReceivedMessage<Q>(@Nullable Q message, Status error) {
-
-    /** A whole message in an array that nobody changes. The parsed message shares its keys and values with the array. */
-    public static final class ArrayStream extends ByteArrayInputStream implements KnownLength {
-        public ArrayStream(byte[] bytes) {
-            super(bytes);
-        }
-
-        private <M> M parse(MessageLite prototype, Class<M> type) {
-            CodedInputStream input = UnsafeByteOperations.unsafeWrap(buf).newCodedInput();
-            input.enableAliasing(true);
-            try {
-                MessageLite message = prototype.getParserForType().parseFrom(input);
-                input.checkLastTagWas(0);
-                return type.cast(message);
-            } catch (InvalidProtocolBufferException e) {
-                throw Status.INTERNAL.withCause(e).asRuntimeException();
-            }
-        }
-    }
 
     /**
      * Parses messages up to a size. gRPC has such a limit too, but its error text differs from etcd's, and it reports
@@ -64,7 +42,7 @@ public record ReceivedMessage<Q>(@Nullable Q message, Status error) {
 
         /** gRPC's marshaller would copy the message, and then each value. */
         private Q parseMessage(InputStream stream) {
-            if (stream instanceof ArrayStream array
+            if (stream instanceof RequestBytes array
                     && marshaller instanceof PrototypeMarshaller<Q> typed
                     && typed.getMessagePrototype() instanceof MessageLite prototype) {
                 return array.parse(prototype, typed.getMessageClass());

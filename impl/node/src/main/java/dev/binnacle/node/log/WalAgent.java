@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Owns the write-ahead log. It appends everything that waits in its {@link WalInbox} and then syncs the disk once (group commit).
+ * Owns the write-ahead log. It appends everything in its inbox and then syncs the disk once (group commit).
  * It publishes the newest durable persist id, which the consensus agent reads.
  */
 public final class WalAgent implements Agent {
@@ -38,19 +38,17 @@ public final class WalAgent implements Agent {
 
     /**
      * @param hardState that was recovered from the log
-     * @param ringSizeBytes of the ring buffer for the writes, a power of two
      * @param isSynced whether to wait for the disk: not with {@code --unsafe-no-fsync}
      */
     public WalAgent(
             WriteAheadLog log,
             HardState hardState,
-            int ringSizeBytes,
-            WakeupSignal wakeupSignal,
+            WalInbox inbox,
             WakeupSignal consensusSignal,
             WalMetrics metrics,
             boolean isSynced) {
         this.log = log;
-        this.inbox = new WalInbox(ringSizeBytes, wakeupSignal, this::append);
+        this.inbox = inbox;
         this.consensusSignal = consensusSignal;
         this.metrics = metrics;
         this.isSynced = isSynced;
@@ -100,7 +98,7 @@ public final class WalAgent implements Agent {
 
     @Override
     public int doWork() {
-        int workCount = inbox.drain(BATCH_COUNT_MAX);
+        int workCount = inbox.drain(this::append, BATCH_COUNT_MAX);
         if (workCount > 0) {
             commitGroup();
         }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * are not yet durable. Tasks of other threads go by reference, too. Each of these notes the last write before it, which
  * gives it its place among the messages of the ring.
  */
-final class WalInbox {
+public final class WalInbox {
     private static final int WRITE_MESSAGE_TYPE = 1;
 
     private final RingBuffer ring;
@@ -33,9 +33,9 @@ final class WalInbox {
     private volatile long addedId; // written by the consensus thread
 
     // owned by the consumer
-    private final Consumer<LogWrite> writer;
     private final EncodedWrite encodedWrite = new EncodedWrite();
     private final MessageHandler messageHandler = this::onMessage;
+    private Consumer<LogWrite> writer = write -> {}; // of the current call of drain
     private long handledId;
     private int handledCount;
 
@@ -44,15 +44,11 @@ final class WalInbox {
     private record ReferencedWrite(long persistId, @Nullable HardState hardState, EntryBatch entries)
             implements LogWrite {}
 
-    /**
-     * @param ringSizeBytes a power of two
-     * @param writer is called by {@link #drain}
-     */
-    WalInbox(int ringSizeBytes, WakeupSignal consumerSignal, Consumer<LogWrite> writer) {
+    /** @param ringSizeBytes a power of two */
+    public WalInbox(int ringSizeBytes, WakeupSignal consumerSignal) {
         this.ring = new OneToOneRingBuffer(
                 new UnsafeBuffer(ByteBuffer.allocateDirect(ringSizeBytes + RingBufferDescriptor.TRAILER_LENGTH)));
         this.consumerSignal = consumerSignal;
-        this.writer = writer;
     }
 
     /** Consensus thread only, with ascending persist ids. Returns whether the write went through the ring. */
@@ -81,7 +77,8 @@ final class WalInbox {
     }
 
     /** Consumer only. Returns how many writes and tasks it has handled, which is little more than {@code countMax}. */
-    int drain(int countMax) {
+    int drain(Consumer<LogWrite> handler, int countMax) {
+        writer = handler;
         handledCount = 0;
         // One read ends at the end of the ring's memory, even if it has found only padding there.
         for (int read = 0; read < 2 && handledCount < countMax; read++) {

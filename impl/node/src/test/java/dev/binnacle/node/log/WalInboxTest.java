@@ -19,11 +19,14 @@ class WalInboxTest {
 
     private final Random random = new Random(1);
     private final List<String> handled = new ArrayList<>();
-    private final WalInbox inbox = new WalInbox(
-            RING_BYTES,
-            new WakeupSignal(),
-            write -> handled.add(describe(new Output.Persist(
-                    write.persistId(), write.hardState(), write.entries().toList()))));
+    private final WalInbox inbox = new WalInbox(RING_BYTES, new WakeupSignal());
+
+    private int drain(int countMax) {
+        return inbox.drain(
+                write -> handled.add(describe(new Output.Persist(
+                        write.persistId(), write.hardState(), write.entries().toList()))),
+                countMax);
+    }
 
     private static String describe(Output.Persist write) {
         return write.persistId() + " " + write.hardState()
@@ -73,15 +76,15 @@ class WalInboxTest {
         }
         assertThat(id).isGreaterThan(10);
 
-        assertThat(inbox.drain(Integer.MAX_VALUE)).isEqualTo(id);
+        assertThat(drain(Integer.MAX_VALUE)).isEqualTo(id);
 
         assertThat(inbox.addWrite(writeOf(id + 1, 100))).isTrue();
     }
 
     @Test
     void writes_and_tasks_arrive_unchanged_and_in_their_order() {
-        List<String> added = addMany(() -> inbox.drain(random.nextInt(8) == 0 ? random.nextInt(20) : 0));
-        inbox.drain(Integer.MAX_VALUE);
+        List<String> added = addMany(() -> drain(random.nextInt(8) == 0 ? random.nextInt(20) : 0));
+        drain(Integer.MAX_VALUE);
 
         assertThat(handled).isEqualTo(added);
     }
@@ -91,7 +94,7 @@ class WalInboxTest {
         for (long id = 1; id <= 200; id++) {
             inbox.addWrite(randomWrite(id));
 
-            assertThat(inbox.drain(1)).isOne();
+            assertThat(drain(1)).isOne();
         }
     }
 
@@ -99,10 +102,10 @@ class WalInboxTest {
     void the_order_also_holds_between_two_threads() {
         CompletableFuture<List<String>> added = CompletableFuture.supplyAsync(() -> addMany(() -> {}));
         while (!added.isDone()) {
-            inbox.drain(5);
+            drain(5);
             Thread.onSpinWait();
         }
-        inbox.drain(Integer.MAX_VALUE);
+        drain(Integer.MAX_VALUE);
 
         assertThat(handled).isEqualTo(added.join());
     }

@@ -9,6 +9,7 @@ import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.consensus.ConsensusInbox;
 import dev.binnacle.node.consensus.PendingProposals;
 import dev.binnacle.node.log.WalAgent;
+import dev.binnacle.node.log.WalInbox;
 import dev.binnacle.node.log.WalMetrics;
 import dev.binnacle.node.runtime.ManualClock;
 import dev.binnacle.node.runtime.TaskQueue;
@@ -54,8 +55,7 @@ class LogCompactorTest {
             WalAgent wal = new WalAgent(
                     log,
                     log.recovered().hardState(),
-                    1 << 10,
-                    signal,
+                    new WalInbox(1 << 10, signal),
                     signal,
                     new WalMetrics(registry, new ManualClock()),
                     true);

@@ -16,7 +16,7 @@ final class LockWaits {
     static final String MONITOR_EVENT = "jdk.JavaMonitorEnter";
     static final String PARK_EVENT = "jdk.ThreadPark";
 
-    /** The JDK's containers and locks act for their caller. Its class loaders, files and TLS have locks of their own. */
+    /** The JDK's containers and locks act for their caller. Its class loaders, files and TLS do not. */
     private static final Pattern ACTS_FOR_CALLER = Pattern.compile("java\\.util\\..*|jdk\\.internal\\.misc\\.Unsafe");
 
     private LockWaits() {}

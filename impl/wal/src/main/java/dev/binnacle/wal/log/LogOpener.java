@@ -124,7 +124,7 @@ public final class LogOpener {
         }
     }
 
-    /** Deletes spare files, and those that Chronicle did not take over. Fails if Chronicle discarded a segment as unreadable. */
+    /** Deletes spare files and those prepared for Chronicle. Fails if it discarded a segment as unreadable. */
     private void deleteUnusedFiles() throws IOException {
         for (Path file : files()) {
             String name = String.valueOf(file.getFileName());
