@@ -8,6 +8,7 @@ import dev.binnacle.simulation.invariant.InvariantViolation;
 import dev.binnacle.simulation.machine.EventQueue;
 import dev.binnacle.simulation.machine.LostCluster;
 import dev.binnacle.simulation.machine.Machine;
+import dev.binnacle.simulation.machine.MachineAccess;
 import dev.binnacle.simulation.machine.ReplicatedState;
 import dev.binnacle.simulation.machine.RestoredCluster;
 import dev.binnacle.simulation.machine.ShadowCores;
@@ -15,6 +16,7 @@ import dev.binnacle.simulation.machine.SimulatedBackup;
 import dev.binnacle.simulation.machine.SimulatedNetwork;
 import dev.binnacle.simulation.machine.SimulationContext;
 import dev.binnacle.simulation.machine.Timeline;
+import dev.binnacle.simulation.scenario.ActionType;
 import dev.binnacle.simulation.scenario.ScenarioAction;
 import dev.binnacle.simulation.scenario.ScenarioFormat;
 import dev.binnacle.simulation.scenario.SimulationRandom;
@@ -25,9 +27,11 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -151,6 +155,13 @@ public final class Simulation {
 
     private void runPhases() {
         cluster.start();
+        if (scenario.has(ActionType.CONFORM)) {
+            cluster.conform(scenario);
+            awaitAgreement();
+            checkBackup();
+            awaitBackupUpkeep();
+            return;
+        }
         scenario.actions()
                 .forEach(action -> events.schedule(action.atMs(), () -> {
                     if (action.atMs() <= scenario.faultsMs()) {
@@ -162,15 +173,39 @@ public final class Simulation {
         awaitProgress();
         awaitAgreement();
         cluster.clients().checkHistory();
-        if (backup.isUsed()) {
-            long index = state.appliedIndex();
-            await("the backup lacks changes", () -> backup.canRestore(index));
-            backup.check();
-        }
+        checkBackup();
         if (scenario.seed() % SEEDS_PER_RECOVERY == 1) {
             recoverFromOneMember();
         } else if (scenario.seed() % SEEDS_PER_RECOVERY == 3 && !backup.isUsed()) {
             restoreInAnyOrder();
+        } else {
+            awaitRest();
+        }
+    }
+
+    /** What the members do by themselves has a deadline, too. */
+    private void awaitRest() {
+        await("a lease that is not renewed does not end", cluster.clients()::haveLeasesEnded);
+        await(
+                "a call has no end",
+                () -> current().allMatch(machine -> new MachineAccess(machine).openCallCount() == 0));
+        awaitBackupUpkeep();
+    }
+
+    private void awaitBackupUpkeep() {
+        if (backup.isUsed()) {
+            await(() -> backup.pendingWork().map(work -> "the backup " + work));
+            backup.loseBases();
+            long index = state.appliedIndex();
+            await("the backup gets no new base after it has lost its bases", () -> backup.canRestore(index));
+        }
+    }
+
+    private void checkBackup() {
+        if (backup.isUsed()) {
+            long index = state.appliedIndex();
+            await("the backup lacks changes", () -> backup.canRestore(index));
+            backup.check();
         }
     }
 
@@ -248,15 +283,21 @@ public final class Simulation {
     }
 
     private void await(String failure, BooleanSupplier condition) {
+        await(() -> condition.getAsBoolean() ? Optional.empty() : Optional.of(failure));
+    }
+
+    /** @param pending what has not happened yet, if anything */
+    private void await(Supplier<Optional<String>> pending) {
         long deadlineMs = events.nowMs() + PROGRESS_MS_MAX;
-        while (!condition.getAsBoolean()) {
+        for (Optional<String> failure = pending.get(); failure.isPresent(); failure = pending.get()) {
             if (events.nowMs() >= deadlineMs) {
                 String states = cluster.members().keySet().stream()
                         .map(machine -> "m" + machine.number() + " "
                                 + machine.raftStatus().map(RaftStatus::toString).orElse("is down"))
                         .collect(Collectors.joining("; "));
                 throw new InvariantViolation(
-                        "Progress", failure + " within " + PROGRESS_MS_MAX + " ms: " + withMachineNumbers(states));
+                        "Progress",
+                        failure.get() + " within " + PROGRESS_MS_MAX + " ms: " + withMachineNumbers(states));
             }
             runUntil(events.nowMs() + PROBE_MS);
         }

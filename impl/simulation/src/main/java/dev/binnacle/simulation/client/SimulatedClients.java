@@ -56,7 +56,7 @@ public final class SimulatedClients {
                 majorities,
                 scenario.config().electionMs());
         state.onLeaderLoss(probe::onDisturbance);
-        if (scenario.config().promisesAvailability()) {
+        if (scenario.config().promisesAvailability() && !scenario.has(ActionType.CONFORM)) {
             events.schedule(0, probe::run);
         }
     }
@@ -185,6 +185,11 @@ public final class SimulatedClients {
     public boolean haveWatchesCaughtUp() {
         MvccKeyValue key = state.keys().get(KeyValueClient.key(ScenarioGenerator.KEY_COUNT - 1));
         return key == null || watches.stream().noneMatch(watch -> watch.isBehind(key.modRevision()));
+    }
+
+    /** No client renews a lease after the faults. */
+    public boolean haveLeasesEnded() {
+        return state.leaseCount() == 0;
     }
 
     /** Ends all clients, and checks what they have seen. */

@@ -3,6 +3,7 @@ package dev.binnacle.simulation.cluster;
 import dev.binnacle.raft.RoleName;
 import dev.binnacle.simulation.client.Majorities;
 import dev.binnacle.simulation.client.SimulatedClients;
+import dev.binnacle.simulation.conformance.SequentialClient;
 import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.machine.SimulationContext;
 import dev.binnacle.simulation.machine.Timeline;
@@ -126,6 +127,14 @@ public final class SimulatedCluster implements Majorities {
     }
 
     // ---- actions ----
+
+    /** Performs the actions of the type {@link ActionType#CONFORM}. The members must not have started yet. */
+    public void conform(SimulationScenario scenario) {
+        new SequentialClient(context, machines, random.split())
+                .run(scenario.actions().stream()
+                        .filter(action -> action.type() == ActionType.CONFORM)
+                        .toList());
+    }
 
     public void perform(ScenarioAction action) {
         ActionType type = action.type();

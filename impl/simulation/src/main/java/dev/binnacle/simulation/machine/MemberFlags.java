@@ -88,7 +88,7 @@ final class MemberFlags {
         }
     }
 
-    private void set(String flag, Object value) {
+    void set(String flag, Object value) {
         flags.put(flag, value.toString());
     }
 

@@ -44,6 +44,8 @@ public final class ReplicatedState {
     private Runnable leaderListener = () -> {};
     private List<ClusterMember> members = List.of();
     private boolean hasEnded;
+    private final List<Long> reachedMs = new ArrayList<>(List.of(0L, 0L)); // by revision
+    private int leaseCount;
     private long membersIndex;
     private long promotionIndex;
     private long appliedIndex;
@@ -72,6 +74,15 @@ public final class ReplicatedState {
 
     public long revision() {
         return records.isEmpty() ? 1 : records.get(records.size() - 1).modRevision();
+    }
+
+    /** When the first member published this revision; the end of time if none has. */
+    long reachedMs(long revision) {
+        return revision < reachedMs.size() ? reachedMs.get((int) revision) : Long.MAX_VALUE;
+    }
+
+    public int leaseCount() {
+        return leaseCount;
     }
 
     public SortedSet<Long> compactions() {
@@ -189,11 +200,15 @@ public final class ReplicatedState {
                     return;
                 }
                 process.machine().setView(view);
+                while (reachedMs.size() <= view.revision()) {
+                    reachedMs.add(process.events().nowMs());
+                }
                 if (view.appliedIndex() > membersIndex) {
                     membersIndex = view.appliedIndex();
                     boolean hasHealed = healingCount(view.members()) < healingCount(members);
                     promotionIndex = hasHealed ? membersIndex : promotionIndex;
                     members = view.members();
+                    leaseCount = view.leases().size();
                 }
                 if (view.appliedIndex() % ENTRIES_PER_COMPARISON == 0 && view.appliedIndex() != comparedIndex) {
                     comparedIndex = view.appliedIndex();

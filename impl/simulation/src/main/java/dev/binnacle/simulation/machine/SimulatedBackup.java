@@ -4,19 +4,14 @@ import dev.binnacle.backup.format.BackupFile;
 import dev.binnacle.backup.format.BackupKey;
 import dev.binnacle.backup.format.FileKind;
 import dev.binnacle.backup.format.Point;
-import dev.binnacle.backup.format.StateHash;
-import dev.binnacle.backup.format.TableChange;
 import dev.binnacle.backup.format.TimelineFolder;
 import dev.binnacle.backup.location.BackupTarget;
 import dev.binnacle.backup.location.MemoryTarget;
 import dev.binnacle.backup.read.Catalog;
 import dev.binnacle.backup.read.Moment;
 import dev.binnacle.backup.read.ReadOptions;
-import dev.binnacle.backup.read.Replay;
 import dev.binnacle.backup.read.Run;
-import dev.binnacle.backup.read.StateBuilder;
 import dev.binnacle.backup.read.StateFinder;
-import dev.binnacle.backup.read.Verifier;
 import dev.binnacle.backup.ship.KnownTimeline;
 import dev.binnacle.backup.ship.RetentionPolicy;
 import dev.binnacle.backup.ship.ShippingPolicy;
@@ -25,10 +20,6 @@ import dev.binnacle.simulation.invariant.InvariantViolation;
 import dev.binnacle.simulation.scenario.ActionType;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.simulation.scenario.SimulationScenario;
-import dev.binnacle.store.MvccKeyValue;
-import dev.binnacle.store.mvcc.KeySpace;
-import dev.binnacle.store.mvcc.StoreConfig;
-import dev.binnacle.store.storage.MemoryBackend;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -44,7 +35,10 @@ import java.util.Set;
 public final class SimulatedBackup {
     private static final int SHORT_RETENTION = 1;
     private static final int TINY_JOURNAL = 2;
-    private static final int RESTORE_COUNT = 5;
+
+    /** A base stays for the retention, until the next base, and until the members look at it again. */
+    private static final int RETENTIONS_KEPT_MAX = 3;
+
     private static final int MERGE_COUNT = 3;
     private static final BackupKey KEY =
             BackupKey.of("the key of a simulated backup, which is no secret".getBytes(StandardCharsets.UTF_8));
@@ -56,6 +50,7 @@ public final class SimulatedBackup {
     private final ReplicatedState state;
     private final SimulationRandom random;
     private final Optional<Long> limits;
+    private final boolean isHealthy;
     private final Map<Integer, Long> failingUntilMs = new HashMap<>();
 
     /** By machine: the journal may lack the changes through this index, or this revision. */
@@ -68,6 +63,7 @@ public final class SimulatedBackup {
     public SimulatedBackup(SimulationScenario scenario, EventQueue events, ReplicatedState state) {
         this.key = scenario.seed() % 2 == 0 ? KEY : BackupKey.NONE;
         this.events = events;
+        this.isHealthy = scenario.has(ActionType.CONFORM);
         this.state = state;
         this.random = new SimulationRandom(31 * scenario.seed()).split();
         this.limits = scenario.actions().stream()
@@ -230,33 +226,56 @@ public final class SimulatedBackup {
         }
     }
 
-    /** Every timeline passes its verification, and random revisions are restored as the cluster had them. */
+    /** Every timeline passes its verification, and its states are restored as the cluster had them. */
     public void check() {
         try {
+            new BackupRestores(files, key, state, random, wallTimeMsMax).check(isHealthy);
             Catalog catalog = Catalog.read(files, key);
-            for (TimelineFolder folder : catalog.timelines()) {
-                Verifier.Result result = Verifier.verify(
-                        catalog,
-                        folder,
-                        Long.MIN_VALUE,
-                        new Verifier.Scratch() {
-                            @Override
-                            public <T> T withDatabase(Verifier.Use<T> use) throws IOException {
-                                return use.apply(new MemoryBackend());
-                            }
-                        },
-                        ReadOptions.ON_THIS_THREAD);
-                require(
-                        result.problems().isEmpty(),
-                        "BackupIsExact",
-                        result.problems().toString());
-                for (Run run : catalog.runsOf(folder)) {
-                    for (int i = 0; i < RESTORE_COUNT && run.isRestorable(); i++) {
-                        checkRevision(run, random.between((int) run.first().revision(), (int)
-                                run.last().revision()));
-                    }
-                }
-                checkRetention(catalog, folder);
+            catalog.timelines().forEach(folder -> checkRetention(catalog, folder));
+        } catch (IOException e) {
+            throw new InvariantViolation("BackupIsExact", String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * What the members have not yet done to a backup that has all changes; empty if they have done everything. They
+     * write a base and its hash, merge files, and delete what is older than the retention.
+     */
+    public Optional<String> pendingWork() {
+        try {
+            Catalog catalog = Catalog.read(files, key);
+            Run run = StateFinder.find(catalog, new Moment.Newest(), "", wallTimeMsMax, ReadOptions.ON_THIS_THREAD)
+                    .replay()
+                    .run();
+            TimelineFolder folder = run.folder();
+            if (run.bases().get(run.bases().size() - 1).point().revision() < state.revision()) {
+                return Optional.of("has no base of the newest revision");
+            }
+            if (folder.list(FileKind.CHANGES).size() > MERGE_COUNT + 1) {
+                return Optional.of("has files that are not merged");
+            }
+            long oldestMs = wallTimeMsMax
+                    - RETENTIONS_KEPT_MAX * policy().retention().window().toMillis();
+            if (isHealthy && run.first().timeMs() < oldestMs) {
+                return Optional.of("has a base that no point within the retention needs");
+            }
+            boolean isHashed = folder.list(FileKind.HASHES).stream()
+                    .anyMatch(hash -> hash.point().revision() == state.revision());
+            return isHashed && !BackupRestores.verify(catalog, folder).matches().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of("has no hash that confirms the newest revision");
+        } catch (IOException e) {
+            return Optional.of("cannot be restored: " + e.getMessage());
+        }
+    }
+
+    /** The target loses all its bases, as by a lifecycle rule. */
+    public void loseBases() {
+        try {
+            for (TimelineFolder folder : Catalog.read(files, key).timelines()) {
+                folder.delete(folder.list(FileKind.BASES).stream()
+                        .map(BackupFile::name)
+                        .toList());
             }
         } catch (IOException e) {
             throw new InvariantViolation("BackupIsExact", String.valueOf(e.getMessage()));
@@ -275,39 +294,6 @@ public final class SimulatedBackup {
                                 <= wallTimeMsMax - policy().retention().window().toMillis(),
                 "BackupIsKept",
                 "a base is deleted that a point within the retention needs");
-    }
-
-    private void checkRevision(Run run, long revision) throws IOException {
-        MemoryBackend restored = new MemoryBackend();
-        Replay replay = Replay.to(run, new Moment.AtRevision(revision), ReadOptions.ON_THIS_THREAD);
-        replay.passOn(new StateBuilder(restored));
-        MemoryBackend expected = new MemoryBackend();
-        StateBuilder builder = new StateBuilder(expected);
-        int sub = 0;
-        long previous = 0;
-        for (MvccKeyValue record : state.records()) {
-            sub = record.modRevision() == previous ? sub + 1 : 0;
-            previous = record.modRevision();
-            if (previous <= revision) {
-                builder.onRecord(sub, record);
-            }
-        }
-        state.tableChanges().stream()
-                .filter(change -> change.revision() <= revision
-                        && change.index() <= run.last().index()
-                        && TableChange.isInChanges(change.table(), change.key()))
-                .forEach(builder::onTableChange);
-        require(
-                hashOf(restored).equals(hashOf(expected)),
-                "BackupIsExact",
-                "revision " + revision + " is restored as " + hashOf(restored) + ", not as " + hashOf(expected));
-    }
-
-    /** After the compaction, because HashKV of a store without keys depends on how far that has come. */
-    private static Optional<StateHash> hashOf(MemoryBackend database) {
-        KeySpace keySpace = KeySpace.open(database, StoreConfig.DEFAULT);
-        keySpace.compactStep(Integer.MAX_VALUE - 1);
-        return StateHash.of(keySpace.view(), 0);
     }
 
     private static void require(boolean holds, String property, String detail) {

@@ -94,6 +94,10 @@ final class SimulatedClientPort implements Network.ClientPort {
         }
     }
 
+    int openCallCount() {
+        return calls.size();
+    }
+
     /** Reads all metrics, as Prometheus does. */
     void scrape() {
         loop.execute(() -> registry.scrape(name -> name.startsWith("etcd_") || name.startsWith("binnacle_")));

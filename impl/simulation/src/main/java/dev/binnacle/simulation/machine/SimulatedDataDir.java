@@ -85,6 +85,10 @@ final class SimulatedDataDir {
         server = new ObservedServer(machine.context(), log);
     }
 
+    MemoryBackend databaseContents() {
+        return database.contents();
+    }
+
     void wipeDatabase() {
         labels.remove(MemberFiles.Part.DATABASE);
         database = new SimulatedDatabase();

@@ -41,7 +41,7 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
     private static final int TASK_DELAY_NS_MAX = 200_000;
     private static final int STALL_MS = 1_000;
     private static final int RECHECK_MS = 50;
-    private static final long FIRST_WALL_TIME_MS = 1_800_000_000_000L;
+    static final long FIRST_WALL_TIME_MS = 1_800_000_000_000L;
 
     private final Machine machine;
     private final MemberConfig config;

@@ -89,7 +89,13 @@ public enum ActionType {
     /** A read or write of a user with few permissions. */
     ACCESS_AS_USER(Kind.REQUEST, "access", "member", "which"),
     COMPACT(Kind.REQUEST, "compact", "member", "back"),
-    WATCH(Kind.REQUEST, "watch", "member", "key", "back");
+    WATCH(Kind.REQUEST, "watch", "member", "key", "back"),
+    /**
+     * Calls whose responses a model predicts. {@code step} is the ordinal of a {@link ConformanceStep}, and {@code
+     * shape} decides the requests. These actions run one after the other, whatever their times. A scenario
+     * that has them may have no others but {@link #BACK_UP}.
+     */
+    CONFORM(Kind.REQUEST, "conform", "step", "shape");
 
     private enum Kind {
         FAULT,

@@ -13,8 +13,17 @@ public record SimulationScenario(long seed, SimulationConfig config, int faultsM
     /** Duration of the phase with faults, in virtual time. */
     static final int FAULTS_MS = 10_000;
 
+    private static final int SEEDS_PER_CONFORMANCE_RUN = 8;
+
     public SimulationScenario {
         actions = List.copyOf(actions);
+        if (actions.stream().anyMatch(action -> action.type() == ActionType.CONFORM)
+                && actions.stream()
+                        .anyMatch(
+                                action -> action.type() != ActionType.CONFORM && action.type() != ActionType.BACK_UP)) {
+            throw new IllegalArgumentException(
+                    "the action conform needs the cluster for itself; delete all other actions but back-up");
+        }
         for (int i = 1; i < actions.size(); i++) {
             if (actions.get(i).atMs() < actions.get(i - 1).atMs()) {
                 throw new IllegalArgumentException("actions must be in the order of time: "
@@ -25,6 +34,9 @@ public record SimulationScenario(long seed, SimulationConfig config, int faultsM
 
     /** Generates the scenario of a seed. */
     public static SimulationScenario generate(long seed) {
+        if (seed % SEEDS_PER_CONFORMANCE_RUN == SEEDS_PER_CONFORMANCE_RUN - 2) {
+            return ConformanceScenarios.generate(seed);
+        }
         // Neighbouring seeds begin with similar numbers.
         SwarmSampler.Sample sample = SwarmSampler.sample(new SimulationRandom(seed).split());
         return generate(seed, sample.config(), sample.intervals());

@@ -1,0 +1,30 @@
+package dev.binnacle.simulation.conformance;
+
+import com.google.protobuf.ByteString;
+
+/** The keys from {@code start} up to, but without, {@code end}. All keys of this package are ASCII. */
+record KeyInterval(String start, String end) {
+    private static final String ABOVE_ALL = "\u00ff";
+
+    /** As in a request: an empty end selects one key, and a zero byte all keys from the first on. */
+    static KeyInterval of(ByteString key, ByteString rangeEnd) {
+        String end = rangeEnd.toStringUtf8();
+        return end.isEmpty() ? of(key) : new KeyInterval(key.toStringUtf8(), end.equals("\0") ? ABOVE_ALL : end);
+    }
+
+    static KeyInterval of(ByteString key) {
+        return new KeyInterval(key.toStringUtf8(), key.toStringUtf8() + "\0");
+    }
+
+    boolean contains(String key) {
+        return start.compareTo(key) <= 0 && key.compareTo(end) < 0;
+    }
+
+    boolean isEmpty() {
+        return !contains(start);
+    }
+
+    boolean isOpenEnded() {
+        return end.equals(ABOVE_ALL);
+    }
+}

@@ -1,0 +1,111 @@
+package dev.binnacle.simulation.conformance;
+
+import dev.binnacle.etcd.api.Event;
+import dev.binnacle.etcd.api.WatchCreateRequest;
+import dev.binnacle.etcd.api.WatchResponse;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+
+/** One watch that a member has created, and the events that it must still send. */
+final class ModelWatch {
+    private final ClientSession session;
+    private final ModelKeySpace keySpace;
+    private final WatchCreateRequest request;
+    private final KeyInterval keys;
+    private final Deque<Event> awaited = new ArrayDeque<>();
+    private final long firstRevision;
+    private int seenEventCount;
+    private long progressCount;
+
+    ModelWatch(ClientSession session, ModelKeySpace keySpace, WatchCreateRequest request) {
+        this.session = session;
+        this.keySpace = keySpace;
+        this.request = request;
+        this.keys = keysOf(request);
+        this.firstRevision = request.getStartRevision() == 0 ? keySpace.revision() + 1 : request.getStartRevision();
+    }
+
+    static KeyInterval keysOf(WatchCreateRequest request) {
+        return KeyInterval.of(
+                request.getKey().isEmpty() ? ClientSession.bytes("\0") : request.getKey(), request.getRangeEnd());
+    }
+
+    private Deque<Event> awaited() {
+        while (seenEventCount < keySpace.events().size()) {
+            Event event = keySpace.events().get(seenEventCount++);
+            WatchCreateRequest.FilterType filter = event.getType() == Event.EventType.PUT
+                    ? WatchCreateRequest.FilterType.NOPUT
+                    : WatchCreateRequest.FilterType.NODELETE;
+            if (event.getKv().getModRevision() >= firstRevision
+                    && keys.contains(event.getKv().getKey().toStringUtf8())
+                    && !request.getFiltersList().contains(filter)) {
+                awaited.add(
+                        request.getPrevKv()
+                                ? event
+                                : event.toBuilder().clearPrevKv().build());
+            }
+        }
+        return awaited;
+    }
+
+    boolean awaitsEvents() {
+        return !awaited().isEmpty();
+    }
+
+    boolean startsBefore(long revision) {
+        return firstRevision < revision;
+    }
+
+    /** A watch whose start revision is in the future gets no progress. */
+    boolean hasStarted() {
+        return request.getStartRevision() <= keySpace.revision();
+    }
+
+    boolean wantsProgress() {
+        return request.getProgressNotify();
+    }
+
+    long progressCount() {
+        return progressCount;
+    }
+
+    /** A response has whole revisions, unless it is a fragment. */
+    void onEvents(WatchResponse response) {
+        long revision = 0;
+        for (Event actual : response.getEventsList()) {
+            Event expected = Objects.requireNonNullElse(awaited().poll(), Event.getDefaultInstance());
+            revision = expected.getKv().getModRevision();
+            boolean mayLackPrevious = revision <= keySpace.compactRevision();
+            session.require(
+                    actual.equals(expected)
+                            || (mayLackPrevious
+                                    && actual.equals(
+                                            expected.toBuilder().clearPrevKv().build())),
+                    () -> describe() + " gets " + ClientSession.textOf(expected) + ", not "
+                            + ClientSession.textOf(actual));
+        }
+        boolean isTooLarge = response.getSerializedSize() > WatchSteps.MESSAGE_BYTES_MAX;
+        session.require(
+                response.getHeader().getRevision() >= revision
+                        && (response.getFragment() ? request.getFragment() : hasAllThrough(revision))
+                        && !(isTooLarge && request.getFragment()),
+                () -> describe() + " gets whole revisions, or the fragments that it has asked for, not "
+                        + ClientSession.textOf(response));
+    }
+
+    void onProgress(long revision, boolean isForStream) {
+        progressCount += isForStream ? 0 : 1;
+        session.require(
+                hasAllThrough(revision) && request.getStartRevision() <= revision && (isForStream || wantsProgress()),
+                () -> describe() + " gets no progress notice of revision " + revision);
+    }
+
+    private boolean hasAllThrough(long revision) {
+        return !awaitsEvents() || awaited.element().getKv().getModRevision() > revision;
+    }
+
+    String describe() {
+        return "the watch " + ClientSession.textOf(request);
+    }
+}

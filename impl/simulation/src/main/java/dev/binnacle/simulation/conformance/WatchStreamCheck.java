@@ -1,0 +1,198 @@
+package dev.binnacle.simulation.conformance;
+
+import dev.binnacle.etcd.api.Permission;
+import dev.binnacle.etcd.api.WatchCancelRequest;
+import dev.binnacle.etcd.api.WatchCreateRequest;
+import dev.binnacle.etcd.api.WatchGrpc;
+import dev.binnacle.etcd.api.WatchProgressRequest;
+import dev.binnacle.etcd.api.WatchRequest;
+import dev.binnacle.etcd.api.WatchResponse;
+import dev.binnacle.simulation.machine.Caller;
+import dev.binnacle.simulation.machine.Machine;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** One watch stream. It checks every response against the watches that it has created. */
+final class WatchStreamCheck {
+    private static final long NO_WATCH = -1;
+
+    private final ClientSession session;
+    private final ClusterModel model;
+    private final Caller caller;
+    private final OpenCall<WatchRequest, WatchResponse> call;
+    private final Map<Long, ModelWatch> watches = new TreeMap<>();
+
+    /** Responses to requests, which the method that has sent the request takes. */
+    private final Deque<WatchResponse> answers = new ArrayDeque<>();
+
+    private boolean isReading = true;
+    private boolean mayLag;
+    private long nextId;
+
+    WatchStreamCheck(ClientSession session, ClusterModel model, ClientSession.Endpoint endpoint) {
+        this.session = session;
+        this.model = model;
+        this.caller = endpoint.caller();
+        this.call = session.open(endpoint, WatchGrpc.getWatchMethod());
+    }
+
+    Machine machine() {
+        return call.machine();
+    }
+
+    /** Whether its watches must be up to date. */
+    boolean isLive() {
+        return isReading && session.present().contains(machine());
+    }
+
+    void setReading(boolean reads) {
+        isReading = reads;
+        call.requests().setReading(reads);
+    }
+
+    void close() {
+        call.requests().cancel();
+    }
+
+    // ---- requests, only while it is live
+
+    void create(WatchCreateRequest request) {
+        call.requests().send(WatchRequest.newBuilder().setCreateRequest(request).build());
+        session.await("a watch is created", ClientSession.DEADLINE_MS, this::hasAnswer);
+        WatchResponse actual = answers.remove();
+        WatchResponse.Builder expected =
+                WatchResponse.newBuilder().setHeader(model.keySpace().header()).setCreated(true);
+        Optional<String> error = ExpectedError.of(() -> requireValid(request));
+        if (error.isPresent()) {
+            String reason = actual.getCancelReason().contains(error.get()) ? actual.getCancelReason() : error.get();
+            expected.setWatchId(NO_WATCH).setCanceled(true).setCancelReason(reason);
+        } else {
+            while (request.getWatchId() == 0 && watches.containsKey(nextId)) {
+                nextId++;
+            }
+            expected.setWatchId(request.getWatchId() == 0 ? nextId++ : request.getWatchId());
+            watches.put(expected.getWatchId(), new ModelWatch(session, model.keySpace(), request));
+        }
+        requireEqual(expected.build(), actual);
+        ModelWatch created = watches.get(expected.getWatchId());
+        if (created != null && created.startsBefore(model.keySpace().compactRevision())) {
+            session.await("a watch of compacted revisions is cancelled", ClientSession.DEADLINE_MS, () -> {
+                session.require(
+                        call.responses().stream()
+                                .noneMatch(next -> next.getWatchId() == expected.getWatchId() && !next.getCanceled()),
+                        () -> created.describe() + " gets no events");
+                mayLag = true;
+                return !hasAnswer() && !watches.containsKey(expected.getWatchId());
+            });
+        }
+    }
+
+    private void requireValid(WatchCreateRequest request) {
+        ExpectedError.throwIf(request.getStartRevision() < 0, ModelKeySpace.COMPACTED);
+        model.permissions().require(caller, Permission.Type.READ, ModelWatch.keysOf(request));
+        ExpectedError.throwIf(ModelWatch.keysOf(request).isEmpty(), "watcher range is empty");
+        ExpectedError.throwIf(
+                request.getWatchId() != 0 && watches.containsKey(request.getWatchId()), "duplicate watch");
+    }
+
+    /** An unknown id gets no answer. */
+    void cancel(long id) {
+        call.requests()
+                .send(WatchRequest.newBuilder()
+                        .setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(id))
+                        .build());
+        if (watches.containsKey(id)) {
+            session.await("a watch is cancelled", ClientSession.DEADLINE_MS, this::hasAnswer);
+            watches.remove(id);
+            requireEqual(answerFor(id).setCanceled(true).build(), answers.remove());
+        }
+    }
+
+    void requestProgress() {
+        session.pass(50); // until watches without events have read the history
+        call.requests()
+                .send(WatchRequest.newBuilder()
+                        .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                        .build());
+        if (!watches.isEmpty() && watches.values().stream().allMatch(ModelWatch::hasStarted)) {
+            session.await("a request for progress is answered", ClientSession.DEADLINE_MS, this::hasAnswer);
+            requireEqual(answerFor(NO_WATCH).build(), answers.remove());
+        } else {
+            session.pass(50);
+        }
+    }
+
+    void awaitProgressNotices() {
+        for (ModelWatch watch : List.copyOf(watches.values())) {
+            long countBefore = watch.progressCount();
+            if (watch.wantsProgress() && watch.hasStarted()) {
+                session.await(
+                        watch.describe() + " gets a progress notice",
+                        3L * WatchSteps.PROGRESS_INTERVAL_MS,
+                        () -> !hasAnswer() && (watch.progressCount() > countBefore || !watches.containsValue(watch)));
+            }
+        }
+    }
+
+    private WatchResponse.Builder answerFor(long id) {
+        return WatchResponse.newBuilder().setHeader(model.keySpace().header()).setWatchId(id);
+    }
+
+    // ---- responses
+
+    /** The model must be up to date. */
+    void check() {
+        mayLag |= !isLive();
+        if (isLive()) {
+            session.await(
+                    "the watches on m" + machine().number() + " get their events",
+                    ClientSession.DEADLINE_MS,
+                    () -> hasAnswer() || watches.values().stream().noneMatch(ModelWatch::awaitsEvents));
+        }
+        session.require(
+                !hasAnswer(), () -> "no response without a request: " + ClientSession.textOf(answers.element()));
+    }
+
+    /** Takes the responses up to the next answer. */
+    private boolean hasAnswer() {
+        session.require(call.status().isEmpty(), () -> "a watch stream stays open, but it has " + call.status());
+        while (answers.isEmpty() && !call.responses().isEmpty()) {
+            onResponse(session.withCheckedHeader(machine(), call.responses().remove()));
+        }
+        return !answers.isEmpty();
+    }
+
+    private void onResponse(WatchResponse response) {
+        long revision = response.getHeader().getRevision();
+        ModelWatch watch = watches.get(response.getWatchId());
+        session.require(revision <= model.keySpace().revision(), () -> "no watch is at revision " + revision);
+        if (watch == null || response.getCreated() || (response.getCanceled() && response.getCompactRevision() == 0)) {
+            if (response.getWatchId() == NO_WATCH && !response.getCreated()) {
+                watches.values().forEach(each -> each.onProgress(revision, true));
+            }
+            answers.add(response);
+        } else if (response.getCanceled()) {
+            long compacted = response.getCompactRevision();
+            session.require(
+                    mayLag
+                            && watch.startsBefore(compacted)
+                            && compacted <= model.keySpace().compactRevision(),
+                    () -> watch.describe() + " is not cancelled for a compaction at " + compacted);
+            watches.remove(response.getWatchId());
+        } else if (response.getEventsCount() == 0) {
+            watch.onProgress(revision, false);
+        } else {
+            watch.onEvents(response);
+        }
+    }
+
+    private void requireEqual(WatchResponse expected, WatchResponse actual) {
+        session.require(
+                expected.equals(actual),
+                () -> "the watch response " + ClientSession.textOf(expected) + ", not " + ClientSession.textOf(actual));
+    }
+}
