@@ -36,6 +36,7 @@
     <module>impl/server</module>
     <module>impl/recovery</module>
     <module>impl/simulation</module>
+    <module>impl/mutation</module>
     <module>reports</module>
     <module>fault-injection</module>
     <module>impl/testing</module>
@@ -95,6 +96,7 @@
     <kubernetes-client.version>27.0.1</kubernetes-client.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
+    <pitest.version>1.30.2</pitest.version>
     <!-- Releases from 1.84 to 1.85 have no executable; code made by 1.83 runs on 1.85. -->
     <protoc-gen-grpc-java.version>1.83.1</protoc-gen-grpc-java.version>
 
@@ -432,6 +434,11 @@
         <groupId>net.jqwik</groupId>
         <artifactId>jqwik</artifactId>
         <version>${jqwik.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.pitest</groupId>
+        <artifactId>pitest</artifactId>
+        <version>${pitest.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

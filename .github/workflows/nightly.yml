@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [models, properties, mutants, library, packages, etcd, kubernetes, machines, pressure, campaigns]
+        part: [models, properties, mutation-score, mutants, library, packages, etcd, kubernetes, machines, pressure, campaigns]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -31,6 +31,7 @@ jobs:
           path: |
             target/campaigns
             target/mutants
+            target/mutation-score/*/mutants.tsv
             **/target/surefire-reports
           if-no-files-found: ignore
 

@@ -1,0 +1,38 @@
+package dev.binnacle.mutation;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Results by name, each saved at once as a line of a file, so that an interrupted run can go on. */
+final class ResultFile {
+    interface Computation {
+        String compute() throws IOException;
+    }
+
+    private final Path file;
+    private final Map<String, String> results = new LinkedHashMap<>();
+
+    ResultFile(Path file) throws IOException {
+        this.file = file;
+        String text = Files.exists(file) ? Files.readString(file) : "";
+        String wholeLines = text.substring(0, text.lastIndexOf('\n') + 1);
+        if (!wholeLines.equals(text)) {
+            Files.writeString(file, wholeLines);
+        }
+        wholeLines.lines().map(line -> line.split("\t", 2)).forEach(fields -> results.put(fields[0], fields[1]));
+    }
+
+    String computeIfAbsent(String name, Computation computation) throws IOException {
+        String result = results.get(name);
+        if (result == null) {
+            result = computation.compute();
+            Files.writeString(file, name + "\t" + result + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            results.put(name, result);
+        }
+        return result;
+    }
+}

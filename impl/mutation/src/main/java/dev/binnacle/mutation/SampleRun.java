@@ -1,0 +1,167 @@
+package dev.binnacle.mutation;
+
+import dev.binnacle.mutation.worker.CheckOutcome;
+import dev.binnacle.mutation.worker.MutantWorker;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.platform.launcher.Launcher;
+
+/** Runs a sample against the simulation, and the survivors against the unit tests of one module after the other. */
+final class SampleRun {
+    /** The modules whose tests run mutated code within their own JVM. */
+    static final List<String> TESTED_MODULES = List.of(
+            "impl/raft",
+            "impl/store",
+            "impl/wal",
+            "impl/node",
+            "impl/backup",
+            "impl/etcd",
+            "impl/datadir",
+            "impl/recovery");
+
+    /** Written by {@code dependency:build-classpath}. */
+    static final String CLASS_PATH_FILE = "target/test-class-path.txt";
+
+    private static final long BASELINE_CPU_MS_MAX = 300_000;
+    private static final long BASELINE_IDLE_MS_MAX = 60_000;
+    private static final int TRIED_TEST_COUNT_MAX = 40;
+
+    private final Path root;
+    private final Path folder;
+    private final List<GeneratedMutant> sample;
+    private final PrintStream progress;
+    private final MutantGenerator generator = new MutantGenerator();
+    private final List<String> failingChecks = new ArrayList<>();
+
+    /** @param folder has the results of an earlier run of the same sample, code and limits, or none */
+    SampleRun(Path root, Path folder, List<GeneratedMutant> sample, PrintStream progress) {
+        this.root = root;
+        this.folder = folder;
+        this.sample = sample;
+        this.progress = progress;
+    }
+
+    /** The checks that have failed without a mutant, and were therefore not used. */
+    List<String> failingChecks() {
+        return failingChecks;
+    }
+
+    Map<GeneratedMutant, MutantFate> simulate(int seedCount, int triedCountMax) throws IOException {
+        List<String> options = jvmOptions(System.getProperty("java.class.path"));
+        try (var worker = new WorkerProcess(folder, folder, options, List.of("seeds", Integer.toString(seedCount)))) {
+            var trial = new MutantTrial(worker, baseline("seeds", worker, sample), triedCountMax, true);
+            return run("seeds", trial, sample);
+        }
+    }
+
+    Map<GeneratedMutant, MutantFate> test(List<GeneratedMutant> survivors) throws IOException {
+        Map<GeneratedMutant, MutantFate> fates = new HashMap<>();
+        List<GeneratedMutant> left = new ArrayList<>(survivors);
+        for (String module : TESTED_MODULES) {
+            if (!left.isEmpty()) {
+                test(root.resolve(module), left).forEach((mutant, fate) -> fates.merge(mutant, fate, MutantFate::plus));
+                left.removeIf(mutant ->
+                        fates.getOrDefault(mutant, MutantFate.NOT_REACHED).isDetected());
+            }
+        }
+        return fates;
+    }
+
+    private Map<GeneratedMutant, MutantFate> test(Path module, List<GeneratedMutant> mutants) throws IOException {
+        Path testClasses = module.resolve("target/test-classes");
+        List<String> options = jvmOptions(String.join(
+                File.pathSeparator,
+                testClasses.toString(),
+                module.resolve("target/classes").toString(),
+                Files.readString(module.resolve(CLASS_PATH_FILE)).strip(),
+                locationOf(MutantWorker.class),
+                locationOf(Launcher.class)));
+        options.add("-ea");
+        String stage = "tests-of-" + module.getFileName();
+        try (var worker = new WorkerProcess(folder, module, options, List.of("tests", testClasses.toString()))) {
+            return run(
+                    stage,
+                    new MutantTrial(worker, baseline(stage, worker, mutants), TRIED_TEST_COUNT_MAX, false),
+                    mutants);
+        }
+    }
+
+    /** The optimizing compiler would compile much of the code again after each mutant. */
+    private List<String> jvmOptions(String classPath) {
+        return new ArrayList<>(List.of(
+                "@" + root.resolve(".mvn/member.args"),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:ReservedCodeCacheSize=256m",
+                "-Xms1g",
+                "-Xmx2g",
+                "-cp",
+                classPath));
+    }
+
+    private static String locationOf(Class<?> type) {
+        try {
+            return Path.of(type.getProtectionDomain()
+                            .getCodeSource()
+                            .getLocation()
+                            .toURI())
+                    .toString();
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Runs each check once, with a probe for each mutant. */
+    private Map<String, CheckOutcome> baseline(String stage, CheckExecutor worker, List<GeneratedMutant> mutants)
+            throws IOException {
+        Map<String, Map<Integer, GeneratedMutant>> probes = new TreeMap<>();
+        mutants.forEach(mutant -> probes.computeIfAbsent(mutant.className(), name -> new TreeMap<>())
+                .put(sample.indexOf(mutant), mutant));
+        Map<String, byte[]> probed = new TreeMap<>();
+        probes.forEach((name, own) -> probed.put(name, ProbeWriter.withProbes(MutantGenerator.original(name), own)));
+
+        ResultFile saved = new ResultFile(folder.resolve(stage + ".probes.tsv"));
+        Map<String, CheckOutcome> outcomes = new LinkedHashMap<>();
+        List<String> checks = worker.checkNames();
+        progress.println(stage + ": running " + checks.size() + " checks without a mutant");
+        for (String check : checks) {
+            CheckOutcome outcome = CheckOutcome.parse(saved.computeIfAbsent(
+                    check,
+                    () -> worker.run(check, probed, BASELINE_CPU_MS_MAX, BASELINE_IDLE_MS_MAX)
+                            .format()));
+            outcomes.put(check, outcome);
+            if (!outcome.hasPassed()) {
+                failingChecks.add(stage + ": " + MutantTrial.shortName(check) + ": " + outcome.failure());
+            }
+        }
+        return outcomes;
+    }
+
+    private Map<GeneratedMutant, MutantFate> run(String stage, MutantTrial trial, List<GeneratedMutant> mutants)
+            throws IOException {
+        ResultFile saved = new ResultFile(folder.resolve(stage + ".mutants.tsv"));
+        Map<GeneratedMutant, MutantFate> fates = new HashMap<>();
+        for (GeneratedMutant mutant : mutants) {
+            MutantFate fate = MutantFate.parse(saved.computeIfAbsent(mutant.id(), () -> {
+                byte[] code = ProbeWriter.stoppable(generator.mutated(mutant), mutant);
+                return trial.run(sample.indexOf(mutant), Map.of(mutant.className(), code))
+                        .format();
+            }));
+            fates.put(mutant, fate);
+            if (fate.triedCount() > 0) {
+                progress.println(stage + ": " + fates.size() + "/" + mutants.size() + " " + mutant.description() + ": "
+                        + fate.summary());
+            }
+        }
+        return fates;
+    }
+}

@@ -1,0 +1,39 @@
+package dev.binnacle.mutation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class MutantGeneratorTest {
+    static List<GeneratedMutant> exampleMutants() throws IOException {
+        return new MutantGenerator().of(List.of(MutatedExample.class.getName()), Path.of("src/test/java"));
+    }
+
+    @Test
+    void logging_and_loops_of_the_compiler_and_equal_constants_are_left_out() throws IOException {
+        assertThat(exampleMutants())
+                .map(GeneratedMutant::id)
+                .containsExactlyInAnyOrder(
+                        "mutation/MutatedExample conditionals-boundary `return age >= 18;`",
+                        "mutation/MutatedExample negate-conditionals `return age >= 18;`",
+                        "mutation/MutatedExample true-returns `return age >= 18;`",
+                        "mutation/MutatedExample false-returns `return age >= 18;`",
+                        "mutation/MutatedExample negate-conditionals `while (value != 0) {`",
+                        "mutation/MutatedExample math `value = value - 1;`",
+                        "mutation/MutatedExample false-returns `return true;`",
+                        "mutation/MutatedExample void-method-calls `afterwards.run();`");
+    }
+
+    @Test
+    void a_larger_sample_begins_with_the_smaller_one_of_the_same_seed() throws IOException {
+        List<GeneratedMutant> all = exampleMutants();
+
+        assertThat(MutantGenerator.sample(all, 1, 6))
+                .containsSequence(MutantGenerator.sample(all, 1, 3))
+                .hasSize(6)
+                .isNotEqualTo(MutantGenerator.sample(all, 2, 6));
+    }
+}

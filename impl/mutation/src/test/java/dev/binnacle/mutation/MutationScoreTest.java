@@ -1,0 +1,48 @@
+package dev.binnacle.mutation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MutationScoreTest {
+    private static final MutantFate DETECTED = new MutantFate(1, 5, "1: Progress");
+    private static final MutantFate SURVIVED = new MutantFate(5, 5, "");
+
+    @Test
+    void an_equivalent_mutant_is_not_counted_unless_a_check_detects_it() throws IOException {
+        GeneratedMutant mutant = MutantGeneratorTest.exampleMutants().get(0);
+        MutationScore score = new MutationScore(List.of(
+                new MutationScore.Row(mutant, DETECTED, MutantFate.NOT_REACHED, false),
+                new MutationScore.Row(mutant, MutantFate.NOT_REACHED, DETECTED, false),
+                new MutationScore.Row(mutant, SURVIVED, DETECTED, true),
+                new MutationScore.Row(mutant, SURVIVED, SURVIVED, false),
+                new MutationScore.Row(mutant, SURVIVED, SURVIVED, true)));
+
+        assertThat(score.tables()).contains("| mutation | 5 | 1 | 3 | 1 (25.0 %) | 3 (75.0 %) |");
+    }
+
+    @Test
+    void each_equivalent_mutant_needs_a_reason() throws IOException {
+        assertThat(EquivalentMutants.parse(Files.readString(Path.of("../..", EquivalentMutants.FILE))))
+                .allMatch(id -> id.matches("[\\w/]+ [a-z-]+ `.*`( \\d+)?"));
+        assertThatThrownBy(() -> EquivalentMutants.parse("one\nother\n    a reason"))
+                .hasMessageContaining("gives no reason for one");
+    }
+
+    @Test
+    void an_interrupted_run_keeps_its_whole_lines_and_repeats_the_rest(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("results"), "first\tsaved\nsecond\tto");
+
+        ResultFile results = new ResultFile(file);
+
+        assertThat(results.computeIfAbsent("first", () -> "again")).isEqualTo("saved");
+        assertThat(results.computeIfAbsent("second", () -> "whole")).isEqualTo("whole");
+        assertThat(file).hasContent("first\tsaved\nsecond\twhole\n");
+    }
+}
