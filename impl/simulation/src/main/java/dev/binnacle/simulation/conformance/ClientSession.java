@@ -33,8 +33,17 @@ import java.util.function.UnaryOperator;
 final class ClientSession {
     static final String PROPERTY = "ConformsToModel";
 
-    /** Of a call, and of all other work that has no timer of its own. */
+    /** Of work that has no deadline of its own. */
     static final int DEADLINE_MS = 2_000;
+
+    /**
+     * Six messages and three writes of the slowest healthy network and disk fit into this time. A call that waits for a
+     * heartbeat, or for another timer, often takes longer.
+     */
+    private static final int CALL_MS_MAX = 90;
+
+    /** These wait for a timer, or for an election. */
+    private static final Set<String> SLOW_METHODS = Set.of("MemberPromote", "MoveLeader");
 
     private static final int EVENT_COUNT_MAX = 1_000_000;
 
@@ -191,7 +200,12 @@ final class ClientSession {
      */
     <Q extends Message, R extends Message> Optional<R> expect(
             Endpoint endpoint, MethodDescriptor<Q, R> method, Q request, UnaryOperator<R> model) {
-        return expectEnd(begin(endpoint, method, request), method, request, model);
+        OpenCall<Q, R> call = begin(endpoint, method, request);
+        await(
+                method.getBareMethodName() + " is answered",
+                SLOW_METHODS.contains(method.getBareMethodName()) ? DEADLINE_MS : CALL_MS_MAX,
+                () -> call.status().isPresent());
+        return expectEnd(call, method, request, model);
     }
 
     /** As {@link #expect}, for a call that has begun. Several responses are merged. */

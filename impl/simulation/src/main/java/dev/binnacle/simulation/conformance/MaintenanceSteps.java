@@ -32,12 +32,14 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.zip.CRC32C;
 
 /** The Maintenance service, but for the transfer of the leadership. */
 final class MaintenanceSteps {
     static final long QUOTA_BYTES = 1L << 32;
+    static final int CORRUPTION_CHECK_MS = 3_000;
 
     private static final String VERSION = "3.7";
     private static final String EARLIER_VERSION = "3.6";
@@ -235,6 +237,31 @@ final class MaintenanceSteps {
         status(at);
     }
 
+    /** The leader finds a value that differs on a follower. The value is repaired before any other check sees it. */
+    void corruptFollower(SimulationRandom random) {
+        ClientSession.Endpoint at = session.rootAt(random);
+        if (session.leader().equals(Optional.of(at.machine()))) {
+            return;
+        }
+        new KeyValueSteps(session, model).put(at, "/corrupted", "x", 0);
+        MachineAccess follower = new MachineAccess(at.machine());
+        long index = session.state().appliedIndex();
+        follower.flipBitOfValue(model.keySpace().revision());
+        session.await(
+                "the leader reports a corrupt member",
+                2L * CORRUPTION_CHECK_MS,
+                () -> session.state().appliedIndex() > index);
+        follower.flipBitOfValue(model.keySpace().revision());
+        session.awaitAgreement();
+        AlarmMember alarm = AlarmMember.newBuilder()
+                .setMemberID(session.idOf(at.machine()))
+                .setAlarm(AlarmType.CORRUPT)
+                .build();
+        model.alarms().add(alarm);
+        alarm(at, AlarmRequest.AlarmAction.GET, AlarmMember.getDefaultInstance());
+        alarm(at, AlarmRequest.AlarmAction.DEACTIVATE, alarm);
+    }
+
     /** Raises an alarm, runs {@code meanwhile}, and ends the alarm. */
     void withAlarm(SimulationRandom random, Runnable meanwhile) {
         AlarmMember alarm = AlarmMember.newBuilder()
@@ -257,7 +284,7 @@ final class MaintenanceSteps {
         alarm(session.rootAt(random), AlarmRequest.AlarmAction.DEACTIVATE, alarm);
     }
 
-    void alarm(ClientSession.Endpoint at, AlarmRequest.AlarmAction action, AlarmMember alarm) {
+    private void alarm(ClientSession.Endpoint at, AlarmRequest.AlarmAction action, AlarmMember alarm) {
         AlarmRequest request = AlarmRequest.newBuilder()
                 .setAction(action)
                 .setMemberID(alarm.getMemberID())

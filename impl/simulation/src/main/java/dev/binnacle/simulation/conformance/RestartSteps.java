@@ -12,6 +12,8 @@ import dev.binnacle.etcd.api.MaintenanceGrpc;
 import dev.binnacle.etcd.api.MoveLeaderRequest;
 import dev.binnacle.etcd.api.MoveLeaderResponse;
 import dev.binnacle.etcd.api.PutRequest;
+import dev.binnacle.etcd.api.RangeRequest;
+import dev.binnacle.etcd.api.RangeResponse;
 import dev.binnacle.etcd.api.RequestOp;
 import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.simulation.machine.Caller;
@@ -26,6 +28,9 @@ import java.util.Optional;
 record RestartSteps(ClientSession session, ClusterModel model, WatchSteps watches) {
     private static final int RETENTION_MS = 2_000;
 
+    /** Five seconds and two election timeouts, as in etcd, on the slowest clock. */
+    private static final int REQUEST_TIMEOUT_MS_MAX = 7_500;
+
     /** A follower leaves until the next step of this kind, or all are present afterwards. */
     void perform(SimulationRandom random) {
         List<Machine> followers = followers();
@@ -35,7 +40,10 @@ record RestartSteps(ClientSession session, ClusterModel model, WatchSteps watche
             Machine leaving = random.pick(followers);
             session.setAbsent(leaving, true);
             session.setCutOff(leaving, true);
-            session.awaitRecovery();
+            awaitRecoveryWithoutElection();
+            if (random.nextBoolean(0.2)) {
+                readWhileCutOff(leaving);
+            }
         } else if (random.nextBoolean(0.3)) {
             moveLeader(random);
         } else {
@@ -57,8 +65,32 @@ record RestartSteps(ClientSession session, ClusterModel model, WatchSteps watche
                 session.setAbsent(machine, false);
             }
             model.permissions().usersByToken().clear();
-            session.awaitRecovery();
+            awaitRecoveryWithoutElection();
         }
+    }
+
+    /** A follower that leaves or returns does not disturb the leader. */
+    private void awaitRecoveryWithoutElection() {
+        Machine leader = session.leader().orElseThrow();
+        long term = ClientSession.termOf(leader);
+        session.awaitRecovery();
+        session.require(ClientSession.termOf(leader) == term, () -> "m" + leader.number() + " keeps the term " + term);
+    }
+
+    /** It serves what it has to a client that asks for that, and tells any other one in time that it cannot answer. */
+    private void readWhileCutOff(Machine machine) {
+        var at = new ClientSession.Endpoint(machine, Caller.ROOT);
+        RangeRequest.Builder request =
+                RangeRequest.newBuilder().setKey(ClientSession.bytes("/")).setRangeEnd(ClientSession.bytes("0"));
+        OpenCall<RangeRequest, RangeResponse> call = session.begin(at, KVGrpc.getRangeMethod(), request.build());
+        new KeyValueSteps(session, model)
+                .range(at, request.setSerializable(true).build());
+        session.await(
+                "a member without a leader ends a read",
+                REQUEST_TIMEOUT_MS_MAX,
+                () -> call.status().isPresent());
+        session.require(
+                !call.status().orElseThrow().isOk(), () -> "a member without a leader serves no linearizable read");
     }
 
     void restart(List<Machine> machines, SimulationRandom random) {

@@ -45,6 +45,7 @@ public final class SequentialClient {
         machine.setFlag("quota-backend-bytes", MaintenanceSteps.QUOTA_BYTES);
         machine.setFlag("watch-progress-notify-interval", WatchSteps.PROGRESS_INTERVAL_MS + "ms");
         machine.setFlag("max-learners", MembershipSteps.LEARNER_COUNT_MAX);
+        machine.setFlag("corrupt-check-time", MaintenanceSteps.CORRUPTION_CHECK_MS + "ms");
         machine.setFlag("strict-reconfig-check", true);
         machine.setFlag("auth-token-ttl", 100_000);
         machine.setFlag("snapshot-count", SNAPSHOT_COUNT);
@@ -94,6 +95,7 @@ public final class SequentialClient {
             case ALARM -> maintenance.withAlarm(random, () -> callDuringAlarm(random));
             case QUOTA -> restarts.exceedQuota(random);
             case AUTO_COMPACTION -> restarts.compactByAge(random);
+            case CORRUPTION -> maintenance.corruptFollower(random);
             case LARGE_VALUES -> watches.deleteLargeValues(random);
         }
     }

@@ -1,5 +1,7 @@
 package dev.binnacle.simulation.machine;
 
+import java.util.Objects;
+
 /** What an administrator of a machine can do and see without asking its member. */
 public record MachineAccess(Machine machine) {
     /** Takes effect at the next start. */
@@ -12,6 +14,12 @@ public record MachineAccess(Machine machine) {
         long[] count = {0};
         machine.dataDir().databaseContents().scan(0, Long.MAX_VALUE, (main, sub, record) -> ++count[0] > 0);
         return count[0];
+    }
+
+    /** Changes the stored value of the first change of a revision. A second call changes it back. */
+    public void flipBitOfValue(long revision) {
+        Objects.requireNonNull(machine.dataDir().databaseContents().read(revision, 0))
+                .value()[0] ^= 1;
     }
 
     /** The calls of clients that the member has not ended. */

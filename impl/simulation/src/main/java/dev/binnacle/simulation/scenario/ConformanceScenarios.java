@@ -21,8 +21,9 @@ final class ConformanceScenarios {
         }
         List<ConformanceStep> choices = new ArrayList<>();
         for (ConformanceStep step : ConformanceStep.values()) {
-            // Large values would make every base of the backup a thousand files.
-            boolean isLeftOut = random.nextBoolean(0.25) || (hasBackup && step == ConformanceStep.LARGE_VALUES);
+            // Large values would make every base a thousand files, and a corrupt value could get into a base.
+            boolean harmsBackup = step == ConformanceStep.LARGE_VALUES || step == ConformanceStep.CORRUPTION;
+            boolean isLeftOut = random.nextBoolean(0.25) || (hasBackup && harmsBackup);
             if (step == ConformanceStep.KEYS || !isLeftOut) {
                 choices.addAll(Collections.nCopies(step.weight(), step));
             }

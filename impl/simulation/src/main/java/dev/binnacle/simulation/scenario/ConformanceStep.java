@@ -15,7 +15,8 @@ public enum ConformanceStep {
     ALARM(3),
     QUOTA(1),
     AUTO_COMPACTION(1),
-    LARGE_VALUES(1);
+    LARGE_VALUES(1),
+    CORRUPTION(2);
 
     private final int weight;
 
