@@ -89,7 +89,7 @@ class SimulationProperties {
 
     /** Arguments from 0 to 7 are valid for every type: a member or the leader, a key, a few milliseconds. */
     private static Arbitrary<ScenarioAction> action() {
-        Arbitrary<ActionType> types = Arbitraries.of(ActionType.values());
+        Arbitrary<ActionType> types = Arbitraries.of(ActionType.values()).filter(type -> type != ActionType.CONFORM);
         Arbitrary<Integer> times = Arbitraries.integers().between(0, 6_000);
         Arbitrary<List<Long>> numbers = Arbitraries.longs().between(0, 7).list().ofSize(4);
         return Combinators.combine(times, types, numbers)

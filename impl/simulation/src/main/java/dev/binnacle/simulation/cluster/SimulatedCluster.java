@@ -196,7 +196,10 @@ public final class SimulatedCluster implements Majorities {
             case FLIP_BIT -> ifTolerable(machine, () -> machine.flipBit(first));
             case DAMAGE_DATABASE -> ifTolerable(machine, machine::damageDatabase);
             case WIPE ->
-                ifTolerable(machine, () -> machine.wipe(Machine.Loss.values()[(int) first], action.argument(2)));
+                ifTolerable(
+                        machine,
+                        () -> machine.wipe(
+                                Machine.Loss.values()[(int) first % Machine.Loss.values().length], action.argument(2)));
             case UNMOUNT ->
                 ifTolerable(
                         machine,
