@@ -12,8 +12,8 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Leaves out mutations of logging, metrics and assertions, of code that the compiler has written, and those that replace
- * a constant with itself.
+ * Leaves out mutations of logging, metrics and assertions, of code that the compiler has written, and those that
+ * replace a constant with itself.
  */
 final class MutantFilter {
     /** Classes that only write the log of a member, or its metrics. */

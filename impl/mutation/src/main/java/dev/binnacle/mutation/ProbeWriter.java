@@ -21,8 +21,8 @@ final class ProbeWriter {
 
     /**
      * The original class with a probe for each of its mutants. A probe is hit where the mutant may compute something
-     * else: {@code <=} in place of {@code <}, for example, only if both numbers are equal. A check that does not hit the
-     * probe cannot detect the mutant.
+     * else: {@code <=} in place of {@code <}, for example, only if both numbers are equal. A check that does not hit
+     * the probe cannot detect the mutant.
      */
     static byte[] withProbes(byte[] original, Map<Integer, GeneratedMutant> mutantsByProbe) {
         ClassNode type = MutationSite.read(original);

@@ -131,8 +131,8 @@ final class MaintenanceSteps {
     }
 
     /**
-     * etcd's checksum of the stored versions. Of those through the compact revision, it has the ones that are current at
-     * the hashed revision, or at the compact revision if no key exists.
+     * etcd's checksum of the stored versions. Of those through the compact revision, it has the ones that are current
+     * at the hashed revision, or at the compact revision if no key exists.
      */
     private int hashAt(long at) {
         ModelKeySpace keySpace = model.keySpace();
