@@ -41,6 +41,9 @@ final class MaintenanceSteps {
     static final long QUOTA_BYTES = 1L << 32;
     static final int CORRUPTION_CHECK_MS = 3_000;
 
+    /** A comparison of the members' data waits this long for a member that is cut off. */
+    private static final int PEER_TIMEOUT_MS = 7_000;
+
     private static final String VERSION = "3.7";
     private static final String EARLIER_VERSION = "3.6";
 
@@ -249,7 +252,7 @@ final class MaintenanceSteps {
         follower.flipBitOfValue(model.keySpace().revision());
         session.await(
                 "the leader reports a corrupt member",
-                2L * CORRUPTION_CHECK_MS,
+                2L * (CORRUPTION_CHECK_MS + PEER_TIMEOUT_MS),
                 () -> session.state().appliedIndex() > index);
         follower.flipBitOfValue(model.keySpace().revision());
         session.awaitAgreement();
