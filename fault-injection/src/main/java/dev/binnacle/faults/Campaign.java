@@ -95,19 +95,16 @@ final class Campaign {
      */
     private int runKnownIssues() throws IOException {
         removeLeftovers();
-        SystemUnderTest system = system();
-        TestEnvironment environment = new TestEnvironment(system, backend(), checkout);
+        TestEnvironment environment = new TestEnvironment(system(), backend(), checkout);
         print(environment, KnownIssue.ALL.size());
         List<RunVerdict> verdicts = new ArrayList<>();
         int asExpectedCount = 0;
         for (KnownIssue knownIssue : KnownIssue.ALL) {
-            TestEnvironment flagged = new TestEnvironment(
-                    system.withExtraFlags(knownIssue.memberFlags()), environment.backend(), checkout);
             CampaignRun.RunResult result =
-                    run(flagged, knownIssue.plannedRun(options.seedOrElse(1)), knownIssue.name());
-            RunVerdict comparison = knownIssue.compareWithExpected(system, result.validatorResults());
+                    run(environment, knownIssue.plannedRun(options.seedOrElse(1)), knownIssue.name());
+            RunVerdict comparison = knownIssue.compareWithExpected(result.validatorResults());
             out.println("  " + (comparison == RunVerdict.VALID ? "as expected: " : "NOT as expected: ")
-                    + knownIssue.expectedVerdict(system));
+                    + knownIssue.expectedVerdict());
             asExpectedCount += comparison == RunVerdict.VALID ? 1 : 0;
             verdicts.add(comparison);
         }

@@ -26,13 +26,14 @@ public final class CampaignCommand extends Subcommand {
 
             Workloads: %s
               that need a low rate, such as 4: %s
-              that reveal known issues: %s
+              that run only if they are named: %s
+              of clients with wrong assumptions: %s
             Faults in scenarios:
             %s
             Examples:
               ./binnacle campaign
               ./binnacle campaign --seed 7 --runs 20 --duration 30s
-              ./binnacle campaign known-issues --etcd /opt/etcd-3.5.0/etcd
+              ./binnacle campaign --etcd /opt/etcd-3.5.7/etcd --scenario fault-injection/etcd-bugs/progress.txt
               ./binnacle campaign --system etcd --workloads register,serializable-as-linearizable --scenario inbound.txt
                  with inbound.txt:  at 5s partition block-inbound leader for 10s
                                     every 2s..5s one of kill one for 1s..3s | transfer
@@ -41,6 +42,7 @@ public final class CampaignCommand extends Subcommand {
             """.formatted(
                     String.join(" ", Workloads.STANDARD),
                     String.join(" ", Workloads.LOW_RATE),
+                    String.join(" ", Workloads.ON_REQUEST),
                     String.join(" ", Workloads.KNOWN_ISSUES),
                     FaultParser.HELP_TEXT.indent(2).stripTrailing());
 

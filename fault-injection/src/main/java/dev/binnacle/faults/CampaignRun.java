@@ -77,14 +77,17 @@ final class CampaignRun {
         this.directory = directory;
         scenario.workloads().forEach(name -> workloads.add(Workloads.of(name)));
         workloads.add(new HistoryWatcher());
-        if (environment.system().promisesHealing() && MinorityFaultChecks.appliesTo(scenario.faults(), waitMsMax())) {
+        if (environment.system().promisesHealing()
+                && workloads.stream().noneMatch(Workload::locksOutOtherClients)
+                && MinorityFaultChecks.appliesTo(scenario.faults(), waitMsMax())) {
             workloads.add(probe);
         }
     }
 
     /** How long a fault of a minority may keep the clients of the other members waiting. */
     private long waitMsMax() {
-        return MinorityFaultChecks.ELECTION_TIMEOUTS_MAX * environment.system().electionTimeoutMs();
+        return MinorityFaultChecks.ELECTION_TIMEOUTS_MAX
+                * environment.system().withExtraFlags(scenario.memberFlags()).electionTimeoutMs();
     }
 
     /** The minimum of successful requests per second for a conclusive run: a fifth of the intended rate, at most 50. */
@@ -159,6 +162,7 @@ final class CampaignRun {
         Optional<String> backupUrl = prepareBackup(reservation.directory());
         SystemUnderTest system = environment
                 .system()
+                .withScenarioFlags(scenario.memberFlags())
                 .withExtraFlags(backupUrl
                         .map(url -> List.of("--backup-url=" + url, "--backup-base-interval=10s"))
                         .orElse(List.of()));
@@ -271,6 +275,7 @@ final class CampaignRun {
                     activeNemesis.faultRecords(), scenario.faults().size()));
             results.add(RunChecks.faultRequests(scenario.faults().size(), activeNemesis.failedRequests()));
             harnessErrors.addAll(activeNemesis.healingErrors());
+            runner.cleanUp(workloads, members);
             if (runner.failure() != null) {
                 harnessErrors.add("a client stopped: " + runner.failure());
             }

@@ -2,6 +2,7 @@ package dev.binnacle.faults.client;
 
 import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.checker.etcd.EtcdResponse;
+import dev.binnacle.faults.api.AuthGrpc;
 import dev.binnacle.faults.api.ClusterGrpc;
 import dev.binnacle.faults.api.CompactionRequest;
 import dev.binnacle.faults.api.CompactionResponse;
@@ -16,13 +17,16 @@ import dev.binnacle.faults.api.ResponseHeader;
 import dev.binnacle.faults.api.TxnRequest;
 import dev.binnacle.faults.api.WatchGrpc;
 import io.grpc.CallOptions;
+import io.grpc.Channel;
 import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -33,16 +37,49 @@ import java.util.concurrent.TimeUnit;
  * unknown outcome would look certain. Thread-safe; a recorded client has a connection of its own.
  */
 public final class MemberClient implements AutoCloseable {
+    /** Adds the token of a user to each call. */
+    private static final class TokenHeader implements ClientInterceptor {
+        private static final Metadata.Key<String> KEY = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+
+        private volatile String value = "";
+
+        @Override
+        public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+            if (value.isEmpty()) {
+                return next.newCall(method, options);
+            }
+            Metadata headers = new Metadata();
+            headers.put(KEY, value);
+            return MetadataUtils.newAttachHeadersInterceptor(headers).interceptCall(method, options, next);
+        }
+    }
+
+    private final TokenHeader token = new TokenHeader();
     private final ManagedChannel channel;
     private final List<ClientCall<?, ?>> unreadCalls = new CopyOnWriteArrayList<>();
 
     /** Connects with the first request. */
     public MemberClient(Endpoint endpoint) {
-        this.channel = NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
-                .usePlaintext()
+        this(NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port()));
+    }
+
+    private MemberClient(NettyChannelBuilder builder) {
+        this.channel = builder.usePlaintext()
                 .disableRetry()
                 .maxInboundMessageSize(64 << 20)
+                .intercept(token)
                 .build();
+    }
+
+    /** A connection on which the member can send at most this many bytes that were not read. */
+    static MemberClient withReceiveWindow(Endpoint endpoint, int windowBytes) {
+        return new MemberClient(
+                NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port()).flowControlWindow(windowBytes));
+    }
+
+    /** Sets the token of all further requests; empty for none. */
+    void setToken(String newToken) {
+        token.value = newToken;
     }
 
     /**
@@ -168,6 +205,10 @@ public final class MemberClient implements AutoCloseable {
 
     public ClusterGrpc.ClusterBlockingStub clusterStub(long timeoutMs) {
         return ClusterGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutMs, TimeUnit.MILLISECONDS);
+    }
+
+    AuthGrpc.AuthBlockingStub authStub(long timeoutMs) {
+        return AuthGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutMs, TimeUnit.MILLISECONDS);
     }
 
     /** For concurrent calls. */

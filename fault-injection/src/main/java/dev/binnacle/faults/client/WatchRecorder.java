@@ -26,14 +26,18 @@ public final class WatchRecorder implements ClientResponseObserver<WatchRequest,
         WatchRecorder stream = new WatchRecorder();
         var requests = member.watchStub().watch(stream);
         requests.onNext(WatchRequest.newBuilder()
-                .setCreateRequest(WatchCreateRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8(key))
-                        .setRangeEnd(ByteString.copyFromUtf8(end))
-                        .setStartRevision(start)
-                        .setProgressNotify(true)
-                        .setPrevKv(true))
+                .setCreateRequest(createRequest(key, end, start))
                 .build());
         return stream;
+    }
+
+    static WatchCreateRequest.Builder createRequest(String key, String end, long start) {
+        return WatchCreateRequest.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key))
+                .setRangeEnd(ByteString.copyFromUtf8(end))
+                .setStartRevision(start)
+                .setProgressNotify(true)
+                .setPrevKv(true);
     }
 
     @Override

@@ -72,6 +72,26 @@ public record SystemUnderTest(
         return new SystemUnderTest(name, version, command, files, flags, missing);
     }
 
+    /**
+     * Returns a copy with the flags of a scenario before its extra flags, which therefore take precedence. A flag
+     * that an older etcd has only with the prefix {@code experimental-} gets this prefix.
+     */
+    public SystemUnderTest withScenarioFlags(List<String> scenarioFlags) throws IOException {
+        boolean needsHelp = name.equals("etcd") && !scenarioFlags.isEmpty();
+        String help = needsHelp ? Shell.run(command.get(0), "--help") : "";
+        List<String> flags = new ArrayList<>();
+        scenarioFlags.forEach(flag -> flags.add(spelledAsIn(help, flag)));
+        flags.addAll(extraFlags);
+        return new SystemUnderTest(name, version, command, files, flags, missing);
+    }
+
+    static String spelledAsIn(String help, String flag) {
+        String flagName = flag.substring("--".length()).split("=", 2)[0];
+        List<String> words = List.of(help.split("\\s+", -1));
+        boolean isExperimental = !words.contains("--" + flagName) && words.contains("--experimental-" + flagName);
+        return isExperimental ? "--experimental-" + flag.substring("--".length()) : flag;
+    }
+
     /** Returns a copy with another limit for the heap; see {@link Capability#HEAP}. */
     public SystemUnderTest withHeap(int sizeMegabytes) {
         List<String> limited = command.stream()

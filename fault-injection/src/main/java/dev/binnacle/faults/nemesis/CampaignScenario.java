@@ -15,6 +15,7 @@ import java.util.List;
  * @param workloads their names
  * @param faults in the order of their start
  * @param restored the target that is restored from a snapshot after all other checks; empty for no restore
+ * @param memberFlags additional flags for every member
  */
 public record CampaignScenario(
         long seed,
@@ -23,8 +24,9 @@ public record CampaignScenario(
         int stepsPerSecond,
         List<String> workloads,
         List<ScheduledFault> faults,
-        String restored) {
-    /** A scenario without a restore. */
+        String restored,
+        List<String> memberFlags) {
+    /** A scenario without a restore and without additional flags. */
     public CampaignScenario(
             long seed,
             int memberCount,
@@ -32,7 +34,7 @@ public record CampaignScenario(
             int stepsPerSecond,
             List<String> workloads,
             List<ScheduledFault> faults) {
-        this(seed, memberCount, durationNs, stepsPerSecond, workloads, faults, "");
+        this(seed, memberCount, durationNs, stepsPerSecond, workloads, faults, "", List.of());
     }
 
     public CampaignScenario {
@@ -41,17 +43,20 @@ public record CampaignScenario(
                     "a scenario needs 1 to 7 nodes, a positive rate and a positive duration");
         }
         workloads = List.copyOf(workloads);
+        memberFlags = List.copyOf(memberFlags);
         List<ScheduledFault> sorted = new ArrayList<>(faults);
         sorted.sort(Comparator.comparingLong(ScheduledFault::atNs));
         faults = List.copyOf(sorted);
     }
 
     public CampaignScenario withFaults(List<ScheduledFault> newFaults) {
-        return new CampaignScenario(seed, memberCount, durationNs, stepsPerSecond, workloads, newFaults, restored);
+        return new CampaignScenario(
+                seed, memberCount, durationNs, stepsPerSecond, workloads, newFaults, restored, memberFlags);
     }
 
     CampaignScenario withRestored(String target) {
-        return new CampaignScenario(seed, memberCount, durationNs, stepsPerSecond, workloads, faults, target);
+        return new CampaignScenario(
+                seed, memberCount, durationNs, stepsPerSecond, workloads, faults, target, memberFlags);
     }
 
     @Override
@@ -62,6 +67,9 @@ public record CampaignScenario(
         text.append("run ").append(ScenarioDuration.format(durationNs)).append('\n');
         text.append("rate ").append(stepsPerSecond).append('\n');
         text.append("workloads ").append(String.join(" ", workloads)).append('\n');
+        if (!memberFlags.isEmpty()) {
+            text.append("flags ").append(String.join(" ", memberFlags)).append('\n');
+        }
         faults.forEach(fault -> text.append(fault).append('\n'));
         if (!restored.isEmpty()) {
             text.append("restore ").append(restored).append('\n');

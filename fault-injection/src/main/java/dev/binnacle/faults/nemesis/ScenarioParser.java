@@ -17,6 +17,7 @@ import java.util.Random;
  * run 60s
  * rate 200                          # steps per second of all clients together
  * workloads register watch
+ * flags --snapshot-count=50         # for every member
  * at 5s partition bridge for 8s     # a fault at a fixed time
  * at 9s pause leader for 2s..6s     # a random duration
  * every 3s..8s one of kill minority for 0s..3s | partition block-inbound one for 4s | transfer
@@ -28,6 +29,7 @@ import java.util.Random;
 public final class ScenarioParser {
     private final List<ScheduledFault> faults = new ArrayList<>();
     private final List<List<String>> repeatedLines = new ArrayList<>();
+    private final List<String> memberFlags = new ArrayList<>();
     private long seed;
     private int memberCount;
     private long durationNs;
@@ -82,6 +84,7 @@ public final class ScenarioParser {
                 arguments.forEach(Workloads::of);
                 workloads = arguments;
             }
+            case "flags" -> arguments.forEach(this::addFlag);
             case "at" ->
                 faults.add(scheduledFault(
                         ScenarioDuration.parseNs(arguments.get(0)), arguments.subList(1, arguments.size())));
@@ -89,9 +92,16 @@ public final class ScenarioParser {
             case "restore" -> restored = new TargetSelector(singleWord(arguments)).expression();
             default ->
                 throw new IllegalArgumentException("unknown keyword '" + words.get(0)
-                        + "'; expected seed, nodes, run, rate, workloads, at, every or restore");
+                        + "'; expected seed, nodes, run, rate, workloads, flags, at, every or restore");
         }
         scenario(); // reports values out of range with their line
+    }
+
+    private void addFlag(String flag) {
+        if (!flag.startsWith("--")) {
+            throw new IllegalArgumentException("'" + flag + "' is not a flag; expected --NAME or --NAME=VALUE");
+        }
+        memberFlags.add(flag);
     }
 
     private void addRepeatedLine(List<String> arguments) {
@@ -105,7 +115,8 @@ public final class ScenarioParser {
     }
 
     private CampaignScenario scenario() {
-        return new CampaignScenario(seed, memberCount, durationNs, stepsPerSecond, workloads, faults, restored);
+        return new CampaignScenario(
+                seed, memberCount, durationNs, stepsPerSecond, workloads, faults, restored, memberFlags);
     }
 
     /** Draws faults until the end of the run. */

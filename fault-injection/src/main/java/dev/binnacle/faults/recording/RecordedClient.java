@@ -125,6 +125,12 @@ public final class RecordedClient implements AutoCloseable {
         return connection;
     }
 
+    /** Returns the address of the member of this client. */
+    public Endpoint endpoint() {
+        connection();
+        return members.endpoint().apply(member);
+    }
+
     /** Continues as a new client with a new connection. */
     public void replaceClient() {
         close();

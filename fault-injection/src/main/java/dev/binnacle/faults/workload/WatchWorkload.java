@@ -47,11 +47,12 @@ public final class WatchWorkload implements Workload {
         String end = key.equals(ALL_KEYS) ? ALL_KEYS : EtcdRequests.end(key);
         long callNs = client.clock().nowNs();
         WatchRecorder stream = WatchRecorder.open(client.connection(), key, end, start);
-        stream.await(UNREACHABLE_REVISION, 500 + random.nextInt(2_000));
-        if (requestsProgress) {
-            stream.requestProgress();
+        for (int i = 0; i < 2; i++) {
+            if (requestsProgress) {
+                stream.requestProgress(); // the first request finds the watch before it has caught up
+            }
+            stream.await(UNREACHABLE_REVISION, 500 + random.nextInt(2_000));
         }
-        stream.await(UNREACHABLE_REVISION, 500 + random.nextInt(2_000));
         client.record(new Watch(key, end, start, true, stream.close()), callNs);
         client.replaceClient();
     }

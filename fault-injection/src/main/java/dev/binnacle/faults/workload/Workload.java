@@ -26,6 +26,14 @@ public interface Workload {
         return memberCount;
     }
 
+    /** Whether the members refuse the requests of all other clients until {@link #cleanUp}. */
+    default boolean locksOutOtherClients() {
+        return false;
+    }
+
+    /** Undoes what would keep the checks from reading the members. Called once, after all steps and faults. */
+    default void cleanUp(RecordedClient client) {}
+
     /** The number of checks that the workload itself has made; 0 if it makes none. */
     default long checkCount() {
         return 0;

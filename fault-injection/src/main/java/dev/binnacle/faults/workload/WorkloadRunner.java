@@ -72,6 +72,17 @@ public final class WorkloadRunner implements AutoCloseable {
         return scheduledNs;
     }
 
+    /** Calls {@link Workload#cleanUp} of each workload. */
+    public void cleanUp(List<Workload> workloads, RecordedClient.MemberDirectory members) {
+        for (Workload workload : workloads) {
+            try (RecordedClient client = new RecordedClient(recorder, members, workload.name(), 0, 0)) {
+                workload.cleanUp(client);
+            } catch (RuntimeException e) {
+                failure = e;
+            }
+        }
+    }
+
     /** The exception that ended a client, if any. */
     public @Nullable Throwable failure() {
         return failure;

@@ -28,6 +28,11 @@ public final class Workloads {
         BY_NAME.put("serializable-as-linearizable", () -> new StaleReadWorkload(true));
         BY_NAME.put("future-range", FutureRevisionWorkload::new);
         BY_NAME.put("tombstone", TombstoneWorkload::new);
+        BY_NAME.put("watch-long", LongWatchWorkload::new);
+        BY_NAME.put("watch-future", FutureWatchWorkload::new);
+        BY_NAME.put("watch-slow", SlowWatchWorkload::new);
+        BY_NAME.put("txn-long", LongTransactionWorkload::new);
+        BY_NAME.put("auth", AuthWorkload::new);
     }
 
     /** Names that older scenarios contain, with the current ones. */
@@ -51,11 +56,14 @@ public final class Workloads {
             "serializable");
 
     /** Workloads that every correct store passes, but that need a low rate. */
-    public static final List<String> LOW_RATE = List.of("large");
+    public static final List<String> LOW_RATE = List.of("large", "txn-long");
 
-    /** Workloads that reveal known issues: of clients with wrong assumptions, or of old versions of etcd. */
-    public static final List<String> KNOWN_ISSUES =
-            List.of("lock-unfenced", "serializable-as-linearizable", "future-range", "tombstone");
+    /** Further workloads that every correct store passes. They run only if a scenario names them. */
+    public static final List<String> ON_REQUEST =
+            List.of("watch-long", "watch-future", "watch-slow", "future-range", "tombstone", "auth");
+
+    /** Workloads of clients with wrong assumptions, which no store passes. */
+    public static final List<String> KNOWN_ISSUES = List.of("lock-unfenced", "serializable-as-linearizable");
 
     private Workloads() {}
 

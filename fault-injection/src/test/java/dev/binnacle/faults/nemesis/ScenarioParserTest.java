@@ -35,6 +35,21 @@ class ScenarioParserTest {
     }
 
     @Test
+    void flags_of_members_are_kept_when_a_scenario_is_printed_and_parsed_again() {
+        CampaignScenario scenario =
+                ScenarioParser.parse("flags --snapshot-count=50\nflags --unsafe-no-fsync", DEFAULTS);
+
+        assertThat(scenario.memberFlags()).containsExactly("--snapshot-count=50", "--unsafe-no-fsync");
+        assertThat(ScenarioParser.parse(scenario.toString(), DEFAULTS)).isEqualTo(scenario);
+    }
+
+    @Test
+    void a_flag_and_its_value_are_one_word() {
+        assertThatThrownBy(() -> ScenarioParser.parse("flags --snapshot-count 50", DEFAULTS))
+                .hasMessageEndingWith("'50' is not a flag; expected --NAME or --NAME=VALUE");
+    }
+
+    @Test
     void missing_lines_take_the_defaults() {
         assertThat(ScenarioParser.parse("", DEFAULTS)).isEqualTo(DEFAULTS);
     }

@@ -1,0 +1,94 @@
+package dev.binnacle.faults.client;
+
+import com.google.protobuf.ByteString;
+import dev.binnacle.faults.api.AuthDisableRequest;
+import dev.binnacle.faults.api.AuthEnableRequest;
+import dev.binnacle.faults.api.AuthGrpc;
+import dev.binnacle.faults.api.AuthRoleAddRequest;
+import dev.binnacle.faults.api.AuthRoleGrantPermissionRequest;
+import dev.binnacle.faults.api.AuthUserAddRequest;
+import dev.binnacle.faults.api.AuthUserGrantRoleRequest;
+import dev.binnacle.faults.api.AuthenticateRequest;
+import dev.binnacle.faults.api.Permission;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+
+/**
+ * Manages users through one connection. Each user has a role of the same name, and the name as password. All methods
+ * may be repeated, and throw a {@link StatusRuntimeException} if a request fails.
+ */
+public record AuthClient(MemberClient member) {
+    public static final String ROOT = "root";
+
+    private static final long TIMEOUT_MS = 3_000;
+
+    /**
+     * Makes the connection send its further requests as this user.
+     *
+     * @return false if authentication is not enabled
+     */
+    public boolean logIn(String user) {
+        member.setToken("");
+        try {
+            var request = AuthenticateRequest.newBuilder().setName(user).setPassword(user);
+            member.setToken(stub().authenticate(request.build()).getToken());
+            return true;
+        } catch (StatusRuntimeException e) {
+            requireRefusal(e, "authentication is not enabled");
+            return false;
+        }
+    }
+
+    /** Adds a user and its role, which has no permissions unless it is that of root. */
+    public void addUser(String user) {
+        unlessItExists(() ->
+                stub().roleAdd(AuthRoleAddRequest.newBuilder().setName(user).build()));
+        unlessItExists(() -> stub().userAdd(AuthUserAddRequest.newBuilder()
+                .setName(user)
+                .setPassword(user)
+                .build()));
+        stub().userGrantRole(AuthUserGrantRoleRequest.newBuilder()
+                .setUser(user)
+                .setRole(user)
+                .build());
+    }
+
+    /** Lets the user read and write the key. */
+    public void grant(String user, String key) {
+        Permission.Builder permission =
+                Permission.newBuilder().setPermType(Permission.Type.READWRITE).setKey(ByteString.copyFromUtf8(key));
+        stub().roleGrantPermission(AuthRoleGrantPermissionRequest.newBuilder()
+                .setName(user)
+                .setPerm(permission)
+                .build());
+    }
+
+    public void enable() {
+        stub().authEnable(AuthEnableRequest.getDefaultInstance());
+    }
+
+    public void disable() {
+        if (logIn(ROOT)) {
+            stub().authDisable(AuthDisableRequest.getDefaultInstance());
+        }
+    }
+
+    private AuthGrpc.AuthBlockingStub stub() {
+        return member.authStub(TIMEOUT_MS);
+    }
+
+    private static void unlessItExists(Runnable addition) {
+        try {
+            addition.run();
+        } catch (StatusRuntimeException e) {
+            requireRefusal(e, "already exists");
+        }
+    }
+
+    private static void requireRefusal(StatusRuntimeException error, String reason) {
+        if (error.getStatus().getCode() != Status.Code.FAILED_PRECONDITION
+                || !String.valueOf(error.getStatus().getDescription()).contains(reason)) {
+            throw error;
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package dev.binnacle.faults.workload;
+
+import dev.binnacle.checker.etcd.Watch;
+import dev.binnacle.faults.client.SlowWatchStream;
+import dev.binnacle.faults.recording.RecordedClient;
+
+/**
+ * A client with many watches on one stream, which reads nothing for some seconds. It adds watches all the while, from
+ * recent revisions and from old ones. Then it reads: each watch must have all its events, or end with a compaction.
+ */
+final class SlowWatchWorkload implements Workload {
+    private static final int WATCH_COUNT = 16;
+    private static final long WATCH_INTERVAL_MS = 200;
+    private static final long READING_MS = 1_000;
+    private static final int REVISIONS_BACK_MAX = 200;
+
+    @Override
+    public String name() {
+        return "watch-slow";
+    }
+
+    @Override
+    public boolean isPaced() {
+        return false;
+    }
+
+    @Override
+    public void step(RecordedClient client) {
+        long now = EtcdRequests.revision(client.call(EtcdRequests.get("watch/probe")));
+        if (now == 0) {
+            return;
+        }
+        long callNs = client.clock().nowNs();
+        SlowWatchStream stream = SlowWatchStream.open(client.endpoint());
+        for (int i = 0; i < WATCH_COUNT; i++) {
+            long start = client.random().nextBoolean()
+                    ? 0
+                    : Math.max(1, now - client.random().nextInt(REVISIONS_BACK_MAX));
+            stream.addWatch(WatchWorkload.ALL_KEYS, WatchWorkload.ALL_KEYS, start);
+            client.clock().waitMs(WATCH_INTERVAL_MS);
+        }
+        stream.startReading();
+        client.clock().waitMs(READING_MS);
+        for (Watch watch : stream.close()) {
+            client.record(watch, callNs);
+            client.replaceClient(); // the watches overlap, and a client of the history has one operation at a time
+        }
+    }
+}
