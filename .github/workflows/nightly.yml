@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [models, properties, mutation-score, mutants, library, packages, etcd, kubernetes, machines, pressure, campaigns]
+        part: [models, properties, mutation-score, mutants, library, packages, etcd, kubernetes, machines, pressure, campaigns, reports]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -34,6 +34,19 @@ jobs:
             target/mutation-score/*/mutants.tsv
             **/target/surefire-reports
           if-no-files-found: ignore
+      - uses: actions/upload-pages-artifact@v3
+        if: ${{ !cancelled() && matrix.part == 'reports' }}
+        with: { path: target/reports }
+
+  publish:
+    needs: extended
+    if: ${{ !cancelled() }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions: { pages: write, id-token: write }
+    environment: github-pages
+    steps:
+      - uses: actions/deploy-pages@v4
 
   simulation:
     runs-on: ubuntu-24.04

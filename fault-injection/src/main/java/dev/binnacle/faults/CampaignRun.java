@@ -311,7 +311,7 @@ final class CampaignRun {
             throws IOException {
         recovery.restartStoppedMembers(selfHealingMembers(), harnessErrors);
         recovery.awaitLinearizableReads();
-        recovery.watchHistoryOnAllMembers(recorder.compactedRevision() + 1);
+        recovery.watchHistoryOnAllMembers(recorder.firstRevisionWithEvents());
         results.add(recovery.availability());
         for (Workload workload : workloads) {
             if (workload instanceof LeaseWorkload leases) {
@@ -320,7 +320,7 @@ final class CampaignRun {
                         directory.resolve("leases.jsonl"),
                         events.stream().map(LeaseEvent::json).toList());
                 results.add(LeaseCheck.check(events, recovery.awaitLeaseExpiry()));
-            } else if (workload.checkCount() > 0) {
+            } else if (workload.checkCount() > 0 || workload.locksOutOtherClients()) {
                 results.add(
                         RunChecks.workloadViolations(workload.name(), workload.checkCount(), workload.violations()));
             }

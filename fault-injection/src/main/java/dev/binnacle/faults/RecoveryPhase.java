@@ -174,7 +174,7 @@ final class RecoveryPhase {
      * Watches all revisions that are not compacted, on every member. The events are checked with the rest of the
      * history; they also show which of the writes with unknown outcome took effect.
      *
-     * @param fromRevision 1 or the first revision after the last compaction
+     * @param fromRevision the first revision that has events and is not compacted
      */
     void watchHistoryOnAllMembers(long fromRevision) {
         List<String> names = cluster.members();

@@ -2,6 +2,7 @@ package dev.binnacle.reports;
 
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.cli.Subcommand;
+import dev.binnacle.reports.figure.MarkdownPage;
 import dev.binnacle.reports.json.MalformedFileException;
 import dev.binnacle.reports.page.ReportWriter;
 import dev.binnacle.reports.run.RunDirectory;
@@ -32,8 +33,10 @@ import picocli.CommandLine.Parameters;
             "  ./binnacle report runs/20261125T031500-7141 --out /tmp/report.html",
             "  ./binnacle report runs                          all runs, and runs/index.html with trends",
             "  ./binnacle report runs/a runs/b --out index.html",
+            "  ./binnacle report runs --update reports/consistency.md",
             "",
             "Prints one verdict per line. Exit codes: 0 all VALID, 1 any INVALID, 2 any UNKNOWN, 3 bad input.",
+            "With --update, the exit code follows the verdicts of the figures, not those of the runs.",
             "reports/FORMAT.md describes run directories."
         })
 public final class ReportCommand extends Subcommand {
@@ -46,6 +49,12 @@ public final class ReportCommand extends Subcommand {
             description = "file for the page of the run, or of the index if there are several runs "
                     + "(default: report.html in the run directory, index.html beside the runs)")
     private @Nullable Path page;
+
+    @Option(
+            names = "--update",
+            paramLabel = "PAGE",
+            description = "also compute the marked tables and pictures of this Markdown page from the runs; repeatable")
+    private List<Path> markdownPages = new ArrayList<>();
 
     @Override
     public Integer call() throws IOException {
@@ -70,7 +79,27 @@ public final class ReportCommand extends Subcommand {
             ReportWriter.writeIndex(runs, index);
             out().println("index of " + runs.size() + " runs: " + index);
         }
-        return exitCode(runs, hasMalformedRun);
+        if (markdownPages.isEmpty()) {
+            return exitCode(runs.stream().map(run -> run.run().verdict()).toList(), hasMalformedRun);
+        }
+        return hasMalformedRun ? ExitCodes.ERROR : updatePages(runs);
+    }
+
+    private int updatePages(List<RunDirectory> runs) throws IOException {
+        List<RunVerdict> verdicts = new ArrayList<>();
+        for (Path markdownPage : markdownPages) {
+            try {
+                for (MarkdownPage.Update update : MarkdownPage.update(markdownPage, runs)) {
+                    out().println(update.verdict() + "  " + markdownPage + "  " + update.figure());
+                    update.reasons().forEach(reason -> out().println("  " + reason));
+                    verdicts.add(update.verdict());
+                }
+            } catch (MalformedFileException e) {
+                err().println(e.getMessage());
+                return ExitCodes.ERROR;
+            }
+        }
+        return exitCode(verdicts, false);
     }
 
     /** Replaces a directory without {@code run.json} by the run directories in it. */
@@ -110,15 +139,13 @@ public final class ReportCommand extends Subcommand {
                 + file);
     }
 
-    private static int exitCode(List<RunDirectory> runs, boolean hasMalformedRun) {
-        if (runs.stream().anyMatch(run -> run.run().verdict() == RunVerdict.INVALID)) {
+    private static int exitCode(List<RunVerdict> verdicts, boolean hasMalformedRun) {
+        if (verdicts.contains(RunVerdict.INVALID)) {
             return ExitCodes.FAILURE;
         }
         if (hasMalformedRun) {
             return ExitCodes.ERROR;
         }
-        return runs.stream().anyMatch(run -> run.run().verdict() == RunVerdict.UNKNOWN)
-                ? ExitCodes.UNDECIDED
-                : ExitCodes.SUCCESS;
+        return verdicts.contains(RunVerdict.UNKNOWN) ? ExitCodes.UNDECIDED : ExitCodes.SUCCESS;
     }
 }

@@ -116,6 +116,9 @@ public final class RunChecks {
 
     /** The violations that a workload found itself. */
     public static ValidatorResult workloadViolations(String name, long checked, List<String> violations) {
+        if (checked == 0 && violations.isEmpty()) {
+            return ValidatorResult.of(name, RunVerdict.UNKNOWN, "The workload did not get as far as a check.", 0);
+        }
         return ValidatorResult.ofViolations(name, "No violations observed.", checked, violations);
     }
 

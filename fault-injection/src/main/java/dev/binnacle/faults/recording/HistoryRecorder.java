@@ -36,9 +36,9 @@ public final class HistoryRecorder implements AutoCloseable {
         return statistics;
     }
 
-    /** The highest revision to which the store may have been compacted. */
-    public long compactedRevision() {
-        return compactedRevisionMax.get();
+    /** The revision after the last compaction that may have happened. Revision 1, the empty store, has no events. */
+    public long firstRevisionWithEvents() {
+        return Math.max(1, compactedRevisionMax.get()) + 1;
     }
 
     /** Returns a new client number. */

@@ -4,7 +4,9 @@ import dev.binnacle.checker.etcd.Watch;
 import dev.binnacle.faults.client.WatchRecorder;
 import dev.binnacle.faults.recording.RecordedClient;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -18,6 +20,7 @@ final class FutureWatchWorkload implements Workload {
     private static final long PROGRESS_INTERVAL_MS = 500;
     private static final int PROGRESS_REQUESTS_MAX = 120;
 
+    private final Map<String, Integer> startsByMember = new ConcurrentHashMap<>();
     private final AtomicLong watchCount = new AtomicLong();
     private final List<String> violations = new CopyOnWriteArrayList<>();
 
@@ -31,14 +34,20 @@ final class FutureWatchWorkload implements Workload {
         return false;
     }
 
+    /** With two clients, each member begins with a watch of each kind. */
+    @Override
+    public int clientCount(int memberCount) {
+        return 2 * memberCount;
+    }
+
     @Override
     public void step(RecordedClient client) {
         long now = EtcdRequests.revision(client.call(EtcdRequests.get("watch/probe")));
         if (now == 0) {
             return;
         }
-        long start =
-                now + (client.random().nextBoolean() ? 1 + client.random().nextInt(NEAR_REVISIONS_MAX) : FAR_REVISIONS);
+        boolean isNear = startsByMember.merge(client.member(), 1, Integer::sum) % 2 == 0;
+        long start = now + (isNear ? 1 + client.random().nextInt(NEAR_REVISIONS_MAX) : FAR_REVISIONS);
         long callNs = client.clock().nowNs();
         WatchRecorder stream =
                 WatchRecorder.open(client.connection(), WatchWorkload.ALL_KEYS, WatchWorkload.ALL_KEYS, start);

@@ -1,8 +1,10 @@
 package dev.binnacle.faults.workload;
 
 import dev.binnacle.checker.etcd.Watch;
+import dev.binnacle.faults.client.PaddedValue;
 import dev.binnacle.faults.client.SlowWatchStream;
 import dev.binnacle.faults.recording.RecordedClient;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A client with many watches on one stream, which reads nothing for some seconds. It adds watches all the while, from
@@ -10,9 +12,13 @@ import dev.binnacle.faults.recording.RecordedClient;
  */
 final class SlowWatchWorkload implements Workload {
     private static final int WATCH_COUNT = 16;
-    private static final long WATCH_INTERVAL_MS = 200;
+    private static final long WATCH_INTERVAL_MS = 150;
+    private static final int WRITES_PER_WATCH = 3;
+    private static final int VALUE_BYTES = 4_000;
     private static final long READING_MS = 1_000;
     private static final int REVISIONS_BACK_MAX = 200;
+
+    private final AtomicLong values = new AtomicLong();
 
     @Override
     public String name() {
@@ -37,6 +43,7 @@ final class SlowWatchWorkload implements Workload {
                     ? 0
                     : Math.max(1, now - client.random().nextInt(REVISIONS_BACK_MAX));
             stream.addWatch(WatchWorkload.ALL_KEYS, WatchWorkload.ALL_KEYS, start);
+            write(client);
             client.clock().waitMs(WATCH_INTERVAL_MS);
         }
         stream.startReading();
@@ -44,6 +51,14 @@ final class SlowWatchWorkload implements Workload {
         for (Watch watch : stream.close()) {
             client.record(watch, callNs);
             client.replaceClient(); // the watches overlap, and a client of the history has one operation at a time
+        }
+    }
+
+    /** The events of these writes fill the buffers of the stream, whatever the other workloads write. */
+    private void write(RecordedClient client) {
+        for (int i = 0; i < WRITES_PER_WATCH; i++) {
+            String value = PaddedValue.of("w" + values.incrementAndGet(), VALUE_BYTES);
+            client.call(EtcdRequests.put("watch-slow/" + i, value));
         }
     }
 }

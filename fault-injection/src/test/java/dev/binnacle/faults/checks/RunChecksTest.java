@@ -28,6 +28,11 @@ class RunChecksTest {
     }
 
     @Test
+    void a_workload_that_made_no_check_is_unknown() {
+        assertThat(RunChecks.workloadViolations("auth", 0, List.of()).verdict()).isEqualTo(RunVerdict.UNKNOWN);
+    }
+
+    @Test
     void too_little_load_is_unknown() {
         assertThat(RunChecks.load(99, 100, 10, 2).verdict()).isEqualTo(RunVerdict.UNKNOWN);
         assertThat(RunChecks.load(100, 100, 10, 2).verdict()).isEqualTo(RunVerdict.VALID);
