@@ -49,9 +49,10 @@ final class SlowWatchWorkload implements Workload {
         stream.startReading();
         client.clock().waitMs(READING_MS);
         for (Watch watch : stream.close()) {
+            client.replaceClient(); // a client of the history has one operation at a time
             client.record(watch, callNs);
-            client.replaceClient(); // the watches overlap, and a client of the history has one operation at a time
         }
+        client.replaceClient();
     }
 
     /** The events of these writes fill the buffers of the stream, whatever the other workloads write. */
