@@ -33,7 +33,7 @@ public final class CampaignCommand extends Subcommand {
             Examples:
               ./binnacle campaign
               ./binnacle campaign --seed 7 --runs 20 --duration 30s
-              ./binnacle campaign --etcd /opt/etcd-3.5.7/etcd --scenario fault-injection/etcd-bugs/progress.txt
+              ./binnacle campaign --etcd /opt/etcd-3.4.16/etcd --scenario fault-injection/etcd-bugs/progress.txt
               ./binnacle campaign --system etcd --workloads register,serializable-as-linearizable --scenario inbound.txt
                  with inbound.txt:  at 5s partition block-inbound leader for 10s
                                     every 2s..5s one of kill one for 1s..3s | transfer

@@ -105,8 +105,11 @@ public final class RecordedClient implements AutoCloseable {
         return result;
     }
 
+    /** Records a watch, unless it has no responses: one that a stopped member refused must not count as a success. */
     public void record(Watch watch, long callNs) {
-        recorder.add(entry(callNs), watch);
+        if (!watch.responses().isEmpty()) {
+            recorder.add(entry(callNs), watch);
+        }
     }
 
     private HistoryRecorder.RecordedCall entry(long callNs) {
