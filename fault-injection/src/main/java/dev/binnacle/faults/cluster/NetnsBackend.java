@@ -51,7 +51,7 @@ public final class NetnsBackend implements AddressPerMemberBackend {
                 return tool + " is not installed (Debian: apt-get install iproute2 iptables)";
             }
         }
-        String probe = "binnacle0-probe";
+        String probe = "binnacle0-probe-" + ProcessHandle.current().pid(); // campaigns may start at once
         boolean isAllowed =
                 Shell.succeeds("ip", "netns", "add", probe) && Shell.succeeds("ip", "netns", "delete", probe);
         return isAllowed ? "" : "the kernel does not allow a new network namespace";
