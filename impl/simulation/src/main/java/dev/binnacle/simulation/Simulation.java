@@ -185,7 +185,11 @@ public final class Simulation {
 
     /** What the members do by themselves has a deadline, too. */
     private void awaitRest() {
-        await("a lease that is not renewed does not end", cluster.clients()::haveLeasesEnded);
+        // No client renews a lease after the faults. A short queue lets only a few revocations pass in each attempt.
+        while (state.leaseCount() > 0) {
+            int leaseCount = state.leaseCount();
+            await("a lease that is not renewed does not end", () -> state.leaseCount() < leaseCount);
+        }
         await(
                 "a call has no end",
                 () -> current().allMatch(machine -> new MachineAccess(machine).openCallCount() == 0));

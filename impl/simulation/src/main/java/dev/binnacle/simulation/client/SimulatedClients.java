@@ -187,11 +187,6 @@ public final class SimulatedClients {
         return key == null || watches.stream().noneMatch(watch -> watch.isBehind(key.modRevision()));
     }
 
-    /** No client renews a lease after the faults. */
-    public boolean haveLeasesEnded() {
-        return state.leaseCount() == 0;
-    }
-
     /** Ends all clients, and checks what they have seen. */
     public void checkHistory() {
         watches.forEach(WatchClient::end);
