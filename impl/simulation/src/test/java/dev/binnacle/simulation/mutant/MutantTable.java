@@ -125,6 +125,12 @@ final class MutantTable {
                     CodeMutant.NEWEST_HASH_TAKEN_FROM_A_COMPACTION,
                     "store.mvcc.KeySpaceTest#the_hash_of_a_compaction_to_revision_0_is_not_that_of_the_newest"),
             Map.entry(
+                    CodeMutant.SNAPSHOT_KEPT_FROM_OTHER_LEADER,
+                    "raft.core.SnapshotPaperTest#a_snapshot_from_another_leader_restarts_the_transfer"),
+            Map.entry(
+                    CodeMutant.COMPACTION_FORGOTTEN_AT_RESTART,
+                    "store.mvcc.KeySpaceTest#an_interrupted_compaction_resumes_after_a_restart"),
+            Map.entry(
                     CodeMutant.HEARTBEAT_WAITS_BEHIND_ENTRIES,
                     "transport.netty.SlowLinkTest#a_heartbeat_overtakes_an_entry_in_a_form_that_no_follower_rejects"),
             Map.entry(
