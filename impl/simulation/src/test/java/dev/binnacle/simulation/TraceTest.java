@@ -69,10 +69,13 @@ class TraceTest {
         assertAccepted(traceWith(pattern));
     }
 
-    /** These were rejected once: a joining member restarted before its first snapshot, or a removed leader read. */
+    /**
+     * These were rejected once: a joining member restarted just before or after its first snapshot, a removed leader
+     * read, or a hanging disk kept a commit index of an earlier term.
+     */
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(longs = {39, 41, 58, 92, 110, 118})
+    @ValueSource(longs = {39, 41, 58, 92, 110, 118, 1798520000001632L, 1798520000001936L})
     void the_model_of_the_proof_accepts_a_whole_run(long seed) {
         wholeTraceOf(seed).play();
     }

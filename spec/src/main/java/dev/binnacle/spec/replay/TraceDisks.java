@@ -82,8 +82,12 @@ final class TraceDisks {
     void beforeHardStateChanges(int server) {
         boolean isDurable = writes.get(server).stream().anyMatch(write -> write.term() != Write.NO_TERM);
         Survivor next = survivors.get(server).peek();
-        if (isDurable && next != null && next.term() == model.termOf(server) && next.vote() == model.voteOf(server)) {
-            writeHardState(server);
+        if (next != null && next.term() == model.termOf(server) && next.vote() == model.voteOf(server)) {
+            if (isDurable) {
+                writeHardState(server);
+            }
+            // The model saves a commit index only in the term that the disk has, and only after its entries.
+            writeSurvivingLog(server, next, model.diskLastIndexOf(server) + 1);
         }
         saveCommit(server, model.commitOf(server));
     }
@@ -92,14 +96,19 @@ final class TraceDisks {
     void beforeTruncation(int server, int fromIndex) {
         Survivor next = survivors.get(server).peek();
         if (next != null) {
-            int last = model.world().indexOf(next.lastIndex());
-            if (last >= fromIndex && model.logTermAt(server, last) == next.lastTerm()) {
-                writeLog(server, last);
-            }
+            writeSurvivingLog(server, next, fromIndex);
         }
         writes.get(server)
                 .replaceAll(write ->
                         new Write(write.id(), write.term(), write.vote(), Math.min(write.lastIndex(), fromIndex - 1)));
+    }
+
+    /** Writes the log that the next restart finds, if memory has it and it reaches this index. */
+    private void writeSurvivingLog(int server, Survivor next, int indexMin) {
+        int last = model.world().indexOf(next.lastIndex());
+        if (last >= indexMin && model.logTermAt(server, last) == next.lastTerm()) {
+            writeLog(server, last);
+        }
     }
 
     /** The member crashed, and finds this on its disk. */

@@ -352,7 +352,12 @@ public final class TracePlayer {
         return switch (step.action()) {
             case "request-write" -> disks.request(step);
             case "persisted" -> disks.confirm(server, step.argument(0));
-            case "survive" -> disks.survive(step);
+            case "survive" -> {
+                if (step.argument(2) > 0) {
+                    joining.remove(server); // its first snapshot may have become durable just before the crash
+                }
+                yield disks.survive(step);
+            }
             case "crash" -> {
                 restoring.remove(server);
                 yield disks.restart(server, world.indexOf(step.argument(0)));
