@@ -41,6 +41,7 @@ final class LoadDriver implements BenchConnection.ResponseListener {
     }
 
     private final LoadOptions options;
+    private final long drainTimeoutNs;
     private final Selector selector;
     private final List<BenchConnection> connections = new ArrayList<>();
     private final Histogram latenciesUs = new Histogram(LATENCY_MAX_US, 3);
@@ -54,15 +55,21 @@ final class LoadDriver implements BenchConnection.ResponseListener {
     private long totalOk;
     private long failed;
 
-    private LoadDriver(LoadOptions options, Selector selector) {
+    private LoadDriver(LoadOptions options, long drainTimeoutNs, Selector selector) {
+        this.drainTimeoutNs = drainTimeoutNs;
         this.options = options;
         this.selector = selector;
     }
 
     /** Returns when the measured time is over and all responses have arrived or timed out. */
     static LoadResult run(LoadOptions options) throws IOException {
+        return run(options, DRAIN_TIMEOUT_NS);
+    }
+
+    /** @param drainTimeoutNs how long to wait for responses after the end of the load */
+    static LoadResult run(LoadOptions options, long drainTimeoutNs) throws IOException {
         try (Selector selector = Selector.open()) {
-            return new LoadDriver(options, selector).run();
+            return new LoadDriver(options, drainTimeoutNs, selector).run();
         }
     }
 
@@ -152,7 +159,7 @@ final class LoadDriver implements BenchConnection.ResponseListener {
      * the time waited so far.
      */
     private void drain() throws IOException {
-        long endNs = toNs + DRAIN_TIMEOUT_NS;
+        long endNs = toNs + drainTimeoutNs;
         while (System.nanoTime() < endNs && connections.stream().anyMatch(each -> each.outstanding() > 0)) {
             for (BenchConnection connection : connections) {
                 connection.flush();

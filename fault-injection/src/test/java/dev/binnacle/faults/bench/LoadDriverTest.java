@@ -35,6 +35,15 @@ class LoadDriverTest {
                 .addService(keys)
                 .build()
                 .start();
+        // The first requests load the classes of the server, which can take longer than a measurement.
+        run(new LoadDriver.LoadOptions(
+                address(), PreparedRequest.puts(256), 1, new LoadDriver.LoadModel(0, 1_000_000), 0, 3_000));
+        keys.responseCount.set(0);
+    }
+
+    /** Waits for the last responses however slow the machine is. */
+    private static LoadResult run(LoadDriver.LoadOptions options) throws IOException {
+        return LoadDriver.run(options, 60 * MEASURE_NS);
     }
 
     @AfterEach
@@ -44,7 +53,7 @@ class LoadDriverTest {
 
     @Test
     void a_closed_loop_of_puts_succeeds() throws IOException {
-        LoadResult result = LoadDriver.run(plan(PreparedRequest.puts(256), 4, new LoadDriver.LoadModel(5, 0)));
+        LoadResult result = run(plan(PreparedRequest.puts(256), 4, new LoadDriver.LoadModel(5, 0)));
 
         assertThat(result.ok()).isPositive();
         assertThat(result.failed()).isZero();
@@ -56,7 +65,7 @@ class LoadDriverTest {
 
     @Test
     void an_open_loop_offers_its_rate_and_no_more() throws IOException {
-        LoadResult result = LoadDriver.run(plan(PreparedRequest.ranges(), 3, new LoadDriver.LoadModel(0, 300)));
+        LoadResult result = run(plan(PreparedRequest.ranges(), 3, new LoadDriver.LoadModel(0, 300)));
 
         assertThat(result.latenciesUs().getTotalCount()).as("300 per second").isEqualTo(300);
         assertThat(result.failed()).isZero();
@@ -67,8 +76,7 @@ class LoadDriverTest {
     void requests_that_became_due_during_a_pause_are_sent() throws IOException {
         LoadDriver.LoadModel model = new LoadDriver.LoadModel(0, 1_000_000);
 
-        LoadResult result =
-                LoadDriver.run(new LoadDriver.LoadOptions(address(), PreparedRequest.ranges(), 1, model, 0, 3_000));
+        LoadResult result = run(new LoadDriver.LoadOptions(address(), PreparedRequest.ranges(), 1, model, 0, 3_000));
 
         assertThat(keys.responseCount.get()).isEqualTo(3);
         assertThat(result.failed()).isZero();
@@ -91,7 +99,7 @@ class LoadDriverTest {
     void an_error_response_counts_as_failed() throws IOException {
         keys.isFailing = true;
 
-        LoadResult result = LoadDriver.run(plan(PreparedRequest.puts(10), 1, new LoadDriver.LoadModel(1, 0)));
+        LoadResult result = run(plan(PreparedRequest.puts(10), 1, new LoadDriver.LoadModel(1, 0)));
 
         assertThat(result.ok()).isZero();
         assertThat(result.failed()).isPositive();
@@ -102,7 +110,7 @@ class LoadDriverTest {
         LoadDriver.LoadOptions plan = plan(PreparedRequest.ranges(), 1, new LoadDriver.LoadModel(1, 0));
         server.shutdownNow();
 
-        assertThatThrownBy(() -> LoadDriver.run(plan)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> run(plan)).isInstanceOf(IOException.class);
     }
 
     private LoadDriver.LoadOptions plan(PreparedRequest preparedRequest, int connections, LoadDriver.LoadModel model) {
