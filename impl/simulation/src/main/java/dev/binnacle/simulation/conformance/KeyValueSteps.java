@@ -117,6 +117,9 @@ record KeyValueSteps(ClientSession session, ClusterModel model) {
 
     /** The old versions leave the databases: with {@code isPhysical}, on the called member before it responds. */
     void compact(ClientSession.Endpoint endpoint, long revision, boolean isPhysical) {
+        if (model.keySpace().changesAKeyTwice(revision)) {
+            return; // a watch from this revision would lose an event, which docs/guarantees.md states as an exception
+        }
         CompactionRequest request = CompactionRequest.newBuilder()
                 .setRevision(revision)
                 .setPhysical(isPhysical)

@@ -17,10 +17,12 @@ import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.etcd.api.TxnResponse;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** etcd's keys and leases, written for clarity and not for speed. It forgets nothing at a compaction. */
@@ -279,6 +281,13 @@ final class ModelKeySpace {
         ExpectedError.throwIf(ttlsByLease.remove(lease) == null, NO_LEASE);
         long at = revision + 1;
         keysOf(lease).forEach(key -> delete(key, at));
+    }
+
+    boolean changesAKeyTwice(long at) {
+        Set<ByteString> changed = new HashSet<>();
+        return events.stream()
+                .map(Event::getKv)
+                .anyMatch(key -> key.getModRevision() == at && !changed.add(key.getKey()));
     }
 
     void compact(long at) {
