@@ -80,6 +80,11 @@ public final class RevisionCompactor implements StoreObserver {
         }
     }
 
+    @Override
+    public void snapshotInstalled(View view) {
+        scheduleSlice(Duration.ZERO); // the leader may have taken the snapshot during a compaction
+    }
+
     private void scheduleSlice(Duration delay) {
         if (!isSliceScheduled) {
             isSliceScheduled = true;

@@ -57,6 +57,8 @@ enum FixedBug {
     RESTORE_WHILE_EMPTIED_MEMBERS_WAIT(
             new SourceChange("node/healing/PeerAdmission", "(record.history() != 0 && ", "(false && "),
             new SourceChange("node/healing/ReplacementRequest", "notKnowing.contains(url) && !knowing", "!knowing")),
+    SNAPSHOT_DURING_COMPACTION(
+            new SourceChange("node/compaction/RevisionCompactor", "scheduleSlice(Duration.ZERO); // the leader", "//")),
     LEADER_STOPS_TO_HEAL(new SourceChange("simulation/machine/Machine", "dataDir.server().reportLeaderLoss();", "")),
     LEARNER_KNOWS_OF_REMOVAL_FIRST(
             new SourceChange("node/peer/PeerRequestHandler", "return voters.size() == 1 && ", "return false && "));
