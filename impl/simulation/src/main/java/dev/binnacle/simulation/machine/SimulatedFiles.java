@@ -91,8 +91,8 @@ final class SimulatedFiles implements WalStorage {
     }
 
     /**
-     * Flips one bit of data that was confirmed by a force and followed by another one. Returns false if there is none
-     * yet.
+     * Flips one bit of data that was confirmed by a force and followed by more forced data. Returns false if there is
+     * none yet.
      */
     boolean flipBit(long number) {
         List<FileContent> proven = new ArrayList<>();
@@ -232,7 +232,9 @@ final class SimulatedFiles implements WalStorage {
                 content.lostSectors.set(0, content.now.length / SECTOR_BYTES + 1);
                 throw new IOException("Input/output error");
             }
-            content.provenBytes = usedBytes(content.durable);
+            if (!Arrays.equals(content.now, content.durable)) { // only a later record proves the earlier ones
+                content.provenBytes = usedBytes(content.durable);
+            }
             content.durable = content.lostSectors.isEmpty() ? content.now : withoutLostSectors();
         }
 
