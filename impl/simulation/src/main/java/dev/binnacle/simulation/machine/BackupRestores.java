@@ -36,7 +36,7 @@ import java.util.function.Supplier;
  */
 final class BackupRestores {
     private static final String PROPERTY = "BackupIsExact";
-    private static final int RESTORE_COUNT = 3;
+    private static final int RESTORE_COUNT = 5;
 
     /** In a healthy cluster, the members apply an entry within this time of each other. */
     private static final int APPLY_SPREAD_MS = 200;
