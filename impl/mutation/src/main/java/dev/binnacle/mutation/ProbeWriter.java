@@ -3,6 +3,7 @@ package dev.binnacle.mutation;
 import dev.binnacle.mutation.worker.Probes;
 import java.util.HashMap;
 import java.util.Map;
+import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -29,7 +30,7 @@ final class ProbeWriter {
         Map<Integer, MutationSite> sites = new HashMap<>();
         mutantsByProbe.forEach((probe, mutant) -> sites.put(probe, MutationSite.of(type, mutant.details())));
         sites.forEach((probe, site) -> site.method().instructions.insertBefore(site.instruction(), probe(probe, site)));
-        return write(type);
+        return write(type, original);
     }
 
     private static InsnList probe(int number, MutationSite site) {
@@ -62,15 +63,16 @@ final class ProbeWriter {
             }
         }
         method.instructions.insert(call("stopIfOverdue", "()V"));
-        return write(type);
+        return write(type, MutantGenerator.original(mutant.className()));
     }
 
     private static MethodInsnNode call(String method, String descriptor) {
         return new MethodInsnNode(Opcodes.INVOKESTATIC, Type.getInternalName(Probes.class), method, descriptor);
     }
 
-    private static byte[] write(ClassNode type) {
-        ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+    /** Keeps the order of the constants. With another order, the JVM would refuse to replace a record a second time. */
+    private static byte[] write(ClassNode type, byte[] original) {
+        ClassWriter writer = new ClassWriter(new ClassReader(original), ClassWriter.COMPUTE_MAXS);
         type.accept(writer);
         return writer.toByteArray();
     }

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Results by name, each saved at once as a line of a file, so that an interrupted run can go on. */
 final class ResultFile {
@@ -14,7 +14,7 @@ final class ResultFile {
     }
 
     private final Path file;
-    private final Map<String, String> results = new LinkedHashMap<>();
+    private final Map<String, String> results = new ConcurrentHashMap<>();
 
     ResultFile(Path file) throws IOException {
         this.file = file;
@@ -26,13 +26,18 @@ final class ResultFile {
         wholeLines.lines().map(line -> line.split("\t", 2)).forEach(fields -> results.put(fields[0], fields[1]));
     }
 
+    /** Several threads may compute the results of different names at once. */
     String computeIfAbsent(String name, Computation computation) throws IOException {
         String result = results.get(name);
         if (result == null) {
             result = computation.compute();
-            Files.writeString(file, name + "\t" + result + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-            results.put(name, result);
+            save(name, result);
         }
         return result;
+    }
+
+    private synchronized void save(String name, String result) throws IOException {
+        Files.writeString(file, name + "\t" + result + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        results.put(name, result);
     }
 }

@@ -13,7 +13,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.junit.platform.launcher.Launcher;
 
 /** Runs a sample against the simulation, and the survivors against the unit tests of one module after the other. */
@@ -40,7 +43,6 @@ final class SampleRun {
     private final Path folder;
     private final List<GeneratedMutant> sample;
     private final PrintStream progress;
-    private final MutantGenerator generator = new MutantGenerator();
     private final List<String> failingChecks = new ArrayList<>();
 
     /** @param folder has the results of an earlier run of the same sample, code and limits, or none */
@@ -58,9 +60,9 @@ final class SampleRun {
 
     Map<GeneratedMutant, MutantFate> simulate(int seedCount, int triedCountMax) throws IOException {
         List<String> options = jvmOptions(System.getProperty("java.class.path"));
-        try (var worker = new WorkerProcess(folder, folder, options, List.of("seeds", Integer.toString(seedCount)))) {
-            var trial = new MutantTrial(worker, baseline("seeds", worker, sample), triedCountMax, true);
-            return run("seeds", trial, sample);
+        try (var workers = new WorkerPool(folder, folder, options, List.of("seeds", Integer.toString(seedCount)))) {
+            Map<String, CheckOutcome> baseline = baseline("seeds", workers, sample);
+            return run("seeds", workers, worker -> new MutantTrial(worker, baseline, triedCountMax, true), sample);
         }
     }
 
@@ -88,11 +90,10 @@ final class SampleRun {
                 locationOf(Launcher.class)));
         options.add("-ea");
         String stage = "tests-of-" + module.getFileName();
-        try (var worker = new WorkerProcess(folder, module, options, List.of("tests", testClasses.toString()))) {
+        try (var workers = new WorkerPool(folder, module, options, List.of("tests", testClasses.toString()))) {
+            Map<String, CheckOutcome> baseline = baseline(stage, workers, mutants);
             return run(
-                    stage,
-                    new MutantTrial(worker, baseline(stage, worker, mutants), TRIED_TEST_COUNT_MAX, false),
-                    mutants);
+                    stage, workers, worker -> new MutantTrial(worker, baseline, TRIED_TEST_COUNT_MAX, false), mutants);
         }
     }
 
@@ -121,7 +122,7 @@ final class SampleRun {
     }
 
     /** Runs each check once, with a probe for each mutant. */
-    private Map<String, CheckOutcome> baseline(String stage, CheckExecutor worker, List<GeneratedMutant> mutants)
+    private Map<String, CheckOutcome> baseline(String stage, WorkerPool workers, List<GeneratedMutant> mutants)
             throws IOException {
         Map<String, Map<Integer, GeneratedMutant>> probes = new TreeMap<>();
         mutants.forEach(mutant -> probes.computeIfAbsent(mutant.className(), name -> new TreeMap<>())
@@ -130,30 +131,37 @@ final class SampleRun {
         probes.forEach((name, own) -> probed.put(name, ProbeWriter.withProbes(MutantGenerator.original(name), own)));
 
         ResultFile saved = new ResultFile(folder.resolve(stage + ".probes.tsv"));
-        Map<String, CheckOutcome> outcomes = new LinkedHashMap<>();
-        List<String> checks = worker.checkNames();
+        Map<String, CheckOutcome> outcomes = new ConcurrentHashMap<>();
+        List<String> checks = workers.checkNames();
         progress.println(stage + ": running " + checks.size() + " checks without a mutant");
-        for (String check : checks) {
-            CheckOutcome outcome = CheckOutcome.parse(saved.computeIfAbsent(
+        workers.forEach(checks, (worker, check) -> {
+            String outcome = saved.computeIfAbsent(
                     check,
                     () -> worker.run(check, probed, BASELINE_CPU_MS_MAX, BASELINE_IDLE_MS_MAX)
-                            .format()));
-            outcomes.put(check, outcome);
+                            .format());
+            outcomes.put(check, CheckOutcome.parse(outcome));
+        });
+        Map<String, CheckOutcome> inOrder = new LinkedHashMap<>();
+        for (String check : checks) {
+            CheckOutcome outcome = Objects.requireNonNull(outcomes.get(check));
+            inOrder.put(check, outcome);
             if (!outcome.hasPassed()) {
                 failingChecks.add(stage + ": " + MutantTrial.shortName(check) + ": " + outcome.failure());
             }
         }
-        return outcomes;
+        return inOrder;
     }
 
-    private Map<GeneratedMutant, MutantFate> run(String stage, MutantTrial trial, List<GeneratedMutant> mutants)
+    private Map<GeneratedMutant, MutantFate> run(
+            String stage, WorkerPool workers, Function<CheckExecutor, MutantTrial> trialOn, List<GeneratedMutant> mutants)
             throws IOException {
         ResultFile saved = new ResultFile(folder.resolve(stage + ".mutants.tsv"));
-        Map<GeneratedMutant, MutantFate> fates = new HashMap<>();
-        for (GeneratedMutant mutant : mutants) {
+        Map<GeneratedMutant, MutantFate> fates = new ConcurrentHashMap<>();
+        workers.forEach(mutants, (worker, mutant) -> {
             MutantFate fate = MutantFate.parse(saved.computeIfAbsent(mutant.id(), () -> {
-                byte[] code = ProbeWriter.stoppable(generator.mutated(mutant), mutant);
-                return trial.run(sample.indexOf(mutant), Map.of(mutant.className(), code))
+                byte[] code = ProbeWriter.stoppable(new MutantGenerator().mutated(mutant), mutant);
+                return trialOn.apply(worker)
+                        .run(sample.indexOf(mutant), Map.of(mutant.className(), code))
                         .format();
             }));
             fates.put(mutant, fate);
@@ -161,7 +169,7 @@ final class SampleRun {
                 progress.println(stage + ": " + fates.size() + "/" + mutants.size() + " " + mutant.description() + ": "
                         + fate.summary());
             }
-        }
+        });
         return fates;
     }
 }

@@ -55,6 +55,22 @@ class WorkerProcessTest {
         assertThat(run("loop", Map.of(), NO_LIMIT_MS).failure()).isEmpty();
     }
 
+    @Test
+    void a_record_can_be_replaced_again_and_again() throws IOException {
+        String name = "dev.binnacle.store.watch.WatchResponse$WatchedEvent";
+        List<GeneratedMutant> mutants = new MutantGenerator().of(List.of(name), Path.of("../store/src/main/java"));
+        assertThat(mutants).isNotEmpty();
+
+        for (GeneratedMutant mutant : mutants) {
+            byte[] probed = ProbeWriter.withProbes(MutantGenerator.original(name), Map.of(0, mutant));
+            byte[] mutated = ProbeWriter.stoppable(new MutantGenerator().mutated(mutant), mutant);
+
+            assertThat(run("far", Map.of(name, probed), NO_LIMIT_MS).failure()).isEmpty();
+            assertThat(run("far", Map.of(name, mutated), NO_LIMIT_MS).failure()).isEmpty();
+            assertThat(run("far", Map.of(), NO_LIMIT_MS).failure()).isEmpty();
+        }
+    }
+
     private static GeneratedMutant mutant(String operator) throws IOException {
         return MutantGeneratorTest.exampleMutants().stream()
                 .filter(mutant -> mutant.id().contains(operator))
