@@ -153,7 +153,10 @@ final class SampleRun {
     }
 
     private Map<GeneratedMutant, MutantFate> run(
-            String stage, WorkerPool workers, Function<CheckExecutor, MutantTrial> trialOn, List<GeneratedMutant> mutants)
+            String stage,
+            WorkerPool workers,
+            Function<CheckExecutor, MutantTrial> trialOn,
+            List<GeneratedMutant> mutants)
             throws IOException {
         ResultFile saved = new ResultFile(folder.resolve(stage + ".mutants.tsv"));
         Map<GeneratedMutant, MutantFate> fates = new ConcurrentHashMap<>();
