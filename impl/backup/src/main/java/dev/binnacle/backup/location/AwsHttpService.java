@@ -66,7 +66,7 @@ public final class AwsHttpService implements SdkHttpService {
         return UrlConnectionHttpClient.create(uri -> connect(uri, proxies, sockets));
     }
 
-    private static HttpURLConnection connect(URI uri, ProxyVariables proxies, Optional<SSLSocketFactory> sockets) {
+    static HttpURLConnection connect(URI uri, ProxyVariables proxies, Optional<SSLSocketFactory> sockets) {
         try {
             HttpURLConnection connection = proxies.open(uri);
             connection.setConnectTimeout(CONNECT_TIMEOUT_MS);

@@ -2,6 +2,7 @@ package dev.binnacle.backup.location;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
@@ -29,7 +31,11 @@ final class FakeS3 implements AutoCloseable {
     private final HttpServer server;
     private final NavigableMap<String, byte[]> objects = new ConcurrentSkipListMap<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
+    private final Map<String, Answer> fixedAnswers = new ConcurrentHashMap<>();
     private volatile boolean hasBatchDelete = true;
+    private volatile Headers lastHeaders = new Headers();
+
+    private record Answer(int status, String body) {}
 
     /** @param tls null for plain HTTP */
     FakeS3(@Nullable SSLContext tls) throws IOException {
@@ -70,6 +76,16 @@ final class FakeS3 implements AutoCloseable {
         hasBatchDelete = false;
     }
 
+    /** From now on, every request with this method gets this answer, and has no effect. */
+    void answerAll(String method, int status, String body) {
+        fixedAnswers.put(method, new Answer(status, body));
+    }
+
+    @Nullable
+    String lastHeader(String name) {
+        return lastHeaders.getFirst(name);
+    }
+
     /** Each has the method, the host, the path and the authorization. */
     List<String> requests() {
         return requests;
@@ -82,6 +98,12 @@ final class FakeS3 implements AutoCloseable {
                 + exchange.getRequestHeaders().getFirst("Authorization"));
         String key = (host.startsWith("bucket.") ? path : path.replaceFirst("^/bucket", "")).replaceFirst("^/", "");
         byte[] body = exchange.getRequestBody().readAllBytes();
+        lastHeaders = exchange.getRequestHeaders();
+        Answer fixed = fixedAnswers.get(exchange.getRequestMethod());
+        if (fixed != null) {
+            answer(exchange, fixed.status(), fixed.body());
+            return;
+        }
         switch (exchange.getRequestMethod()) {
             case "PUT" -> {
                 objects.put(key, body);
