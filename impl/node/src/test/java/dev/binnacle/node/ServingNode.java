@@ -1,0 +1,33 @@
+package dev.binnacle.node;
+
+import dev.binnacle.etcd.rpc.MemberApi;
+import dev.binnacle.node.apply.StoreMetrics;
+import dev.binnacle.node.compaction.RevisionCompactor;
+import dev.binnacle.node.feature.NodeContext;
+import dev.binnacle.node.leadership.Leadership;
+import dev.binnacle.node.leases.Leases;
+import dev.binnacle.node.maintenance.Maintenance;
+import dev.binnacle.node.membership.MemberList;
+import dev.binnacle.node.space.SpaceLimits;
+import dev.binnacle.node.watch.Watches;
+
+/** A {@link BareNode} with the features behind its client port. */
+public record ServingNode(BareNode node, MemberApi member) {
+    public static ServingNode start(BareNode node) {
+        NodeContext context = node.context;
+        SpaceLimits space = SpaceLimits.register(context, node.environment.files);
+        LocalMember member = new LocalMember(
+                context,
+                new Leases(context),
+                new MemberList(context, members -> {}, () -> {}).requests(),
+                new Maintenance(context, space::quotaBytes),
+                space,
+                new Watches(context),
+                new RevisionCompactor(context),
+                new Leadership(context),
+                new StoreMetrics(context.metrics(), context.store()));
+        node.start();
+        node.inbox.proposals.clear();
+        return new ServingNode(node, member);
+    }
+}
