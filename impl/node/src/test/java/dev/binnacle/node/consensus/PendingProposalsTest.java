@@ -105,4 +105,16 @@ class PendingProposalsTest {
         assertThat(pendingProposals.register(callback, 0, 1 << 19)).isNotEqualTo(PendingProposals.FULL);
         assertThat(pendingProposals.register(callback, 0, 1)).isEqualTo(PendingProposals.FULL);
     }
+
+    @Test
+    void a_proposal_that_finds_no_slot_keeps_no_memory() {
+        PendingProposals twoSlots = new PendingProposals(7, 0, 2, 10);
+        twoSlots.register(callback, 0, 1);
+        long second = twoSlots.register(callback, 0, 1);
+        assertThat(twoSlots.register(callback, 0, 4)).isEqualTo(PendingProposals.FULL);
+
+        twoSlots.remove(second);
+
+        assertThat(twoSlots.register(callback, 0, 9)).isNotEqualTo(PendingProposals.FULL);
+    }
 }

@@ -75,4 +75,46 @@ class CommitIndexCoalescerTest {
 
         assertThat(sent).endsWith(commit(2, 0), commit(3, 1));
     }
+
+    @Test
+    void close_writes_after_a_pause_share_one_new_timer() {
+        timers.remove(0).run();
+        nowNs += 10 * CommitIndexCoalescer.DELAY_NS;
+
+        write(3, LEADER);
+        write(4, LEADER);
+        write(5, LEADER);
+
+        assertThat(sent).doesNotContain(commit(4, 0), commit(5, 0));
+        assertThat(timers).hasSize(1);
+    }
+
+    @Test
+    void the_commit_of_an_entry_without_a_command_is_sent_at_once() {
+        Entry empty = new Entry(3, 1, EntryKind.COMMAND, new byte[0]);
+
+        coalescer.accept(new Message.AppendRequest(HEADER, 2, 1, List.of(empty), 2, 0));
+        coalescer.accept(commit(3, 0));
+
+        assertThat(sent).endsWith(commit(3, 0));
+    }
+
+    @Test
+    void a_commit_after_that_of_the_followers_own_proposal_can_wait_again() {
+        write(3, FOLLOWER);
+        write(4, LEADER);
+
+        assertThat(sent).doesNotContain(commit(4, 0));
+    }
+
+    @Test
+    void a_new_term_sends_what_was_held_back_and_begins_without_close_writes() {
+        Message other = new Message.TimeoutNow(new Message.Header(2, LEADER, 3));
+        Message next = new Message.AppendRequest(new Message.Header(2, LEADER, FOLLOWER), 3, 1, List.of(), 3, 0);
+
+        coalescer.accept(other);
+        coalescer.accept(next);
+
+        assertThat(sent).endsWith(commit(2, 0), other, next);
+    }
 }

@@ -99,4 +99,26 @@ class ProposalQueueTest {
 
         assertThat(pending.count()).isZero();
     }
+
+    @Test
+    void proposals_of_other_members_that_reach_the_limit_exactly_leave_no_room_until_they_are_tried_again() {
+        queue.awaitLeader(
+                List.of(ProposalHeader.prepend(MEMBER_ID + 1, 7, new byte[1_000 - ProposalHeader.SIZE_BYTES])));
+        queue.awaitLeader(List.of(forwarded(8)));
+
+        queue.retry();
+        queue.awaitLeader(List.of(forwarded(9)));
+
+        assertThat(refusals).isEqualTo(Map.of(MEMBER_ID + 1, List.of(8L)));
+    }
+
+    /** Its source proposes it again if that is still needed. */
+    @Test
+    void a_proposal_without_a_client_does_not_wait_for_a_leader() {
+        queue.awaitLeader(List.of(ProposalHeader.prepend(ProposalHeader.NO_PROPOSER, 0, new byte[1])));
+
+        queue.retry();
+
+        assertThat(queue.removeBatch(1)).isEmpty();
+    }
 }

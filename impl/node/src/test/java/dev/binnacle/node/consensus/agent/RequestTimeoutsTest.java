@@ -61,7 +61,7 @@ class RequestTimeoutsTest {
         long electedNs = elect();
 
         assertThat(timeouts.failureOf(electedNs - 1 + TIMEOUT_NS, true)).isEqualTo(RequestFailure.TIMEOUT_LEADER_LOST);
-        assertThat(timeouts.failureOf(electedNs + 1 + TIMEOUT_NS, true)).isEqualTo(RequestFailure.TIMEOUT);
+        assertThat(timeouts.failureOf(electedNs + TIMEOUT_NS, true)).isEqualTo(RequestFailure.TIMEOUT);
     }
 
     /** A leader that transfers its leadership forwards them, so they can still be applied. */

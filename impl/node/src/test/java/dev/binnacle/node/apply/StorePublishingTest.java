@@ -1,0 +1,129 @@
+package dev.binnacle.node.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.node.BareNode;
+import dev.binnacle.node.consensus.ReadRequest;
+import dev.binnacle.node.fake.FakeEnvironment;
+import dev.binnacle.node.fake.Outcome;
+import dev.binnacle.raft.Entry;
+import dev.binnacle.raft.EntryKind;
+import dev.binnacle.store.StoreResponse;
+import dev.binnacle.store.command.Command;
+import dev.binnacle.store.command.CommandCodec;
+import dev.binnacle.store.command.TxnOp;
+import dev.binnacle.store.mvcc.View;
+import dev.binnacle.store.request.RequestFailure;
+import dev.binnacle.store.storage.MemoryBackend;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the {@link StoreAgent} makes visible, and when. */
+class StorePublishingTest {
+    private final BareNode node = new BareNode("warning-apply-duration=100ms");
+    private final StoreAgent store = node.context.store();
+    private final List<String> seen = new ArrayList<>();
+
+    @BeforeEach
+    void observe() {
+        store.addObserver(new StoreObserver() {
+            @Override
+            public void snapshotInstalled(View view) {
+                seen.add("snapshot " + view.appliedIndex());
+            }
+
+            @Override
+            public void published(View view, long appliedTerm) {
+                seen.add("published " + view.appliedIndex());
+            }
+        });
+    }
+
+    private Outcome<View> read(long index) {
+        return Outcome.of(callback ->
+                store.enqueueReads(index, List.of(new ReadRequest(callback, node.context.nextDeadlineNs()))));
+    }
+
+    private static Entry empty(long index) {
+        return new Entry(index, 1, EntryKind.NOOP, new byte[0]);
+    }
+
+    @Test
+    void a_batch_is_published_once_and_entries_that_the_database_has_are_skipped() {
+        store.enqueueEntries(List.of(empty(1), empty(2)));
+        store.enqueueEntries(List.of(empty(2), empty(3)));
+
+        assertThat(store.doWork()).as("two tasks, and the watches").isEqualTo(3);
+        assertThat(store.doWork()).isZero();
+        assertThat(seen).containsExactly("published 3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1000, 1", "1000, 2"})
+    void responses_of_more_than_a_mebibyte_are_published_before_their_batch_ends(int excessBytes, int publishCount) {
+        node.start();
+        byte[] key = {1};
+        node.apply(new TxnOp.Put(key, new byte[(1 << 20) + excessBytes], 0, false, false, false));
+        seen.clear();
+
+        for (Command command : List.of(new TxnOp.Put(key, key, 0, true, false, false), BareNode.putOf("other"))) {
+            node.context.consensus().replicate(CommandCodec.encode(command), new Outcome<>());
+        }
+        node.commitProposals();
+
+        assertThat(seen).hasSize(publishCount);
+    }
+
+    @Test
+    void a_read_of_an_applied_index_is_served_also_while_too_many_others_wait() {
+        for (int i = 0; i < FakeEnvironment.QUEUED_COUNT_MAX; i++) {
+            read(1);
+        }
+
+        assertThat(read(0).value().appliedIndex()).isZero();
+    }
+
+    @Test
+    void a_snapshot_is_shown_to_the_observers_and_then_serves_the_waiting_reads() {
+        node.start();
+        Outcome<View> waiting = read(30);
+        MemoryBackend snapshot = new MemoryBackend();
+        snapshot.markApplied(30, 1);
+
+        node.install(snapshot);
+
+        assertThat(seen).containsExactly("snapshot 30", "published 30");
+        assertThat(waiting.value().appliedIndex()).isEqualTo(30);
+        assertThat(node.database.isClosed).isTrue();
+    }
+
+    @Test
+    void a_store_that_stops_fails_the_waiting_reads_and_closes_its_database() {
+        Outcome<View> waiting = read(1);
+
+        store.onClose();
+
+        assertThat(waiting.failure()).isEqualTo(RequestFailure.STOPPED);
+        assertThat(node.database.isClosed).isTrue();
+    }
+
+    @Test
+    void a_batch_that_takes_longer_than_expected_is_counted() {
+        node.start();
+        store.addObserver(new StoreObserver() {
+            @Override
+            public void applied(Command command, StoreResponse response) {
+                node.clock.skipMs(100);
+            }
+        });
+
+        node.put(1);
+        node.put(2);
+
+        assertThat(node.metric("etcd_server_slow_apply_total")).isOne();
+    }
+}
