@@ -73,7 +73,7 @@ public final class BareNode {
     private long lastIndex;
     private long term = 1;
 
-    /** @param flags as for {@link Members#configOfFirst} */
+    /** @param flags as for {@code Members.configOfFirst} */
     public BareNode(String... flags) {
         this(new FakeEnvironment(flags), 0);
     }

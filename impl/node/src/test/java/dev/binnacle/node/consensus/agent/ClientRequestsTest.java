@@ -28,7 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The way of writes and reads from the {@link ConsensusClient} to the core and back. */
+/** The way of writes and reads from the {@code ConsensusClient} to the core and back. */
 class ClientRequestsTest {
     private static final PeerRequest<List<Long>, Boolean> PROPOSALS_REFUSED =
             new PeerRequest<>(6, PeerRpcCodec.LONGS, PeerRpcCodec.NOTHING);
