@@ -211,11 +211,11 @@ public final class CommandCodec {
         }
     }
 
-    private static CommandWriter compare(CommandWriter out, Compare compare) {
+    private static void compare(CommandWriter out, Compare compare) {
         out.keys(compare.keys())
                 .rawByte(compare.target().ordinal())
                 .rawByte(compare.relation().ordinal());
-        return out.number(compare.number()).bytes(compare.value());
+        out.number(compare.number()).bytes(compare.value());
     }
 
     /** Decodes the output of the encoders. */

@@ -78,6 +78,6 @@ final class CommandWriter {
 
     /** Writes one element of a list. */
     interface ElementWriter<T> {
-        CommandWriter write(CommandWriter out, T element);
+        void write(CommandWriter out, T element);
     }
 }
