@@ -1,0 +1,65 @@
+package dev.binnacle.store.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.binnacle.store.ClusterMember;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The JSON that etcd may have written, and that it can read. */
+class MemberJsonSyntaxTest {
+    @Test
+    void special_characters_are_escaped_as_go_does() {
+        ClusterMember member = new ClusterMember(1, "\"\\<>&\037 é", List.of("a", "b"), List.of(), false);
+
+        String json = MemberJson.write(member);
+
+        assertThat(json)
+                .isEqualTo("{\"id\":1,\"peerURLs\":[\"a\",\"b\"],\"name\":\"\\\"\\\\\\u003c\\u003e\\u0026\\u001f é\"}");
+        assertThat(MemberJson.read(json)).isEqualTo(member);
+    }
+
+    @Test
+    void a_generation_is_written_from_the_first_on() {
+        ClusterMember member = new ClusterMember(1, "", List.of(), List.of(), false).withNewDataDir();
+
+        String json = MemberJson.write(member);
+
+        assertThat(json).isEqualTo("{\"id\":1,\"peerURLs\":[],\"isLearner\":true,\"generation\":1,\"isHealing\":true}");
+        assertThat(MemberJson.read(json)).isEqualTo(member);
+    }
+
+    @Test
+    void spaces_null_lists_and_short_escapes_are_read() {
+        String json = " { \"id\" : 7 , \"peerURLs\" : null , \"clientURLs\" : [ \"a\" , \"b\" ] ,"
+                + " \"name\" : \"\\/\\n\\t\\r\\b\\f\" } ";
+
+        assertThat(MemberJson.read(json))
+                .isEqualTo(new ClusterMember(7, "/\n\t\r\b\f", List.of(), List.of("a", "b"), false));
+        assertThat(MemberJson.read("{}").memberId()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "[ | expected { at character 0",
+                "'{ ' | unexpected end at character 2",
+                "{\"id | unexpected end at character 4",
+                "{\"id\":1 | unexpected end at character 7",
+                "{\"id\":1] | expected } at character 7",
+                "{\"id\"1} | expected : at character 5",
+                "{\"x\":1} | unknown field x at character 5",
+                "{\"\\x\":1} | unknown escape x at character 4",
+                "{\"peerURLs\":\"a\"} | expected [ at character 12",
+                "{\"peerURLs\":[\"a\"\"b\"]} | expected , at character 16"
+            })
+    void a_mistake_is_named_with_its_position(String json, String problem) {
+        assertThatThrownBy(() -> MemberJson.read(json))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessage("invalid member record: " + problem + " of " + json);
+    }
+}

@@ -1,0 +1,160 @@
+package dev.binnacle.store.mvcc;
+
+import static dev.binnacle.store.TestCommands.delete;
+import static dev.binnacle.store.TestCommands.put;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.store.KeyRange;
+import dev.binnacle.store.Result;
+import dev.binnacle.store.StoreError;
+import dev.binnacle.store.command.Command;
+import dev.binnacle.store.command.RangeQuery;
+import dev.binnacle.store.command.RangeQuery.Projection;
+import dev.binnacle.store.command.RangeQuery.RevisionBounds;
+import dev.binnacle.store.command.RangeQuery.Sort;
+import dev.binnacle.store.command.TxnOp;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which records a range reads from the backend, and its limits at their edges. */
+class RangeReadTest {
+    private final ObservedBackend backend = new ObservedBackend();
+    private KeySpace store = KeySpace.open(backend, StoreConfig.DEFAULT);
+
+    private void apply(Command command) {
+        store.apply(store.appliedIndex() + 1, 1, command);
+    }
+
+    /** Each value is its key. All have one revision. */
+    private void putKeys(int count) {
+        List<TxnOp> puts = IntStream.range(1000, 1000 + count)
+                .<TxnOp>mapToObj(key -> put("k" + key, "k" + key))
+                .toList();
+        apply(new TxnOp.Txn(List.of(), puts, List.of()));
+    }
+
+    private Result read(long limit, Sort sort, RevisionBounds bounds, Projection projection) {
+        return store.view()
+                .range(new RangeQuery(KeyRange.all(), 0, limit, sort, bounds, projection))
+                .result();
+    }
+
+    private Result read(long limit, Projection projection) {
+        return read(limit, Sort.BY_KEY, RevisionBounds.NONE, projection);
+    }
+
+    private static List<String> keysOf(Result result) {
+        return ((Result.Range) result).kvs().stream().map(kv -> new String(kv.key(), UTF_8)).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"16, 16, []", "17, 1, [16]", "1040, 16, [1024]", "1041, 1, '[1024, 16]'"})
+    void after_its_first_value_a_range_reads_batches_of_16_to_1024(int keyCount, int readCount, String batchCounts) {
+        putKeys(keyCount);
+
+        Result.Range range = (Result.Range) read(0, Projection.FULL);
+
+        assertThat(range.kvs()).hasSize(keyCount).allMatch(kv -> Arrays.equals(kv.key(), kv.value()));
+        assertThat(backend.batchCounts).hasToString(batchCounts);
+        assertThat(backend.readCount).isEqualTo(readCount);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"65536, 17", "65537, 16"})
+    void no_batch_follows_a_large_value(int valueBytes, int batchCount) {
+        apply(put("a", "v".repeat(valueBytes)));
+        putKeys(17);
+
+        assertThat(keysOf(read(0, Projection.FULL))).hasSize(18);
+        assertThat(backend.batchCounts).containsExactly(batchCount);
+    }
+
+    @Test
+    void keys_and_counts_come_from_the_index() {
+        putKeys(40);
+
+        assertThat(keysOf(read(0, Projection.KEYS_ONLY))).hasSize(40);
+        assertThat(read(0, Projection.COUNT_ONLY)).isEqualTo(new Result.Range(List.of(), false, 40));
+        assertThat(backend.batchCounts).isEmpty();
+        assertThat(backend.readCount).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, true", "4, true", "5, false", "6, false"})
+    void a_page_reads_only_its_own_values(int limit, boolean hasMore) {
+        putKeys(5);
+
+        Result.Range range = (Result.Range) read(limit, Projection.FULL);
+
+        assertThat(range.hasMore()).isEqualTo(hasMore);
+        assertThat(range.count()).isEqualTo(5);
+        assertThat(backend.readCount).isEqualTo(Math.min(limit, 5));
+    }
+
+    @Test
+    void a_response_may_take_exactly_its_limit() {
+        putKeys(3);
+        store = KeySpace.open(backend, new StoreConfig(1, 3 * 205));
+        assertThat(keysOf(read(0, Projection.KEYS_ONLY))).hasSize(3);
+
+        store = KeySpace.open(backend, new StoreConfig(1, 3 * 205 - 1));
+
+        assertThat(read(0, Projection.KEYS_ONLY)).isEqualTo(new Result.Refused(StoreError.RESPONSE_TOO_LARGE));
+    }
+
+    @Test
+    void no_value_is_read_after_the_one_that_exceeds_the_limit() {
+        putKeys(100);
+        store = KeySpace.open(backend, new StoreConfig(1, 500));
+
+        assertThat(read(0, Projection.FULL)).isEqualTo(new Result.Refused(StoreError.RESPONSE_TOO_LARGE));
+        assertThat(backend.readCount).isEqualTo(3);
+        assertThat(backend.batchCounts).isEmpty();
+    }
+
+    @Test
+    void concurrent_reads_have_an_eighth_of_the_limit() {
+        View view = KeySpace.open(backend, new StoreConfig(1, 800)).view();
+
+        assertThat(view.forConcurrentReads().responseSizeBytesMax()).isEqualTo(100);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"VERSION, b c a", "CREATE, c a b", "MOD, c b a", "VALUE, b a c"})
+    void a_sort_comes_before_the_limit(Sort.Target target, String ascending) {
+        List.of(put("c", ""), put("a", ""), put("a", ""), put("c", "3"), put("b", "1"), put("a", "2"))
+                .forEach(this::apply);
+        List<String> keys = List.of(ascending.split(" ", -1));
+
+        assertThat(keysOf(read(0, new Sort(target, false), RevisionBounds.NONE, Projection.FULL))).isEqualTo(keys);
+        assertThat(keysOf(read(1, new Sort(target, true), RevisionBounds.NONE, Projection.KEYS_ONLY)))
+                .containsExactly(keys.get(2));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 0, 0, 0, b c", "0, 3, 0, 0, a b", "0, 0, 3, 0, b c", "0, 0, 0, 3, a b"})
+    void bounds_include_their_revision_and_do_not_change_the_count(
+            long modMin, long modMax, long createMin, long createMax, String keys) {
+        List.of("a", "b", "c").forEach(key -> apply(put(key, "")));
+
+        Result result = read(0, Sort.BY_KEY, new RevisionBounds(modMin, modMax, createMin, createMax), Projection.FULL);
+
+        assertThat(String.join(" ", keysOf(result))).isEqualTo(keys);
+        assertThat(((Result.Range) result).count()).isEqualTo(3);
+    }
+
+    @Test
+    void a_put_reads_the_previous_value_only_if_it_needs_it() {
+        apply(put("a", "1"));
+
+        apply(put("a", "2"));
+        apply(delete("a"));
+
+        assertThat(backend.readCount).isZero();
+    }
+}
