@@ -156,7 +156,7 @@ public final class FileSystemStorage implements WalStorage {
         return WalDirectoryLock.acquire(directory);
     }
 
-    private static final class ChannelFile implements StorageFile {
+    static final class ChannelFile implements StorageFile {
         private final FileChannel channel;
         private @Nullable MappedByteBuffer mapping; // only for msync and mincore; it is never read or written
 

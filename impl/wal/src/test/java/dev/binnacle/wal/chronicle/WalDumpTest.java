@@ -12,6 +12,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -77,6 +78,51 @@ class WalDumpTest {
                         "  offset=" + offset + " BAD record with a wrong checksum\n",
                         "  BAD sequence 5 follows 3\n",
                         " index=3 ");
+    }
+
+    @Test
+    void only_segments_are_printed_in_the_order_of_their_numbers() throws IOException {
+        LogFixture.write(LogImplementation.PLAIN, LogFixture.smallSegmentConfig(temp), 3);
+        Files.delete(temp.resolve("0000000001.wal"));
+
+        assertThat(dump(temp.toString())).isZero();
+
+        assertThat(out.toString(StandardCharsets.UTF_8).lines().filter(line -> !line.endsWith(" ok")))
+                .containsExactly(
+                        "log of member a1 of cluster c1 (plain)",
+                        "segment 0000000002.wal",
+                        "segment 0000000003.wal",
+                        "segment 0000000004.wal");
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("SEGMENT_START index=0 term=0 SegmentStart[");
+    }
+
+    @Test
+    void a_damaged_last_record_is_marked_too() throws IOException {
+        WalConfig config = LogFixture.singleSegmentConfig(temp);
+        LogFixture.write(LogImplementation.PLAIN, config, 1);
+        Path file = LogImplementation.PLAIN.file(config, 1);
+        long offset = LogFixture.recordPosition(file, RecordKind.SYNC_MARK, 1).offset();
+        LogFixture.flipBit(file, offset + 20, 0);
+
+        assertThat(dump(temp.toString())).isZero();
+
+        assertThat(out.toString(StandardCharsets.UTF_8)).endsWith(offset + " BAD record with a wrong checksum\n");
+    }
+
+    @Test
+    void a_damaged_identity_is_an_error() throws IOException {
+        Files.writeString(temp.resolve("identity"), "?");
+
+        assertThat(dump(temp.toString())).isEqualTo(1);
+
+        assertThat(err.toString(StandardCharsets.UTF_8)).startsWith("cannot read " + temp).contains("is damaged");
+    }
+
+    @Test
+    void the_usage_is_the_answer_to_other_arguments() {
+        assertThat(dump("a", "b")).isEqualTo(1);
+
+        assertThat(err.toString(StandardCharsets.UTF_8)).startsWith("usage: WalDump");
     }
 
     @Test

@@ -1,0 +1,121 @@
+package dev.binnacle.wal.chronicle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.raft.Entry;
+import dev.binnacle.raft.EntryKind;
+import dev.binnacle.wal.chronicle.LogFixture.RecordPosition;
+import dev.binnacle.wal.format.RecordCodec;
+import dev.binnacle.wal.format.RecordKind;
+import dev.binnacle.wal.format.WalStorage.StorageFile;
+import dev.binnacle.wal.log.WalConfig;
+import dev.binnacle.wal.log.WriteAheadLog;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The system calls that accompany the stores to Chronicle's mapping. */
+class ChronicleSegmentFilesTest {
+    private static final int FRAMING_BYTES = 32 << 10;
+
+    @TempDir
+    Path temp;
+
+    private final List<String> calls = new ArrayList<>();
+    private long allocatedBytes;
+
+    private WriteAheadLog open(WalConfig config) {
+        return ChronicleLog.open(config, new ObservedStorage());
+    }
+
+    private RecordPosition positionOf(RecordKind kind, long index) throws IOException {
+        return LogFixture.recordPosition(temp.resolve(SegmentRollCycle.fileName(1)), kind, index);
+    }
+
+    private static long endOf(RecordPosition record) {
+        return record.offset() + RecordCodec.recordBytes(record.bytes() - RecordCodec.HEADER_BYTES);
+    }
+
+    @Test
+    void a_batch_touches_the_last_record_first_and_its_force_covers_what_is_new() throws IOException {
+        try (WriteAheadLog log = open(LogFixture.singleSegmentConfig(temp))) {
+            log.append(null, LogFixture.entries(1, 1));
+            log.force();
+            calls.clear();
+
+            log.append(null, LogFixture.entries(2, 2));
+            log.force();
+
+            assertThat(calls)
+                    .containsExactly(
+                            "touch " + positionOf(RecordKind.SYNC_MARK, 1).offset(),
+                            "force " + endOf(positionOf(RecordKind.ENTRY, 1)) + ".." + endOf(positionOf(RecordKind.ENTRY, 2)),
+                            "touch " + positionOf(RecordKind.ENTRY, 2).offset());
+        }
+    }
+
+    @Test
+    void the_file_is_allocated_beyond_each_record_for_what_chronicle_may_add() throws IOException {
+        try (WriteAheadLog log = open(LogFixture.singleSegmentConfig(temp))) {
+            log.append(null, List.of(new Entry(1, 1, EntryKind.COMMAND, new byte[10_000])));
+
+            assertThat(allocatedBytes - endOf(positionOf(RecordKind.ENTRY, 1))).isBetween(FRAMING_BYTES - 16L, FRAMING_BYTES + 2048L);
+        }
+    }
+
+    private final class ObservedStorage extends DelegatingStorage {
+        private final FaultyStorage files = new FaultyStorage().skipForces();
+
+        @Override
+        public StorageFile open(Path path) throws IOException {
+            StorageFile file = files.open(path);
+            return new StorageFile() {
+                @Override
+                public void write(ByteBuffer source, long position) throws IOException {
+                    if (source.remaining() == 1) {
+                        calls.add("touch " + position);
+                    }
+                    allocatedBytes = Math.max(allocatedBytes, position + source.remaining());
+                    file.write(source, position);
+                }
+
+                @Override
+                public int read(ByteBuffer target, long position) throws IOException {
+                    return file.read(target, position);
+                }
+
+                @Override
+                public void force() {
+                    calls.add("force all");
+                }
+
+                @Override
+                public void forceRange(long from, long to) {
+                    calls.add("force " + from + ".." + to);
+                }
+
+                @Override
+                public void close() throws IOException {
+                    file.close();
+                }
+            };
+        }
+
+        @Override
+        public StorageFile openReadOnly(Path file) throws IOException {
+            return files.openReadOnly(file);
+        }
+
+        @Override
+        public void forceDirectoryEntry(Path file) {}
+
+        @Override
+        public void delete(Path file) throws IOException {
+            files.delete(file);
+        }
+    }
+}

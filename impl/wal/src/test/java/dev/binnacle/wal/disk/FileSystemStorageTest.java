@@ -1,0 +1,124 @@
+package dev.binnacle.wal.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.binnacle.wal.format.WalStorage.StorageFile;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@EnabledOnOs(OS.LINUX)
+class FileSystemStorageTest {
+    private static final int PAGE_BYTES = 4096;
+
+    @TempDir
+    Path temp;
+
+    private final FileSystemStorage storage = new FileSystemStorage();
+
+    @AfterEach
+    void checkThatNothingIsOpen() throws IOException {
+        assertThat(ProcessResources.openFiles(temp)).isEmpty();
+    }
+
+    @Test
+    void files_are_created_renamed_listed_and_deleted() throws IOException {
+        Path directory = temp.resolve("a/b");
+        storage.createDirectory(directory);
+        storage.open(directory.resolve("old")).close();
+
+        storage.rename(directory.resolve("old"), directory.resolve("new"));
+        storage.forceDirectoryEntry(directory.resolve("new"));
+        assertThat(storage.list(directory)).containsExactly(directory.resolve("new"));
+        assertThat(storage.exists(directory.resolve("new"))).isTrue();
+        storage.delete(directory.resolve("new"));
+
+        assertThat(storage.exists(directory.resolve("new"))).isFalse();
+    }
+
+    @Test
+    void a_file_has_one_mapping_that_grows_with_it_and_ends_when_it_is_closed() throws IOException {
+        Path path = temp.resolve("f");
+        try (StorageFile file = storage.open(path)) {
+            file.write(ByteBuffer.allocate(PAGE_BYTES), 0);
+            file.forceRange(10, PAGE_BYTES);
+            file.write(ByteBuffer.allocate(PAGE_BYTES), PAGE_BYTES);
+            file.forceRange(PAGE_BYTES, 2 * PAGE_BYTES);
+
+            assertThat(ProcessResources.mappingCount(path)).isOne();
+        }
+
+        assertThat(ProcessResources.mappingCount(path)).isZero();
+    }
+
+    @Test
+    void what_was_just_written_is_cached_and_holes_and_bytes_beyond_the_end_are_not() throws IOException {
+        try (StorageFile file = storage.open(temp.resolve("f"))) {
+            file.write(ByteBuffer.allocate(PAGE_BYTES), 16 << 20);
+
+            assertThat(file.isCached(16 << 20, (16 << 20) + PAGE_BYTES)).isTrue();
+            assertThat(file.isCached(16 << 20, (16 << 20) + PAGE_BYTES + 1)).isFalse();
+            assertThat(file.isCached(0, PAGE_BYTES)).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 100", "4095, 100", "69950, 50", "69999, 1", "70000, -1", "90000, -1"})
+    void an_uncached_read_has_the_bytes_at_any_position(int position, int expectedCount) throws IOException {
+        byte[] bytes = new byte[70_000];
+        new Random(1).nextBytes(bytes);
+        ByteBuffer target = ByteBuffer.allocate(100);
+
+        try (StorageFile file = storage.openUncached(Files.write(temp.resolve("f"), bytes))) {
+            assertThat(file.read(target, position)).isEqualTo(expectedCount);
+        }
+
+        assertThat(target.flip())
+                .isEqualTo(expectedCount < 0 ? ByteBuffer.allocate(0) : ByteBuffer.wrap(bytes, position, expectedCount));
+    }
+
+    @Test
+    void a_private_file_keeps_the_access_of_its_group() throws IOException {
+        Path file = Files.createFile(temp.resolve("f"));
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+
+        storage.makePrivate(file);
+        storage.makePrivate(temp.resolve("missing"));
+
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-r-----");
+    }
+
+    @Test
+    void zeros_reserve_space_only_on_file_systems_that_are_known_to_write_in_place() throws IOException {
+        boolean isKnown = Files.getFileStore(temp).type().matches("ext[234]|xfs|tmpfs");
+
+        assertThat(storage.reservesSpace(temp)).isEqualTo(isKnown);
+        assertThat(storage.reservesSpace(Path.of("/proc"))).isFalse();
+        assertThat(storage.reservesSpace(temp.resolve("missing"))).isFalse();
+    }
+
+    @Test
+    void closing_a_lock_again_does_not_release_that_of_the_next_owner() throws IOException {
+        Closeable first = storage.lock(temp);
+        first.close();
+        Closeable second = storage.lock(temp);
+
+        first.close();
+
+        assertThatThrownBy(() -> storage.lock(temp)).hasMessageStartingWith("another process has locked");
+        assertThat(ProcessResources.openFiles(temp)).hasSize(1);
+        second.close();
+    }
+}
