@@ -1,0 +1,114 @@
+package dev.binnacle.etcd.service;
+
+import static dev.binnacle.etcd.fixture.TestServer.rangeRequest;
+import static dev.binnacle.etcd.fixture.TestServer.utf8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.etcd.ServerConfig;
+import dev.binnacle.etcd.api.KVGrpc;
+import dev.binnacle.etcd.api.RangeRequest;
+import dev.binnacle.etcd.api.RangeResponse;
+import dev.binnacle.etcd.api.RequestOp;
+import dev.binnacle.etcd.api.TxnRequest;
+import dev.binnacle.etcd.fixture.SteppedCall;
+import dev.binnacle.etcd.fixture.SteppedPool;
+import dev.binnacle.etcd.fixture.SteppedServer;
+import dev.binnacle.store.mvcc.StoreConfig;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Where a read runs: on the event loop, in the pool, or alone because its response is large. */
+class ReadExecutorTest {
+    private static final RangeRequest ALL = range().build();
+
+    private final SteppedServer server =
+            new SteppedServer(ServerConfig.ServerLimits.DEFAULT, new StoreConfig(1, 8 * 1000));
+
+    private static RangeRequest.Builder range() {
+        return RangeRequest.newBuilder().setKey(utf8("a")).setRangeEnd(utf8("z"));
+    }
+
+    private SteppedCall<RangeRequest, RangeResponse> read(RangeRequest request) {
+        return server.call(KVGrpc.getRangeMethod(), request);
+    }
+
+    private String outcomeWithoutPool(RangeRequest.Builder request) {
+        server.reads.isPaused = true;
+        return read(request.build()).outcome();
+    }
+
+    private String outcomeWithoutPool(RangeRequest success, RangeRequest failure) {
+        server.reads.isPaused = true;
+        TxnRequest txn = TxnRequest.newBuilder()
+                .addSuccess(RequestOp.newBuilder().setRequestRange(success))
+                .addFailure(RequestOp.newBuilder().setRequestRange(failure))
+                .build();
+        return server.call(KVGrpc.getTxnMethod(), txn).outcome();
+    }
+
+    @Test
+    void one_key_or_a_page_of_up_to_100_does_not_wait_for_the_pool() {
+        assertThat(outcomeWithoutPool(rangeRequest("a").toBuilder())).isEqualTo("OK");
+        assertThat(outcomeWithoutPool(range().setLimit(1))).isEqualTo("OK");
+        assertThat(outcomeWithoutPool(range().setLimit(100))).isEqualTo("OK");
+    }
+
+    @Test
+    void a_read_that_may_visit_more_keys_stays_off_the_event_loop() {
+        assertThat(outcomeWithoutPool(range())).isEqualTo("open");
+        assertThat(outcomeWithoutPool(range().setLimit(101))).isEqualTo("open");
+        assertThat(outcomeWithoutPool(range().setLimit(1).setSortOrder(RangeRequest.SortOrder.DESCEND)))
+                .isEqualTo("open");
+        assertThat(outcomeWithoutPool(range().setLimit(1).setMinModRevision(2))).isEqualTo("open");
+    }
+
+    @Test
+    void a_transaction_is_small_if_all_its_ranges_are() {
+        assertThat(outcomeWithoutPool(rangeRequest("a"), rangeRequest("b"))).isEqualTo("OK");
+        assertThat(outcomeWithoutPool(ALL, rangeRequest("b"))).isEqualTo("open");
+        assertThat(outcomeWithoutPool(rangeRequest("a"), ALL)).isEqualTo("open");
+    }
+
+    @Test
+    void a_response_above_an_eighth_of_the_limit_is_read_alone() {
+        server.put("a", "v".repeat(799));
+        server.put("b", "v".repeat(800));
+        server.largeReads.isPaused = true;
+
+        assertThat(read(rangeRequest("a")).outcome()).isEqualTo("OK");
+        SteppedCall<RangeRequest, RangeResponse> large = read(rangeRequest("b"));
+        assertThat(large.outcome()).isEqualTo("open");
+        server.resume(server.largeReads);
+
+        assertThat(large.response().getKvs(0).getValue().size()).isEqualTo(800);
+    }
+
+    @Test
+    void a_response_above_the_limit_is_refused() {
+        server.put("a", "v".repeat(8000));
+
+        assertThat(read(ALL).outcome()).contains("its response is too large");
+    }
+
+    @Test
+    void another_error_is_not_read_again() {
+        server.largeReads.isFull = true;
+
+        assertThat(read(range().setRevision(9).build()).outcome()).endsWith("is a future revision");
+    }
+
+    @Test
+    void a_full_pool_refuses_reads() {
+        server.reads.isFull = true;
+
+        assertThat(read(ALL).outcome()).isEqualTo(SteppedServer.TOO_MANY_REQUESTS);
+    }
+
+    @Test
+    void closing_ends_all_pools_and_later_reads_learn_that_the_server_has_stopped() {
+        server.services.close();
+
+        assertThat(List.of(server.reads, server.largeReads, server.passwords)).allMatch(SteppedPool::isShutdown);
+        assertThat(read(ALL).outcome()).isEqualTo("UNAVAILABLE: etcdserver: server stopped");
+    }
+}

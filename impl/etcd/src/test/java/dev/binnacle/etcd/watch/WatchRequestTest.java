@@ -1,0 +1,159 @@
+package dev.binnacle.etcd.watch;
+
+import static dev.binnacle.etcd.fixture.TestServer.utf8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.binnacle.etcd.ServerConfig;
+import dev.binnacle.etcd.api.WatchCancelRequest;
+import dev.binnacle.etcd.api.WatchCreateRequest;
+import dev.binnacle.etcd.api.WatchGrpc;
+import dev.binnacle.etcd.api.WatchProgressRequest;
+import dev.binnacle.etcd.api.WatchRequest;
+import dev.binnacle.etcd.api.WatchResponse;
+import dev.binnacle.etcd.fixture.SteppedCall;
+import dev.binnacle.etcd.fixture.SteppedPool;
+import dev.binnacle.etcd.fixture.SteppedServer;
+import dev.binnacle.store.Permission;
+import dev.binnacle.store.mvcc.StoreConfig;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** When the Watch service reads a request, and when it refuses one. */
+class WatchRequestTest {
+    private static final String DENIED = "rpc error: code = PermissionDenied desc = etcdserver: permission denied";
+
+    private final SteppedServer server = new SteppedServer();
+
+    private static WatchRequest create(String key, String end, long startRevision) {
+        return WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder()
+                        .setKey(utf8(key))
+                        .setRangeEnd(utf8(end))
+                        .setStartRevision(startRevision))
+                .build();
+    }
+
+    private SteppedCall<WatchRequest, WatchResponse> open() {
+        return server.open(WatchGrpc.getWatchMethod());
+    }
+
+    @Test
+    void a_stream_has_its_headers_before_any_request_and_ends_in_the_store_with_its_call() {
+        SteppedCall<WatchRequest, WatchResponse> client = open();
+        assertThat(client.hasHeaders()).isTrue();
+        assertThat(server.member.openWatchStreams).hasValue(1);
+
+        client.cancel();
+
+        assertThat(server.member.openWatchStreams).hasValue(0);
+    }
+
+    @Test
+    void an_overloaded_store_takes_no_new_stream() {
+        server.member.isStoreOverloaded = true;
+
+        SteppedCall<WatchRequest, WatchResponse> client = open();
+        client.receiveAll();
+
+        assertThat(client.outcome()).isEqualTo(SteppedServer.TOO_MANY_REQUESTS);
+        assertThat(server.member.openWatchStreams).hasValue(0);
+    }
+
+    @Test
+    void a_stream_needs_memory_of_its_own() {
+        var limits = new ServerConfig.ServerLimits(1 << 20, 128, 100, 2, OpenWatches.STREAM_BYTES / 2);
+        SteppedServer small = new SteppedServer(limits, StoreConfig.DEFAULT);
+
+        assertThat(small.open(WatchGrpc.getWatchMethod()).outcome()).isEqualTo("open");
+        assertThat(small.open(WatchGrpc.getWatchMethod()).outcome()).contains("too many watches");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, false", "1001, true"})
+    void both_ends_of_a_range_count_towards_the_memory(int endBytes, boolean isRefused) {
+        long neededBytes = OpenWatches.STREAM_BYTES * 9 / 8 + OpenWatches.WATCH_BYTES + 2000;
+        var limits = new ServerConfig.ServerLimits(1 << 20, 128, 100, 2, neededBytes / 2);
+        var client = new SteppedServer(limits, StoreConfig.DEFAULT).open(WatchGrpc.getWatchMethod());
+
+        client.send(create("a".repeat(1000), "b".repeat(endBytes), 0));
+
+        assertThat(client.responses()).extracting(WatchResponse::getCanceled).containsExactly(isRefused);
+    }
+
+    @Test
+    void while_the_store_is_overloaded_a_request_is_read_when_the_previous_one_is_handled() {
+        SteppedPool store = new SteppedPool();
+        server.member.watchRequestExecutor = store;
+        SteppedCall<WatchRequest, WatchResponse> client = open();
+        server.member.isStoreOverloaded = true;
+
+        client.send(create("a", "", 0));
+        client.send(create("b", "", 0));
+        client.send(create("c", "", 0));
+        assertThat(client.responses()).hasSize(1);
+        server.member.isStoreOverloaded = false;
+        server.step(store);
+
+        assertThat(client.responses()).hasSize(3);
+        assertThat(store.waitingCount()).isZero();
+    }
+
+    @Test
+    void each_kind_of_request_is_followed_by_the_next() {
+        SteppedCall<WatchRequest, WatchResponse> client = open();
+
+        client.send(create("a", "", 0));
+        client.send(WatchRequest.getDefaultInstance());
+        client.send(WatchRequest.newBuilder()
+                .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                .build());
+        client.send(WatchRequest.newBuilder()
+                .setCancelRequest(WatchCancelRequest.getDefaultInstance())
+                .build());
+
+        assertThat(client.responses())
+                .extracting(WatchResponse::getWatchId, WatchResponse::getCreated, WatchResponse::getCanceled)
+                .containsExactly(tuple(0L, true, false), tuple(-1L, false, false), tuple(0L, false, true));
+    }
+
+    @Test
+    void a_watch_needs_the_permission_to_read_its_keys_and_an_empty_key_is_the_lowest() {
+        server.logInWith(Permission.Kind.READ, "\0", "b");
+        SteppedCall<WatchRequest, WatchResponse> client = open();
+
+        client.send(create("", "b", 0));
+        client.send(create("a", "", 0));
+        client.send(create("b", "", 0));
+        client.send(create("", "c", 0));
+
+        assertThat(client.responses())
+                .extracting(WatchResponse::getCancelReason)
+                .containsExactly("", "", DENIED, DENIED);
+    }
+
+    @Test
+    void a_negative_revision_is_reported_before_a_missing_permission() {
+        server.logInWith(Permission.Kind.READ, "a", "");
+        SteppedCall<WatchRequest, WatchResponse> client = open();
+
+        client.send(create("b", "", -1));
+
+        assertThat(client.responses())
+                .extracting(WatchResponse::getCancelReason)
+                .containsExactly("etcdserver: mvcc: required revision has been compacted");
+    }
+
+    @Test
+    void an_invalid_token_refuses_the_watch_and_not_the_stream() {
+        server.logInWith(Permission.Kind.READ, "a", "");
+        server.token = "unknown";
+        SteppedCall<WatchRequest, WatchResponse> client = open();
+
+        client.send(create("a", "", 0));
+
+        assertThat(client.responses().get(0).getCancelReason()).endsWith("invalid auth token");
+        assertThat(client.outcome()).isEqualTo("open");
+    }
+}
