@@ -41,15 +41,18 @@ find_data_dir() { # arguments of the member
 }
 
 # True if the control group of this process has less than 512 MiB, and then sets limit_mib.
-has_little_memory() {
+has_little_memory() { # file with the groups of this process, folder of all groups
     group=
-    if [ -r /proc/self/cgroup ]; then
-        while IFS=: read -r hierarchy _ path; do
+    v1_group=
+    if [ -r "$1" ]; then
+        while IFS=: read -r hierarchy controllers path; do
             if [ "$hierarchy" = 0 ]; then group=$path; fi
-        done </proc/self/cgroup
+            if [ "$controllers" = memory ]; then v1_group=$path; fi
+        done <"$1"
     fi
-    for file in "$group/memory.max" memory.max memory/memory.limit_in_bytes; do
-        if [ -r "/sys/fs/cgroup/$file" ] && read -r limit <"/sys/fs/cgroup/$file" && [ "$limit" != max ]; then
+    # A container sees its own group at the top.
+    for file in "$group/memory.max" memory.max "memory$v1_group/memory.limit_in_bytes" memory/memory.limit_in_bytes; do
+        if [ -r "$2/$file" ] && read -r limit <"$2/$file" && [ "$limit" != max ]; then
             limit_mib=$((limit >> 20))
             if [ "$limit_mib" -lt 512 ]; then return 0; fi
         fi
@@ -72,7 +75,7 @@ choose_jvm_options() { # arguments of the member
     # In a virtual machine, the first use of small pages slows collections and the loading of the index.
     huge_pages=/sys/kernel/mm/transparent_hugepage/enabled
     small_heap=
-    if has_little_memory; then
+    if has_little_memory /proc/self/cgroup /sys/fs/cgroup; then
         # The JVM and the database need about 100 MiB beside the heap. Huge pages would waste more.
         small_heap="-Xmx$((limit_mib * 3 / 8))m -Xms32m"
     elif [ -r $huge_pages ] && read -r modes <$huge_pages && [ "${modes#*\[never\]}" = "$modes" ]; then

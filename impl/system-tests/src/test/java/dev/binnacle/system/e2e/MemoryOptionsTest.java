@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The JVM options that both launchers take from {@code jvm-options.sh}. */
 class MemoryOptionsTest {
@@ -77,6 +79,27 @@ class MemoryOptionsTest {
 
         assertThat(collector(Map.of(), "server", "--name=n1")).isEqualTo("-XX:+UseG1GC");
         assertThat(collector(Map.of(), "server")).isEqualTo("-XX:+UseSerialGC");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0::/system.slice/binnacle, system.slice/binnacle/memory.max",
+        "0::/, memory.max",
+        "4:memory:/system.slice/binnacle, memory/system.slice/binnacle/memory.limit_in_bytes",
+        "4:memory:/docker/1234, memory/memory.limit_in_bytes"
+    })
+    void a_small_limit_is_found_for_a_service_and_a_container_with_both_versions_of_cgroups(String group, String file)
+            throws IOException {
+        Files.writeString(directory.resolve("groups"), group + "\n1:cpu:/other\n");
+        Files.createDirectories(directory.resolve(file).getParent());
+        Files.writeString(directory.resolve(file), (256 << 20) + "\n");
+
+        Process shell = new ProcessBuilder(
+                        "/bin/sh", "-euc", ". \"$0\"; has_little_memory groups . && echo $limit_mib", "" + SCRIPT)
+                .directory(directory.toFile())
+                .start();
+
+        assertThat(shell.getInputStream()).hasContent("256");
     }
 
     @Test
