@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -114,6 +115,7 @@ public final class CampaignCluster implements AutoCloseable {
         }
         Path clock = clockFile(member);
         if (!Files.exists(clock)) {
+            Files.createDirectories(clock.getParent());
             setClock(member, "+0");
         }
         return HostCapabilities.fakeTimeEnvironment(
@@ -124,10 +126,11 @@ public final class CampaignCluster implements AutoCloseable {
         return directory.resolve("clocks").resolve(member);
     }
 
-    /** Sets the clock in the format of libfaketime: {@code +60}, {@code -3600}, {@code +0 x2}. */
-    public void setClock(String member, String offsetAndSpeed) throws IOException {
-        Files.createDirectories(clockFile(member).getParent());
-        Files.writeString(clockFile(member), offsetAndSpeed, StandardCharsets.UTF_8);
+    /** Sets the clock of a member that has been started, in the format of libfaketime: {@code +60}, {@code -0.5}. */
+    public void setClock(String member, String offset) throws IOException {
+        // The member may read the file at any time.
+        Path next = Files.writeString(clockFile(member + ".next"), offset, StandardCharsets.UTF_8);
+        Files.move(next, clockFile(member), StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** The last value of {@link #setClock}. */
