@@ -4,11 +4,9 @@ import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.simulation.cluster.SimulatedCluster;
 import dev.binnacle.simulation.invariant.CheckedInvariants;
 import dev.binnacle.simulation.invariant.InvariantChecker;
-import dev.binnacle.simulation.invariant.InvariantViolation;
 import dev.binnacle.simulation.machine.EventQueue;
 import dev.binnacle.simulation.machine.LostCluster;
 import dev.binnacle.simulation.machine.Machine;
-import dev.binnacle.simulation.machine.MachineAccess;
 import dev.binnacle.simulation.machine.ReplicatedState;
 import dev.binnacle.simulation.machine.RestoredCluster;
 import dev.binnacle.simulation.machine.ShadowCores;
@@ -27,14 +25,10 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * One run: a phase with faults and operations (safety), then a phase without faults in which the cluster must make
@@ -47,12 +41,8 @@ public final class Simulation {
      */
     public static final int PROGRESS_MS_MAX = 20_000;
 
-    /** Twenty times the number of events of the busiest runs. */
-    private static final int EVENT_COUNT_MAX = 5_000_000;
-
     private static final int SEEDS_PER_PROOF_CHECK = 16;
     private static final int SEEDS_PER_RECOVERY = 8;
-    private static final int PROBE_MS = 200;
     private static final int LAST_CALLS_MS = 10_000;
     private static final Pattern MEMBER_ID = Pattern.compile("-?\\d{12,}");
 
@@ -61,6 +51,8 @@ public final class Simulation {
     private final ReplicatedState state;
     private final SimulatedBackup backup;
     private final SimulatedCluster cluster;
+    private final Deadlines deadlines = new Deadlines(events, this::memberStates);
+    private final ClusterAtRest rest;
 
     private Simulation(SimulationScenario scenario, CheckedInvariants checked, Timeline timeline, ShadowCores shadows) {
         this.scenario = scenario;
@@ -69,8 +61,9 @@ public final class Simulation {
         SimulationRandom random = new SimulationRandom(scenario.seed());
         var network = new SimulatedNetwork(
                 events, random.nextLong(), scenario.config().network());
-        this.cluster = new SimulatedCluster(
-                scenario, new SimulationContext(events, network, state, backup, timeline, shadows), random.split());
+        var context = new SimulationContext(events, network, state, backup, timeline, shadows);
+        this.cluster = new SimulatedCluster(scenario, context, random.split());
+        this.rest = new ClusterAtRest(cluster, context, deadlines);
     }
 
     /** Member ids have 19 digits, which nobody can tell apart. */
@@ -159,7 +152,7 @@ public final class Simulation {
             cluster.conform(scenario);
             awaitAgreement();
             checkBackup();
-            awaitBackupUpkeep();
+            rest.check();
             return;
         }
         scenario.actions()
@@ -168,7 +161,7 @@ public final class Simulation {
                         cluster.perform(action);
                     }
                 }));
-        runUntil(scenario.faultsMs());
+        deadlines.runUntil(scenario.faultsMs());
         cluster.heal();
         awaitProgress();
         awaitAgreement();
@@ -179,53 +172,23 @@ public final class Simulation {
         } else if (scenario.seed() % SEEDS_PER_RECOVERY == 3 && !backup.isUsed()) {
             restoreInAnyOrder();
         } else {
-            awaitRest();
-        }
-    }
-
-    /** What the members do by themselves has a deadline, too. */
-    private void awaitRest() {
-        // No client renews a lease after the faults. A short queue lets only a few revocations pass in each attempt.
-        while (state.leaseCount() > 0) {
-            int leaseCount = state.leaseCount();
-            await("a lease that is not renewed does not end", () -> state.leaseCount() < leaseCount);
-        }
-        await(
-                "a call has no end",
-                () -> current().allMatch(machine -> new MachineAccess(machine).openCallCount() == 0));
-        awaitBackupUpkeep();
-    }
-
-    private void awaitBackupUpkeep() {
-        if (backup.isUsed()) {
-            await(() -> backup.pendingWork().map(work -> "the backup " + work));
-            backup.loseBases();
-            long index = state.appliedIndex();
-            await("the backup gets no new base after it has lost its bases", () -> backup.canRestore(index));
+            rest.awaitEndOfLeases();
+            rest.check();
         }
     }
 
     private void checkBackup() {
         if (backup.isUsed()) {
             long index = state.appliedIndex();
-            await("the backup lacks changes", () -> backup.canRestore(index));
+            deadlines.await("the backup lacks changes", () -> backup.canRestore(index));
             backup.check();
-        }
-    }
-
-    private void runUntil(long endMs) {
-        while (events.runNext(endMs)) {
-            if (events.scheduledCount() > EVENT_COUNT_MAX) {
-                throw new InvariantViolation(
-                        "Progress", "more than " + EVENT_COUNT_MAX + " events: members keep working without end");
-            }
         }
     }
 
     /** Progress: without faults, every current member serves writes and reads. */
     private void awaitProgress() {
         Set<Machine> served = new HashSet<>();
-        await("not every member serves", () -> {
+        deadlines.await("not every member serves", () -> {
             Map<Machine, ClusterMember> waiting = cluster.members();
             boolean hasMembers = !waiting.isEmpty();
             waiting.keySet().removeIf(machine -> served.contains(machine) || machine.isRetired());
@@ -237,25 +200,25 @@ public final class Simulation {
 
     /** Once there are no new requests, all current members reach the same state, and all watches get its events. */
     private void awaitAgreement() {
-        await(
+        deadlines.await(
                 "the members do not agree",
-                () -> current().allMatch(machine -> machine.appliedIndex() == state.appliedIndex()));
-        current().forEach(Machine::compareState);
-        await("a watch lacks events", cluster.clients()::haveWatchesCaughtUp);
+                () -> cluster.current().allMatch(machine -> machine.appliedIndex() == state.appliedIndex()));
+        cluster.current().forEach(Machine::compareState);
+        deadlines.await("a watch lacks events", cluster.clients()::haveWatchesCaughtUp);
     }
 
     /** A trace cannot show this, because the member changes its log outside the rules of Raft. */
     private void recoverFromOneMember() {
         long revision = state.revision();
-        runUntil(events.nowMs() + 2L * PROBE_MS); // until the logs have it
-        List<Machine> intact = current()
+        deadlines.pass(2L * Deadlines.PROBE_MS); // until the logs have it
+        List<Machine> intact = cluster.current()
                 .filter(machine -> machine.isRunning() && machine.appliedIndex() == state.appliedIndex())
                 .toList();
         if (!intact.isEmpty()) {
             SimulationRandom random = new SimulationRandom(scenario.seed());
             LostCluster lost = new LostCluster(state, random.pick(intact), revision);
             lost.begin(cluster.machines(), random.nextBoolean(0.5));
-            await("the last member does not serve alone", lost::isRecovered);
+            deadlines.await("the last member does not serve alone", lost::isRecovered);
             lost.check();
         }
     }
@@ -272,38 +235,20 @@ public final class Simulation {
                                                 .filter(machine -> machine.hasMet(member.memberId()))
                                                 .count()
                                         == machines.size() - 1)) {
-            runUntil(events.nowMs() + LAST_CALLS_MS); // their answers are checked against the history that ends here
+            deadlines.pass(LAST_CALLS_MS); // their answers are checked against the history that ends here
             cluster.clients().onDisturbance();
             RestoredCluster restored = new RestoredCluster(machines, new SimulationRandom(scenario.seed()));
             restored.begin();
-            runUntil(events.nowMs() + RestoredCluster.DURATION_MS);
+            deadlines.pass(RestoredCluster.DURATION_MS);
             restored.finish();
-            await("not every member serves the restored data", restored::isRestored);
+            deadlines.await("not every member serves the restored data", restored::isRestored);
         }
     }
 
-    private Stream<Machine> current() {
-        return cluster.members().keySet().stream().filter(machine -> !machine.isRetired());
-    }
-
-    private void await(String failure, BooleanSupplier condition) {
-        await(() -> condition.getAsBoolean() ? Optional.empty() : Optional.of(failure));
-    }
-
-    /** @param pending what has not happened yet, if anything */
-    private void await(Supplier<Optional<String>> pending) {
-        long deadlineMs = events.nowMs() + PROGRESS_MS_MAX;
-        for (Optional<String> failure = pending.get(); failure.isPresent(); failure = pending.get()) {
-            if (events.nowMs() >= deadlineMs) {
-                String states = cluster.members().keySet().stream()
-                        .map(machine -> "m" + machine.number() + " "
-                                + machine.raftStatus().map(RaftStatus::toString).orElse("is down"))
-                        .collect(Collectors.joining("; "));
-                throw new InvariantViolation(
-                        "Progress",
-                        failure.get() + " within " + PROGRESS_MS_MAX + " ms: " + withMachineNumbers(states));
-            }
-            runUntil(events.nowMs() + PROBE_MS);
-        }
+    private String memberStates() {
+        return withMachineNumbers(cluster.members().keySet().stream()
+                .map(machine -> "m" + machine.number() + " "
+                        + machine.raftStatus().map(RaftStatus::toString).orElse("is down"))
+                .collect(Collectors.joining("; ")));
     }
 }

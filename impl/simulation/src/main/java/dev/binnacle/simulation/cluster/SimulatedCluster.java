@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** All machines of a run, including those of removed members, and the actions on them. */
 public final class SimulatedCluster implements Majorities {
@@ -79,8 +80,13 @@ public final class SimulatedCluster implements Majorities {
         return members;
     }
 
+    /** The machines of the current members, but for those that were switched off. */
+    public Stream<Machine> current() {
+        return members().keySet().stream().filter(machine -> !machine.isRetired());
+    }
+
     /** The leader of the highest term. */
-    private Optional<Machine> leader() {
+    public Optional<Machine> leader() {
         return machines.stream()
                 .filter(machine -> machine.raftStatus()
                         .filter(status -> status.role() == RoleName.LEADER)

@@ -18,6 +18,7 @@ import dev.binnacle.etcd.api.AuthUserGrantRoleRequest;
 import dev.binnacle.etcd.api.AuthUserRevokeRoleRequest;
 import dev.binnacle.etcd.api.Permission;
 import dev.binnacle.etcd.api.UserAddOptions;
+import dev.binnacle.simulation.machine.Caller;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import io.grpc.MethodDescriptor;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ record AuthSteps(ClientSession session, ClusterModel model) {
     static final List<String> ROLES = List.of("dev", "dev", "dev", "ops", "ops", "ops", ROOT, "");
     static final List<String> PASSWORDS = List.of("secret", "other");
 
+    private static final int CALLS_WITH_ONE_PERMISSION = 15;
     private static final String INVALID = "invalid auth management";
 
     private ModelPermissions auth() {
@@ -58,6 +60,31 @@ record AuthSteps(ClientSession session, ClusterModel model) {
             case 19 -> disable(at);
             default -> new AuthQuerySteps(session, model).perform(at, random);
         }
+    }
+
+    /**
+     * Random permissions seldom cover a whole request. Here a user may read all keys, or write them, so that each part
+     * of a request that needs the other permission decides the outcome. Root cannot lock itself out meanwhile.
+     */
+    void callWithOnePermission(SimulationRandom random) {
+        RequestGenerator requests = new RequestGenerator(model, random);
+        ClientSession.Endpoint root = session.rootAt(random);
+        setUp(root, requests);
+        Permission allKeys = Permission.newBuilder()
+                .setKey(ClientSession.bytes("\0"))
+                .setRangeEnd(ClientSession.bytes("\0"))
+                .setPermType(random.pick(List.of(Permission.Type.READ, Permission.Type.WRITE)))
+                .build();
+        grant(root, "dev", allKeys);
+        var user = new ClientSession.Endpoint(root.machine(), new Caller("ann", "", false));
+        for (int i = 0; i < CALLS_WITH_ONE_PERMISSION; i++) {
+            new KeyValueSteps(session, model).perform(user, requests);
+        }
+        revoke(root, "dev", allKeys);
+        revokeRole(root, ROOT, ROOT);
+        revokeRole(root, ROOT, "dev");
+        deleteRole(root, ROOT);
+        deleteUser(root, ROOT);
     }
 
     private void setUp(ClientSession.Endpoint at, RequestGenerator requests) {

@@ -14,15 +14,22 @@ import dev.binnacle.simulation.machine.Caller;
 import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.machine.MachineAccess;
 import dev.binnacle.simulation.scenario.SimulationRandom;
+import java.util.List;
 import java.util.Optional;
 
 /** The KV service. */
 record KeyValueSteps(ClientSession session, ClusterModel model) {
     static final int REQUEST_BYTES_MAX = 20_000;
 
+    private static final int MANY_KEY_COUNT = 4 * RequestRules.STEP_COUNT_MAX;
+
     void perform(SimulationRandom random) {
         RequestGenerator requests = new RequestGenerator(model, random);
-        var endpoint = new ClientSession.Endpoint(random.pick(session.present()), requests.caller());
+        perform(new ClientSession.Endpoint(random.pick(session.present()), requests.caller()), requests);
+    }
+
+    void perform(ClientSession.Endpoint endpoint, RequestGenerator requests) {
+        SimulationRandom random = requests.random();
         switch (random.between(0, 19)) {
             case 0, 1, 2, 3 -> range(endpoint, requests.range());
             case 4, 5 -> rangeStream(endpoint, requests.range());
@@ -32,6 +39,36 @@ record KeyValueSteps(ClientSession session, ClusterModel model) {
             case 14 -> compact(endpoint, requests.revision(), random.nextBoolean(0.5));
             default -> put(endpoint, requests.put());
         }
+    }
+
+    /** In ascending order, as a loader writes them, or scattered. */
+    void putManyKeys(ClientSession.Endpoint endpoint, SimulationRandom random) {
+        int stride = random.pick(List.of(1, 37));
+        for (int first = 0; first < MANY_KEY_COUNT; first += RequestRules.STEP_COUNT_MAX) {
+            TxnRequest.Builder txn = TxnRequest.newBuilder();
+            for (int i = first; i < first + RequestRules.STEP_COUNT_MAX; i++) {
+                txn.addSuccessBuilder().getRequestPutBuilder().setKey(oneOfManyKeys(i * stride % MANY_KEY_COUNT));
+            }
+            txn(endpoint, txn.build());
+        }
+    }
+
+    /** Leaves a few of the keys of {@link #putManyKeys}. */
+    void deleteManyKeys(ClientSession.Endpoint endpoint, SimulationRandom random) {
+        int kept = random.nextInt(MANY_KEY_COUNT);
+        DeleteRangeRequest.Builder range = DeleteRangeRequest.newBuilder();
+        delete(
+                endpoint,
+                range.setKey(oneOfManyKeys(1)).setRangeEnd(oneOfManyKeys(kept)).build());
+        delete(
+                endpoint,
+                range.setKey(oneOfManyKeys(kept + 1))
+                        .setRangeEnd(oneOfManyKeys(MANY_KEY_COUNT - 1))
+                        .build());
+    }
+
+    private static ByteString oneOfManyKeys(int number) {
+        return ClientSession.bytes("/many/keys/with/a/long/prefix/" + (1_000 + number));
     }
 
     void range(ClientSession.Endpoint endpoint, RangeRequest request) {

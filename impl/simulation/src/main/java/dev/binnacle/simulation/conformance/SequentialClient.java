@@ -77,6 +77,7 @@ public final class SequentialClient {
             session.require(
                     machine.appliedIndex() - baseIndex <= 3 * SNAPSHOT_COUNT,
                     () -> "m" + machine.number() + " has compacted its log after entry " + baseIndex);
+            watches.closeOn(machine);
         }
     }
 
@@ -97,7 +98,21 @@ public final class SequentialClient {
             case AUTO_COMPACTION -> restarts.compactByAge(random);
             case CORRUPTION -> maintenance.corruptFollower(random);
             case LARGE_VALUES -> watches.deleteLargeValues(random);
+            case PERMISSIONS -> new AuthSteps(session, model).callWithOnePermission(random);
+            case MANY_WATCHES -> watches.watchManyRanges(random);
+            case MANY_KEYS -> growAndShrink(random);
         }
+    }
+
+    /** The index of the keys splits its nodes, is loaded at a start, and merges its nodes again. */
+    private void growAndShrink(SimulationRandom random) {
+        keys.putManyKeys(session.rootAt(random), random);
+        watches.check();
+        restarts.restart(List.of(random.pick(session.machines())), random);
+        keys.deleteManyKeys(session.rootAt(random), random);
+        watches.check();
+        keys.compact(session.rootAt(random), model.keySpace().revision(), true);
+        keys.compareAllKeys();
     }
 
     private void callDuringAlarm(SimulationRandom random) {

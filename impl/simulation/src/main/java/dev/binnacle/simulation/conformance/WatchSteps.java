@@ -18,6 +18,8 @@ final class WatchSteps {
     static final int MESSAGE_BYTES_MAX = KeyValueSteps.REQUEST_BYTES_MAX + (512 << 10);
 
     private static final int STREAM_COUNT_MAX = 3;
+    private static final int MANY_WATCH_COUNT = 40;
+    private static final int PUTS_PER_ROUND = 12;
 
     private final ClientSession session;
     private final ClusterModel model;
@@ -72,6 +74,39 @@ final class WatchSteps {
             }
         }
         return request.build();
+    }
+
+    /**
+     * Many watches of overlapping ranges share a stream, whose queue fills up while the client does not read. They are
+     * cancelled in a random order, and the others keep their events.
+     */
+    void watchManyRanges(SimulationRandom random) {
+        RequestGenerator requests = new RequestGenerator(model, random);
+        ClientSession.Endpoint endpoint = session.rootAt(random);
+        WatchStreamCheck stream = new WatchStreamCheck(session, model, endpoint);
+        for (int i = 0; i < MANY_WATCH_COUNT; i++) {
+            stream.create(createRequest(requests, random).toBuilder()
+                    .clearStartRevision()
+                    .clearWatchId()
+                    .build());
+        }
+        stream.setReading(false);
+        putSomeKeys(endpoint, requests);
+        putSomeKeys(endpoint, requests);
+        stream.cancelAndRead(random.nextInt(MANY_WATCH_COUNT));
+        stream.check();
+        for (int i = 0; i < MANY_WATCH_COUNT; i++) {
+            stream.cancel(random.nextInt(MANY_WATCH_COUNT));
+        }
+        putSomeKeys(endpoint, requests);
+        stream.check();
+        stream.close();
+    }
+
+    private void putSomeKeys(ClientSession.Endpoint endpoint, RequestGenerator requests) {
+        for (int i = 0; i < PUTS_PER_ROUND; i++) {
+            new KeyValueSteps(session, model).put(endpoint, requests.put());
+        }
     }
 
     /** One delete has more previous values than fit into a message, for a watch with fragments and one without. */

@@ -58,7 +58,7 @@ final class WatchStreamCheck {
         call.requests().cancel();
     }
 
-    // ---- requests, only while it is live
+    // ---- requests, only while its member is present
 
     void create(WatchCreateRequest request) {
         call.requests().send(WatchRequest.newBuilder().setCreateRequest(request).build());
@@ -101,10 +101,26 @@ final class WatchStreamCheck {
 
     /** An unknown id gets no answer. */
     void cancel(long id) {
+        sendCancel(id);
+        awaitCancel(id);
+    }
+
+    /** The answer waits behind the events that the client has not read. */
+    void cancelAndRead(long id) {
+        sendCancel(id);
+        session.pass(20);
+        setReading(true);
+        awaitCancel(id);
+    }
+
+    private void sendCancel(long id) {
         call.requests()
                 .send(WatchRequest.newBuilder()
                         .setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(id))
                         .build());
+    }
+
+    private void awaitCancel(long id) {
         if (watches.containsKey(id)) {
             session.await("a watch is cancelled", ClientSession.DEADLINE_MS, this::hasAnswer);
             watches.remove(id);

@@ -93,13 +93,14 @@ final class BackupRestores {
                 .replay();
     }
 
-    private void requireRefusal(Catalog catalog, Moment moment) {
+    /** Returns the reason. */
+    private String requireRefusal(Catalog catalog, Moment moment) {
         try {
             find(catalog, moment, "");
         } catch (IOException e) {
-            return;
+            return String.valueOf(e.getMessage());
         }
-        throw new InvariantViolation(PROPERTY, "the backup offers " + moment + ", which the cluster never had");
+        throw new InvariantViolation(PROPERTY, "the backup offers " + moment + ", which it cannot have");
     }
 
     /** The token of the point that a restore has reached selects that point again. */
@@ -148,10 +149,7 @@ final class BackupRestores {
         List<BackupFile> needed = new ArrayList<>(replay.changes());
         needed.add(replay.base());
         String name = folder.timeline().name() + "/" + random.pick(needed).name();
-        MemoryTarget copy = new MemoryTarget(() -> BackupTarget.UNKNOWN_TIME);
-        for (String each : files.firstNames(folder.timeline().name() + "/", "", Integer.MAX_VALUE)) {
-            copy.put(each, files.get(each));
-        }
+        MemoryTarget copy = copyOf(folder);
         byte[] bytes = copy.get(name).clone();
         int position = random.nextInt(bytes.length);
         bytes[position] ^= (byte) (1 << random.nextInt(Byte.SIZE));
@@ -164,6 +162,69 @@ final class BackupRestores {
         restoreOrRefuse(damaged, replay.run());
         copy.delete(List.of(name));
         restoreOrRefuse(Catalog.read(copy, key), replay.run());
+    }
+
+    private MemoryTarget copyOf(TimelineFolder folder) throws IOException {
+        MemoryTarget copy = new MemoryTarget(() -> BackupTarget.UNKNOWN_TIME);
+        for (String each : files.firstNames(folder.timeline().name() + "/", "", Integer.MAX_VALUE)) {
+            copy.put(each, files.get(each));
+        }
+        return copy;
+    }
+
+    /** Restores the newest state, and then takes away one file of changes, or all files from that one on. */
+    void checkNewest() throws IOException {
+        Catalog catalog = Catalog.read(files, key);
+        Replay newest = find(catalog, new Moment.Newest(), "");
+        restore(newest);
+        Run run = newest.run();
+        List<BackupFile.Changes> later = run.changes().stream()
+                .filter(file -> file.fromIndex() >= Math.max(run.first().index(), catalog.keptFromIndex(run.folder()))
+                        && !file.isStart())
+                .toList();
+        if (later.size() > 1) {
+            checkMissingFile(run.folder(), random.pick(later.subList(0, later.size() - 1)));
+            checkMissingEnd(run.folder(), random.pick(later).fromIndex());
+        }
+    }
+
+    /** A file that is missing between two others is reported, unless a merged file has its changes. */
+    private void checkMissingFile(TimelineFolder folder, BackupFile.Changes file) throws IOException {
+        MemoryTarget copy = copyOf(folder);
+        int runCount = runCountOf(Catalog.read(copy, key));
+        copy.delete(List.of(folder.timeline().name() + "/" + file.name()));
+        Catalog broken = Catalog.read(copy, key);
+        if (runCountOf(broken) > runCount) {
+            requireReportOfMissingFiles(broken);
+        }
+    }
+
+    private static int runCountOf(Catalog catalog) {
+        return catalog.runsOf(catalog.timelines().get(0)).size();
+    }
+
+    /** A hash shows that later changes were written. The last state that is left must not pass for the newest. */
+    private void checkMissingEnd(TimelineFolder folder, long endIndex) throws IOException {
+        MemoryTarget copy = copyOf(folder);
+        List<BackupFile> later = new ArrayList<>();
+        folder.forEachFile(later::add);
+        later.removeIf(file -> file.point().index() <= endIndex);
+        if (later.removeIf(BackupFile.Hash.class::isInstance)) {
+            copy.delete(later.stream()
+                    .map(file -> folder.timeline().name() + "/" + file.name())
+                    .toList());
+            Catalog broken = Catalog.read(copy, key);
+            requireReportOfMissingFiles(broken);
+            String reason = requireRefusal(broken, new Moment.Newest());
+            require(reason.contains("missing"), () -> "the last files are missing, but a restore says: " + reason);
+        }
+    }
+
+    private static void requireReportOfMissingFiles(Catalog broken) throws IOException {
+        List<String> problems = verify(broken, broken.timelines().get(0)).problems();
+        require(
+                problems.stream().anyMatch(problem -> problem.contains(" missing")),
+                () -> "a verification does not name the missing changes, but " + problems);
     }
 
     private void restoreOrRefuse(Catalog broken, Run run) {

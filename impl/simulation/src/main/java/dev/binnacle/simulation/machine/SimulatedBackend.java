@@ -17,7 +17,9 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
@@ -29,6 +31,7 @@ final class SimulatedBackend implements DurableBackend {
     private final MemoryBackend contents;
     private final Surroundings surroundings;
     private final CompletableFuture<BackendException> failure;
+    private final Set<CopyStream> openCopies;
     private LongConsumer commitObserver = durationNs -> {};
     private boolean isFlushScheduled;
     private boolean isClosed;
@@ -55,15 +58,19 @@ final class SimulatedBackend implements DurableBackend {
     }
 
     SimulatedBackend(SimulatedDatabase database, Surroundings surroundings) {
-        this(database, surroundings, new CompletableFuture<>());
+        this(database, surroundings, new CompletableFuture<>(), new HashSet<>());
     }
 
     private SimulatedBackend(
-            SimulatedDatabase database, Surroundings surroundings, CompletableFuture<BackendException> failure) {
+            SimulatedDatabase database,
+            Surroundings surroundings,
+            CompletableFuture<BackendException> failure,
+            Set<CopyStream> openCopies) {
         this.database = database;
         this.contents = database.contents();
         this.surroundings = surroundings;
         this.failure = failure;
+        this.openCopies = openCopies;
         // As the check in the background finds it.
         database.onDamage(() -> surroundings.later(surroundings.nextFlushMs(), () -> {
             if (!isClosed) {
@@ -172,7 +179,7 @@ final class SimulatedBackend implements DurableBackend {
 
     @Override
     public int openReadCount() {
-        return 0;
+        return openCopies.size();
     }
 
     // ---- durability
@@ -233,8 +240,12 @@ final class SimulatedBackend implements DurableBackend {
 
     @Override
     public CompletableFuture<CopyStream> openSnapshot(byte[] membership) {
-        CopyStream copy = SimulatedSnapshots.copyOf(contents, membership, surroundings::failsRequest);
-        return flushAsync().thenApply(flushedIndex -> copy);
+        CopyStream copy =
+                SimulatedSnapshots.copyOf(contents, membership, surroundings::failsRequest, openCopies::remove);
+        return flushAsync().thenApply(flushedIndex -> {
+            openCopies.add(copy);
+            return copy;
+        });
     }
 
     @Override
@@ -257,7 +268,7 @@ final class SimulatedBackend implements DurableBackend {
     public DurableBackend replaceWith(ReceivedSnapshot snapshot) {
         isClosed = true;
         database.replace(((SimulatedSnapshots.Received) snapshot).contents());
-        SimulatedBackend replacement = new SimulatedBackend(database, surroundings, failure);
+        SimulatedBackend replacement = new SimulatedBackend(database, surroundings, failure, openCopies);
         replacement.observeCommits(commitObserver);
         return replacement;
     }

@@ -3,6 +3,7 @@ package dev.binnacle.simulation.machine;
 import dev.binnacle.backup.format.BackupFile;
 import dev.binnacle.backup.format.BackupKey;
 import dev.binnacle.backup.format.FileKind;
+import dev.binnacle.backup.format.PartFolder;
 import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.TimelineFolder;
 import dev.binnacle.backup.location.BackupTarget;
@@ -23,6 +24,7 @@ import dev.binnacle.simulation.scenario.SimulationScenario;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -58,6 +60,7 @@ public final class SimulatedBackup {
 
     private final Map<Integer, Long> forgottenRevisions = new HashMap<>();
     private final Set<String> deletedFrom = new HashSet<>(); // timelines that have lost a base
+    private MemoryTarget mounted = files; // what the members see
     private long wallTimeMsMax;
 
     public SimulatedBackup(SimulationScenario scenario, EventQueue events, ReplicatedState state) {
@@ -108,6 +111,11 @@ public final class SimulatedBackup {
         failingUntilMs.clear();
     }
 
+    /** While the target is not mounted, the members see an empty folder in its place. */
+    public void setMounted(boolean isMounted) {
+        mounted = isMounted ? files : new MemoryTarget(() -> BackupTarget.UNKNOWN_TIME);
+    }
+
     /** The target as one process sees it. */
     private final class Connection implements BackupTarget {
         private final SimulatedProcess process;
@@ -130,7 +138,7 @@ public final class SimulatedBackup {
 
         @Override
         public String url() {
-            return files.url();
+            return mounted.url();
         }
 
         @Override
@@ -140,13 +148,16 @@ public final class SimulatedBackup {
 
         @Override
         public long put(String name, byte[] bytes) throws IOException {
+            if (mounted != files) { // as a directory does
+                throw new IOException("the folder of the timeline is gone");
+            }
             if (!isFailing() || random.nextBoolean(0.3)) {
                 String[] words = name.split("/", 2);
                 Optional<BackupFile.Changes> file = FileKind.CHANGES.parse(words[1]);
                 if (file.isPresent()) {
                     checkNew(words[0], file.get(), process.machine().number());
                 }
-                files.put(name, bytes);
+                mounted.put(name, bytes);
             }
             failIfDue();
             return UNKNOWN_TIME;
@@ -155,19 +166,19 @@ public final class SimulatedBackup {
         @Override
         public byte[] get(String name) throws IOException {
             failIfDue();
-            return files.get(name);
+            return mounted.get(name);
         }
 
         @Override
         public void list(String folder, String startAfter, NameVisitor visitor) throws IOException {
             failIfDue();
-            files.list(folder, startAfter, visitor);
+            mounted.list(folder, startAfter, visitor);
         }
 
         @Override
         public List<String> topFolders(String start) throws IOException {
             failIfDue();
-            return files.topFolders(start);
+            return mounted.topFolders(start);
         }
 
         @Override
@@ -176,7 +187,7 @@ public final class SimulatedBackup {
             deleted.stream()
                     .filter(name -> name.contains(FileKind.BASES.folder()))
                     .forEach(name -> deletedFrom.add(name.split("/", 2)[0]));
-            files.delete(deleted);
+            mounted.delete(deleted);
             failIfDue();
         }
     }
@@ -237,6 +248,15 @@ public final class SimulatedBackup {
         }
     }
 
+    /** The newest state is restored as the cluster has it, and not at all if the last files are missing. */
+    public void checkNewest() {
+        try {
+            new BackupRestores(files, key, state, random, wallTimeMsMax).checkNewest();
+        } catch (IOException e) {
+            throw new InvariantViolation("BackupIsExact", String.valueOf(e.getMessage()));
+        }
+    }
+
     /**
      * What the members have not yet done to a backup that has all changes; empty if they have done everything. They
      * write a base and its hash, merge files, and delete what is older than the retention.
@@ -259,6 +279,9 @@ public final class SimulatedBackup {
             if (isHealthy && run.first().timeMs() < oldestMs) {
                 return Optional.of("has a base that no point within the retention needs");
             }
+            if (hasUnneededFiles(catalog, folder)) {
+                return Optional.of("has changes or parts of bases that the retention should have deleted");
+            }
             boolean isHashed = folder.list(FileKind.HASHES).stream()
                     .anyMatch(hash -> hash.point().revision() == state.revision());
             return isHashed && !BackupRestores.verify(catalog, folder).matches().isEmpty()
@@ -267,6 +290,25 @@ public final class SimulatedBackup {
         } catch (IOException e) {
             return Optional.of("cannot be restored: " + e.getMessage());
         }
+    }
+
+    private static boolean hasUnneededFiles(Catalog catalog, TimelineFolder folder) throws IOException {
+        long keptFromIndex = catalog.keptFromIndex(folder);
+        List<BackupFile> kept = new ArrayList<>(folder.list(FileKind.BASES));
+        kept.addAll(folder.list(FileKind.CHANGES));
+        kept.addAll(folder.list(FileKind.MERGED));
+        Set<PartFolder> unneeded = new HashSet<>();
+        folder.forEachPart((parts, name) -> {
+            if (parts.index() < keptFromIndex) {
+                unneeded.add(parts);
+            }
+            return true;
+        });
+        for (BackupFile file : unneeded.isEmpty() ? List.<BackupFile>of() : kept) {
+            folder.partsOf(file).forEach(unneeded::remove);
+        }
+        return !unneeded.isEmpty()
+                || kept.stream().anyMatch(file -> file.point().index() < keptFromIndex);
     }
 
     /** The target loses all its bases, as by a lifecycle rule. */

@@ -94,6 +94,10 @@ final class SimulatedClientPort implements Network.ClientPort {
         }
     }
 
+    PrometheusRegistry registry() {
+        return registry;
+    }
+
     int openCallCount() {
         return calls.size();
     }

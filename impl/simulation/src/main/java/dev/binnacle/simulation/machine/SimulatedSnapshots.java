@@ -23,13 +23,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The copies of a simulated database, in the format of the snapshots between real members. */
 final class SimulatedSnapshots {
     private SimulatedSnapshots() {}
 
-    static CopyStream copyOf(MemoryBackend contents, byte[] membership, BooleanSupplier fails) {
+    static CopyStream copyOf(
+            MemoryBackend contents, byte[] membership, BooleanSupplier fails, Consumer<CopyStream> onClose) {
         AppliedPosition applied = new AppliedPosition(contents.appliedIndex(), contents.appliedTerm(), 0);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
@@ -37,7 +39,7 @@ final class SimulatedSnapshots {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return new Copy(bytes.toByteArray(), applied, fails);
+        return new Copy(bytes.toByteArray(), applied, fails, onClose);
     }
 
     private static void write(MemoryBackend contents, SnapshotWriter writer) throws IOException {
@@ -63,12 +65,14 @@ final class SimulatedSnapshots {
         private final byte[] bytes;
         private final AppliedPosition applied;
         private final BooleanSupplier fails;
+        private final Consumer<CopyStream> onClose;
         private int position;
 
-        Copy(byte[] bytes, AppliedPosition applied, BooleanSupplier fails) {
+        Copy(byte[] bytes, AppliedPosition applied, BooleanSupplier fails, Consumer<CopyStream> onClose) {
             this.bytes = bytes;
             this.applied = applied;
             this.fails = fails;
+            this.onClose = onClose;
         }
 
         @Override
@@ -103,7 +107,9 @@ final class SimulatedSnapshots {
         }
 
         @Override
-        public void close() {}
+        public void close() {
+            onClose.accept(this);
+        }
     }
 
     record Received(MemoryBackend contents, AppliedPosition applied) implements ReceivedSnapshot {}

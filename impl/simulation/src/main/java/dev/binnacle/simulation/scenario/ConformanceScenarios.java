@@ -21,8 +21,10 @@ final class ConformanceScenarios {
         }
         List<ConformanceStep> choices = new ArrayList<>();
         for (ConformanceStep step : ConformanceStep.values()) {
-            // Large values would make every base a thousand files, and a corrupt value could get into a base.
-            boolean harmsBackup = step == ConformanceStep.LARGE_VALUES || step == ConformanceStep.CORRUPTION;
+            // A large store would make every base a thousand files, and a corrupt value could get into a base.
+            boolean harmsBackup = step == ConformanceStep.LARGE_VALUES
+                    || step == ConformanceStep.MANY_KEYS
+                    || step == ConformanceStep.CORRUPTION;
             boolean isLeftOut = random.nextBoolean(0.25) || (hasBackup && harmsBackup);
             if (step == ConformanceStep.KEYS || !isLeftOut) {
                 choices.addAll(Collections.nCopies(step.weight(), step));

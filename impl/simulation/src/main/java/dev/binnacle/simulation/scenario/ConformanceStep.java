@@ -16,7 +16,10 @@ public enum ConformanceStep {
     QUOTA(1),
     AUTO_COMPACTION(1),
     LARGE_VALUES(1),
-    CORRUPTION(2);
+    CORRUPTION(2),
+    PERMISSIONS(3),
+    MANY_WATCHES(2),
+    MANY_KEYS(1);
 
     private final int weight;
 
