@@ -40,7 +40,7 @@ final class MutantTrial {
     }
 
     MutantFate run(int probe, Map<String, byte[]> mutated) throws IOException {
-        List<String> checks = reaching(probe);
+        List<String> checks = reaching(probe, mutated.keySet());
         int triedCount = 0;
         for (String check : checks.subList(0, Math.min(checks.size(), triedCountMax))) {
             triedCount++;
@@ -71,8 +71,11 @@ final class MutantTrial {
                 SLOWDOWN_MAX * usual.idleMs() + IDLE_ALLOWANCE_MS);
     }
 
-    /** In turn, the check with the most hits for its cost, and the next one in the order of the suite, for variety. */
-    private List<String> reaching(int probe) {
+    /**
+     * First the tests that are named after the mutated class. Then, in turn, the check with the most hits for its cost,
+     * and the next one in the order of the suite, for variety.
+     */
+    private List<String> reaching(int probe, Set<String> classNames) {
         List<String> inOrder = baseline.keySet().stream()
                 .filter(check -> usual(check).hasPassed() && usual(check).hits().containsKey(probe))
                 .toList();
@@ -84,6 +87,12 @@ final class MutantTrial {
                 }))
                 .toList();
         Set<String> checks = new LinkedHashSet<>();
+        for (String className : classNames) {
+            String simpleName = className.replaceAll(".*[./]|\\$.*", "");
+            byHits.stream()
+                    .filter(check -> shortName(check).startsWith(simpleName))
+                    .forEach(checks::add);
+        }
         for (int i = 0; i < inOrder.size(); i++) {
             checks.add(byHits.get(i));
             checks.add(inOrder.get(i));

@@ -45,6 +45,18 @@ class MutantTrialTest {
     }
 
     @Test
+    void the_test_of_the_mutated_class_runs_before_tests_with_more_hits() throws IOException {
+        var executor = new ScriptedExecutor(new ArrayDeque<>(List.of(FAILS, PASSES)));
+        var baseline = Map.of(
+                "[class:p.OtherTest]/[method:busy()]", new CheckOutcome(PASSES, 1, 0, Map.of(PROBE, 1_000L)),
+                "[class:p.LogTest]/[method:exact()]", new CheckOutcome(PASSES, 1, 0, Map.of(PROBE, 1L)));
+
+        MutantFate fate = new MutantTrial(executor, baseline, 1, true).run(PROBE, Map.of("p.Log$Part", new byte[0]));
+
+        assertThat(fate).isEqualTo(new MutantFate(1, 2, "LogTest.exact: " + FAILS));
+    }
+
+    @Test
     void a_mutant_that_no_check_reaches_survives_without_a_run() throws IOException {
         assertThat(fate(PROBE + 1, true)).isEqualTo(MutantFate.NOT_REACHED);
     }
