@@ -90,7 +90,8 @@ class LocalMemberTest {
     @Test
     void a_write_is_answered_when_it_is_applied_and_then_can_be_read() {
         byte[] put = CommandCodec.encode(BareNode.putOf("key"));
-        Outcome<StoreResponse> written = node.call(callback -> member.replicator().replicate(put, callback));
+        Outcome<StoreResponse> written =
+                node.call(callback -> member.replicator().replicate(put, callback));
         node.commitProposals();
         Outcome<View> read = node.call(member::linearizableView);
         node.serveReads();
@@ -146,8 +147,11 @@ class LocalMemberTest {
         node.put(2);
         node.apply(new Command.Compact(3));
 
-        assertThat(node.<Boolean>call(callback -> member.awaitCompaction(3, callback)).value()).isTrue();
-        assertThat(node.<Boolean>call(callback -> member.moveLeader(2, callback)).failure())
+        assertThat(node.<Boolean>call(callback -> member.awaitCompaction(3, callback))
+                        .value())
+                .isTrue();
+        assertThat(node.<Boolean>call(callback -> member.moveLeader(2, callback))
+                        .failure())
                 .isEqualTo(RequestFailure.NOT_LEADER);
     }
 }

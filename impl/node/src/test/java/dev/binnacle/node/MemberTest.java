@@ -48,7 +48,8 @@ class MemberTest {
         assertThat(log.take()).containsExactly("INFO ready to serve client requests");
         member.clock.advanceMs(4_000);
         assertThat(member.files.log().calls).contains("verify");
-        assertThat(Scrape.valueOf(member.clientPort().registry, "binnacle_member_healing")).isZero();
+        assertThat(Scrape.valueOf(member.clientPort().registry, "binnacle_member_healing"))
+                .isZero();
     }
 
     @Test
@@ -79,23 +80,30 @@ class MemberTest {
 
     @Test
     void a_member_rejoins_if_it_has_data_and_the_others_can_serve_without_it() {
-        assertThat(StartedMember.among(1, 2, 3).restartIn(new FakeEnvironment()).events).containsExactly("rejoining");
-        assertThat(StartedMember.among(1, 2).restartIn(new FakeEnvironment()).events).containsExactly("started");
+        assertThat(StartedMember.among(1, 2, 3).restartIn(new FakeEnvironment()).events)
+                .containsExactly("rejoining");
+        assertThat(StartedMember.among(1, 2).restartIn(new FakeEnvironment()).events)
+                .containsExactly("started");
     }
 
     @Test
     void the_check_at_the_start_compares_existing_data_before_the_member_runs() {
-        StartedMember member = StartedMember.among(1, 2, 3)
-                .restartIn(new FakeEnvironment("feature-gates=InitialCorruptCheck=true"));
+        StartedMember member =
+                StartedMember.among(1, 2, 3).restartIn(new FakeEnvironment("feature-gates=InitialCorruptCheck=true"));
         assertThat(member.events).isEmpty();
 
-        byte[] otherHash = ByteBuffer.allocate(20).putInt(1).putLong(-1).putLong(1).array();
-        member.environment.peerPort.takeRequests().forEach(request -> request.response().complete(otherHash));
+        byte[] otherHash =
+                ByteBuffer.allocate(20).putInt(1).putLong(-1).putLong(1).array();
+        member.environment
+                .peerPort
+                .takeRequests()
+                .forEach(request -> request.response().complete(otherHash));
         member.clock.settle();
 
         assertThat(member.termination().cause()).isInstanceOf(DataDiffersException.class);
         assertThat(log.take()).last().asString().startsWith("ERROR cannot start: ");
-        assertThat(member.files.database().isClosed && member.files.log().isClosed).isTrue();
+        assertThat(member.files.database().isClosed && member.files.log().isClosed)
+                .isTrue();
     }
 
     @Test
@@ -103,7 +111,8 @@ class MemberTest {
         FakeEnvironment environment = new FakeEnvironment("bootstrap-defrag-threshold-megabytes=1");
         environment.files.databaseSize = new Size(1 << 20, 0);
 
-        assertThat(new StartedMember(environment).files.database().defragmentCount).isOne();
+        assertThat(new StartedMember(environment).files.database().defragmentCount)
+                .isOne();
     }
 
     @ParameterizedTest
@@ -124,8 +133,10 @@ class MemberTest {
         assertThat(member.termination()).isEqualTo(Termination.ASKED_TO_STOP);
         assertThat(log.take()).containsExactly("INFO stopping: asked to stop");
         assertThat(member.clientPort().gracePeriods).containsExactly(Duration.ofSeconds(graceSeconds));
-        assertThat(List.of(environment.peerPort.isClosed, member.files.log().isClosed)).containsOnly(true);
-        assertThat(member.files.database().isClosed && member.files.database().receiver.isClosed).isTrue();
+        assertThat(List.of(environment.peerPort.isClosed, member.files.log().isClosed))
+                .containsOnly(true);
+        assertThat(member.files.database().isClosed && member.files.database().receiver.isClosed)
+                .isTrue();
         assertThat(environment.runningWorkers()).isEmpty();
     }
 
@@ -201,7 +212,8 @@ class MemberTest {
         StartedMember member = new StartedMember(environment);
 
         assertThat(member.termination().isBug()).isTrue();
-        assertThat(member.files.database().isClosed && member.files.log().isClosed).isTrue();
+        assertThat(member.files.database().isClosed && member.files.log().isClosed)
+                .isTrue();
         assertThat(environment.runningWorkers()).isEmpty();
     }
 

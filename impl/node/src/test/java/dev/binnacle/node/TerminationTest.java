@@ -32,7 +32,8 @@ class TerminationTest {
                         new DataLostException("data")))
                 .noneMatch(failure -> Termination.ofFailure(failure).isBug());
         assertThat(Termination.ASKED_TO_STOP.isBug()).isFalse();
-        assertThat(Termination.ofFailure(new AssertionError("invariant")).isBug()).isTrue();
+        assertThat(Termination.ofFailure(new AssertionError("invariant")).isBug())
+                .isTrue();
     }
 
     @Test

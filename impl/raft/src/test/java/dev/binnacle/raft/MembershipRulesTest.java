@@ -27,7 +27,8 @@ class MembershipRulesTest {
         "UPDATE, '[1, 3]', '[1, 3]'"
     })
     void a_change_fits_the_role_of_its_member_and_leaves_a_voter(Kind kind, String withTwoVoters, String withOneVoter) {
-        assertThat(allowedIds(new Membership(List.of(1L, 2L), List.of(3L)), kind)).hasToString(withTwoVoters);
+        assertThat(allowedIds(new Membership(List.of(1L, 2L), List.of(3L)), kind))
+                .hasToString(withTwoVoters);
         assertThat(allowedIds(new Membership(List.of(1L), List.of(3L)), kind)).hasToString(withOneVoter);
     }
 

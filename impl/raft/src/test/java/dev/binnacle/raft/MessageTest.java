@@ -29,6 +29,8 @@ class MessageTest {
         ConfigurationChange change = new ConfigurationChange(ConfigurationChange.Kind.REMOVE, 258, new byte[] {7});
 
         assertThat(change.encode()).containsExactly(3, 0, 0, 0, 0, 0, 0, 1, 2, 7);
-        assertThat(ConfigurationChange.decode(change.encode())).usingRecursiveComparison().isEqualTo(change);
+        assertThat(ConfigurationChange.decode(change.encode()))
+                .usingRecursiveComparison()
+                .isEqualTo(change);
     }
 }

@@ -18,7 +18,8 @@ class OutputTest {
                 new Output.ServeRead(1, 2),
                 new Output.ReadFailed(1, reason),
                 new Output.ProposalsDropped(List.of(), reason),
-                new Output.ChangeDropped(new ConfigurationChange(ConfigurationChange.Kind.UPDATE, 1, new byte[0]), reason),
+                new Output.ChangeDropped(
+                        new ConfigurationChange(ConfigurationChange.Kind.UPDATE, 1, new byte[0]), reason),
                 new Output.Transition(RoleName.FOLLOWER, RoleName.CANDIDATE, 1, 0, ""),
                 new Output.MembershipChanged(Membership.EMPTY, 1),
                 new Output.ReadEntries(2, 1, 1, 1),

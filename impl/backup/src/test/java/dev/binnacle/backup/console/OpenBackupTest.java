@@ -40,7 +40,9 @@ class OpenBackupTest {
     @Test
     void a_state_is_found_with_the_key_of_the_file_and_its_warnings_are_printed() throws IOException {
         try (OpenBackup backup = open()) {
-            TestTimeline.create(backup.target(), 1, 0, KEY).run(pointAt(1), pointAt(2)).start(pointAt(5));
+            TestTimeline.create(backup.target(), 1, 0, KEY)
+                    .run(pointAt(1), pointAt(2))
+                    .start(pointAt(5));
 
             Replay replay = backup.find(backup.readCatalog(), new Moment.Newest(), "");
 
@@ -56,7 +58,8 @@ class OpenBackupTest {
         try (OpenBackup backup = open()) {
             threads = backup.options().executor();
 
-            assertThat(IoFutures.await(IoFutures.start(() -> Thread.currentThread().isDaemon(), threads)))
+            assertThat(IoFutures.await(
+                            IoFutures.start(() -> Thread.currentThread().isDaemon(), threads)))
                     .isTrue();
         }
 
@@ -79,7 +82,8 @@ class OpenBackupTest {
 
     @Test
     void a_path_may_be_relative_and_a_wrong_url_is_refused() throws IOException {
-        assertThat(OpenBackup.urlOf("a")).isEqualTo(new BackupUrl("", Path.of("a").toAbsolutePath().toString()));
+        assertThat(OpenBackup.urlOf("a"))
+                .isEqualTo(new BackupUrl("", Path.of("a").toAbsolutePath().toString()));
         assertThat(OpenBackup.urlOf("s3://bucket/a")).isEqualTo(new BackupUrl("bucket", "a"));
         assertThatIOException().isThrownBy(() -> OpenBackup.urlOf("gs://a")).withMessageStartingWith("the URL of");
     }

@@ -71,7 +71,8 @@ class BackupKeyTest {
     @ParameterizedTest
     @CsvSource({"0, false", "1, false", "31, false", "32, true", "65536, true", "65537, false"})
     void a_key_has_32_bytes_to_64_kibibytes(int sizeBytes, boolean isValid) throws IOException {
-        String file = Files.writeString(directory.resolve("key"), "k".repeat(sizeBytes)).toString();
+        String file = Files.writeString(directory.resolve("key"), "k".repeat(sizeBytes))
+                .toString();
 
         if (isValid) {
             assertThat(BackupKey.read(file).encrypts()).isTrue();

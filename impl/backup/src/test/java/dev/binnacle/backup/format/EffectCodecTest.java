@@ -50,8 +50,11 @@ class EffectCodecTest {
     @ParameterizedTest
     @CsvSource({"0b, 000000010b", ", ffffffff"})
     void a_change_of_a_table_has_the_bytes_of_the_format(@Nullable String value, String encoded) throws IOException {
-        codec.onTableChange(
-                new TableChange(5, 3, Table.AUTH, new byte[] {10},
+        codec.onTableChange(new TableChange(
+                5,
+                3,
+                Table.AUTH,
+                new byte[] {10},
                 value == null ? null : HexFormat.of().parseHex(value)));
 
         assertEncodedAndDecodedAs("02" + longs(5, 3) + "0000000461757468" + "000000010a" + encoded);

@@ -43,7 +43,8 @@ class EffectReaderTest {
                 new BackupFile.Changes(pointAt(5), 0, 2, 2, 0, false),
                 new BackupFile.Changes(pointAt(4), 0, 2, 2, 0, false));
 
-        assertThat(Stream.of(3, 2, 1, 0).map(files::get).sorted(EffectReader.ORDER)).isEqualTo(files);
+        assertThat(Stream.of(3, 2, 1, 0).map(files::get).sorted(EffectReader.ORDER))
+                .isEqualTo(files);
     }
 
     @Test
@@ -78,7 +79,9 @@ class EffectReaderTest {
 
         reader.readChanges(files, 0, log);
 
-        assertThat(fetchedCounts).startsWith(aheadCount, aheadCount + 1, aheadCount + 2).endsWith(18);
+        assertThat(fetchedCounts)
+                .startsWith(aheadCount, aheadCount + 1, aheadCount + 2)
+                .endsWith(18);
     }
 
     @Test

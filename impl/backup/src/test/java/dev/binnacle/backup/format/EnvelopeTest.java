@@ -65,7 +65,8 @@ class EnvelopeTest {
 
     @Test
     void each_encrypted_file_has_a_salt_of_its_own() {
-        assertThat(Envelope.seal("a", ByteBuffer.wrap(CONTENT), KEY, new Random(2))).isNotEqualTo(seal("a", KEY));
+        assertThat(Envelope.seal("a", ByteBuffer.wrap(CONTENT), KEY, new Random(2)))
+                .isNotEqualTo(seal("a", KEY));
     }
 
     @ParameterizedTest

@@ -124,7 +124,9 @@ class FolderContentTest {
         assertThat(merged).isEqualTo(new BackupFile.Changes(pointAt(7), 5 * 47 + 3 * 25, 2, 2, 0, true));
         assertThat(folder.readSealed(merged)).map(SealedChanges::file).isEqualTo(files);
         assertThat(folder.partsOf(merged)).map(PartFolder::index).containsExactly(4L, 7L);
-        assertThat(folder.partsOf(timeline.base(pointAt(3)))).map(PartFolder::index).containsExactly(3L);
+        assertThat(folder.partsOf(timeline.base(pointAt(3))))
+                .map(PartFolder::index)
+                .containsExactly(3L);
     }
 
     @ParameterizedTest

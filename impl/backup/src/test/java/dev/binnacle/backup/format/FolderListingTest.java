@@ -77,7 +77,9 @@ class FolderListingTest {
         BackupFile.Changes last = changes(6, 7, false);
         target.forgetRequests();
         assertThat(folder.newestChanges()).contains(last);
-        assertThat(target.takeListedCount()).as("the base and the files after it").isEqualTo(2);
+        assertThat(target.takeListedCount())
+                .as("the base and the files after it")
+                .isEqualTo(2);
     }
 
     @ParameterizedTest
@@ -88,7 +90,8 @@ class FolderListingTest {
         changes(6, 7, true);
         changes(5, 9, true);
 
-        assertThat(folder.mergedAfter(index)).map(file -> file.point().index())
+        assertThat(folder.mergedAfter(index))
+                .map(file -> file.point().index())
                 .isEqualTo(Optional.ofNullable(endIndex));
     }
 

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 class IoFuturesTest {
     @Test
     void the_result_of_a_task_is_returned() throws IOException {
-        assertThat(IoFutures.await(IoFutures.start(() -> "done", Runnable::run))).isEqualTo("done");
+        assertThat(IoFutures.await(IoFutures.start(() -> "done", Runnable::run)))
+                .isEqualTo("done");
     }
 
     @Test
@@ -22,7 +23,8 @@ class IoFuturesTest {
             throw expected;
         };
 
-        assertThatThrownBy(() -> IoFutures.await(IoFutures.start(failing, Runnable::run))).isSameAs(expected);
+        assertThatThrownBy(() -> IoFutures.await(IoFutures.start(failing, Runnable::run)))
+                .isSameAs(expected);
         assertThatThrownBy(() -> IoFutures.await(failedFuture(unexpected))).isSameAs(unexpected);
         assertThatThrownBy(() -> IoFutures.await(failedFuture(new AssertionError())))
                 .isInstanceOf(CompletionException.class);

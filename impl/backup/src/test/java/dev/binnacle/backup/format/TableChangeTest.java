@@ -36,7 +36,9 @@ class TableChangeTest {
 
     @Test
     void the_size_is_that_of_the_key_and_the_value() {
-        assertThat(new TableChange(1, 1, Table.LEASE, new byte[2], new byte[3]).sizeBytes()).isEqualTo(5);
-        assertThat(new TableChange(1, 1, Table.LEASE, new byte[2], null).sizeBytes()).isEqualTo(2);
+        assertThat(new TableChange(1, 1, Table.LEASE, new byte[2], new byte[3]).sizeBytes())
+                .isEqualTo(5);
+        assertThat(new TableChange(1, 1, Table.LEASE, new byte[2], null).sizeBytes())
+                .isEqualTo(2);
     }
 }

@@ -55,7 +55,10 @@ public final class TestTimeline {
     /** Grants the lease whose id is the index. */
     public static TableChange leaseAt(long index, long revision) {
         return new TableChange(
-                index, revision, Table.LEASE, EtcdRecordCodec.leaseKey(index),
+                index,
+                revision,
+                Table.LEASE,
+                EtcdRecordCodec.leaseKey(index),
                 EtcdRecordCodec.encodeLease(index, 9, 0));
     }
 

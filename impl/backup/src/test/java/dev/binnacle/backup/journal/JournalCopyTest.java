@@ -158,10 +158,11 @@ class JournalCopyTest {
     void a_reset_fails_a_running_copy_but_takes_nothing_from_the_new_history(boolean isEmptied) {
         writeThrough(5, LARGE);
 
-        assertThatIOException().isThrownBy(() -> copy(START, 9, () -> {
-            journal.reset(1, 1, isEmptied ? new MemoryBackend() : database);
-            return false;
-        }));
+        assertThatIOException()
+                .isThrownBy(() -> copy(START, 9, () -> {
+                    journal.reset(1, 1, isEmptied ? new MemoryBackend() : database);
+                    return false;
+                }));
 
         assertThat(journal.hasChangesAfter(START)).isTrue();
     }

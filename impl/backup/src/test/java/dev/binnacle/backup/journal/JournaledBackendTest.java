@@ -64,8 +64,8 @@ class JournaledBackendTest {
 
             @Override
             public void onTableChange(TableChange change) {
-                effects.add((change.value() == null ? "delete " : "put ") + change.table().bucket() + " "
-                        + change.index() + "/" + change.revision());
+                effects.add((change.value() == null ? "delete " : "put ")
+                        + change.table().bucket() + " " + change.index() + "/" + change.revision());
             }
         };
         journal.add(now(), 0);
@@ -102,10 +102,15 @@ class JournaledBackendTest {
         store = open();
 
         assertThat(StateHash.of(store.view(), 0)).contains(before);
-        assertThat(StateHash.of(KeySpace.open(database, StoreConfig.DEFAULT).view(), 0)).contains(before);
+        assertThat(StateHash.of(KeySpace.open(database, StoreConfig.DEFAULT).view(), 0))
+                .contains(before);
         assertThat(store.appliedTerm()).isEqualTo(3);
         RangeQuery all = new RangeQuery(
-                KeyRange.all(), 0, 0, RangeQuery.Sort.BY_KEY, RangeQuery.RevisionBounds.NONE,
+                KeyRange.all(),
+                0,
+                0,
+                RangeQuery.Sort.BY_KEY,
+                RangeQuery.RevisionBounds.NONE,
                 RangeQuery.Projection.FULL);
         assertThat(store.view().range(all))
                 .usingRecursiveComparison()

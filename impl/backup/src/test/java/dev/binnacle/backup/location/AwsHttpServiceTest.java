@@ -50,7 +50,8 @@ class AwsHttpServiceTest {
             assertThatIOException().isThrownBy(() -> target.get("file")).withMessageContaining("/no/such/file");
         }
 
-        assertThatThrownBy(new AwsHttpService().createHttpClientBuilder()::build).hasMessageContaining("/no/such/file");
+        assertThatThrownBy(new AwsHttpService().createHttpClientBuilder()::build)
+                .hasMessageContaining("/no/such/file");
         assertThat(System.getProperty("software.amazon.awssdk.http.service.impl"))
                 .isEqualTo(AwsHttpService.class.getName());
     }

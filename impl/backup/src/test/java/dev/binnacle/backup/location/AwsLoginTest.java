@@ -52,7 +52,8 @@ class AwsLoginTest {
         variables.remove("AWS_ACCESS_KEY_ID");
         variables.put(
                 "AWS_CONFIG_FILE",
-                Files.writeString(directory.resolve("config"), "[default]\n" + settings).toString());
+                Files.writeString(directory.resolve("config"), "[default]\n" + settings)
+                        .toString());
     }
 
     @Test
@@ -78,7 +79,8 @@ class AwsLoginTest {
         variables.put(variable, "/role");
         System.setProperty("aws.webIdentityTokenFile", directory + "/missing");
 
-        assertThatThrownBy(this::credentials).isInstanceOf(AwsLogin.FailedException.class)
+        assertThatThrownBy(this::credentials)
+                .isInstanceOf(AwsLogin.FailedException.class)
                 .hasMessageStartingWith(message);
     }
 
@@ -92,7 +94,9 @@ class AwsLoginTest {
             assertThat(login.resolveCredentials().accessKeyId()).isEqualTo("b");
 
             writeProfile("");
-            assertThat(login.resolveCredentials().accessKeyId()).as("the files are not read each time").isEqualTo("b");
+            assertThat(login.resolveCredentials().accessKeyId())
+                    .as("the files are not read each time")
+                    .isEqualTo("b");
         }
     }
 

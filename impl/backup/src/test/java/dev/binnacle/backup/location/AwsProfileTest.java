@@ -37,10 +37,15 @@ class AwsProfileTest {
     private AwsSettings read(String config, String variables) throws IOException {
         Files.writeString(directory.resolve("config"), config.replace(';', '\n'));
         Map<String, String> all = new HashMap<>(Map.of(
-                "HOME", directory.toString(),
-                "AWS_CONFIG_FILE", "~/config",
-                "AWS_SHARED_CREDENTIALS_FILE", directory + "/credentials"));
-        Pattern.compile("(\\S+)=(\\S*)").matcher(variables).results()
+                "HOME",
+                directory.toString(),
+                "AWS_CONFIG_FILE",
+                "~/config",
+                "AWS_SHARED_CREDENTIALS_FILE",
+                directory + "/credentials"));
+        Pattern.compile("(\\S+)=(\\S*)")
+                .matcher(variables)
+                .results()
                 .forEach(each -> all.put(each.group(1), each.group(2)));
         return AwsSettings.read(all);
     }
@@ -78,7 +83,8 @@ class AwsProfileTest {
 
     @Test
     void a_profile_that_does_not_exist_is_refused_unless_variables_have_the_credentials() throws IOException {
-        assertThat(read("", "AWS_PROFILE=backup AWS_ACCESS_KEY_ID=a").profileName()).isEqualTo("backup");
+        assertThat(read("", "AWS_PROFILE=backup AWS_ACCESS_KEY_ID=a").profileName())
+                .isEqualTo("backup");
         assertThatIOException()
                 .isThrownBy(() -> read("", "AWS_PROFILE=backup"))
                 .withMessageStartingWith("there is no profile 'backup' of AWS in " + directory + "/config or "
@@ -93,21 +99,24 @@ class AwsProfileTest {
         "use_accelerate_endpoint = true, false"
     })
     void a_switch_is_on_only_below_the_settings_of_s3(String settings, boolean isOn) throws IOException {
-        assertThat(read("[default];" + settings, "").isOn("use_accelerate_endpoint")).isEqualTo(isOn);
+        assertThat(read("[default];" + settings, "").isOn("use_accelerate_endpoint"))
+                .isEqualTo(isOn);
     }
 
     @Test
     void an_unknown_addressing_style_is_refused() throws IOException {
         assertThat(read("", "").addressingStyle()).isEqualTo("auto");
         assertThatIOException()
-                .isThrownBy(() -> read("[default];s3 =;  addressing_style = dns", "").addressingStyle())
+                .isThrownBy(() ->
+                        read("[default];s3 =;  addressing_style = dns", "").addressingStyle())
                 .withMessage("addressing_style in the profile 'default' of AWS is 'dns'; write auto, path or virtual");
     }
 
     @Test
     void the_endpoint_of_s3_comes_before_that_of_all_services() throws IOException {
         assertThat(read("", "").endpoint()).isEmpty();
-        assertThat(read("", "AWS_ENDPOINT_URL=http://a AWS_ENDPOINT_URL_S3=http://b").endpoint())
+        assertThat(read("", "AWS_ENDPOINT_URL=http://a AWS_ENDPOINT_URL_S3=http://b")
+                        .endpoint())
                 .contains(URI.create("http://b"));
     }
 
@@ -132,6 +141,7 @@ class AwsProfileTest {
     void the_authorities_of_other_programs_only_add_to_those_of_the_jdk(String file) throws IOException {
         Files.createFile(directory.resolve("empty"));
 
-        assertThat(AwsHttpService.clientFor(read("", "SSL_CERT_FILE=~/" + file))).isNotNull();
+        assertThat(AwsHttpService.clientFor(read("", "SSL_CERT_FILE=~/" + file)))
+                .isNotNull();
     }
 }

@@ -32,6 +32,8 @@ class BackupUrlTest {
         "https://host/bucket, set the variable AWS_ENDPOINT_URL"
     })
     void each_mistake_has_its_remedy(String text, String remedy) {
-        assertThatIllegalArgumentException().isThrownBy(() -> BackupUrl.parse(text)).withMessageContaining(remedy);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> BackupUrl.parse(text))
+                .withMessageContaining(remedy);
     }
 }

@@ -54,7 +54,8 @@ class DirectoryTargetTest {
 
         long timeMs = target.put("a/b", new byte[1]);
 
-        assertThat(timeMs).isEqualTo(Files.getLastModifiedTime(root().resolve("a/b")).toMillis());
+        assertThat(timeMs)
+                .isEqualTo(Files.getLastModifiedTime(root().resolve("a/b")).toMillis());
         assertThat(Files.getPosixFilePermissions(root().resolve("a/b")))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(Files.getPosixFilePermissions(root().resolve("a")))
@@ -93,7 +94,10 @@ class DirectoryTargetTest {
 
         assertThatIOException()
                 .isThrownBy(() -> target.list(
-                        "", "", name -> root().toFile().renameTo(directory.resolve("moved").toFile())))
+                        "",
+                        "",
+                        name -> root().toFile()
+                                .renameTo(directory.resolve("moved").toFile())))
                 .withMessageContaining("is gone");
     }
 
@@ -164,7 +168,9 @@ class DirectoryTargetTest {
     void a_folder_with_more_files_than_are_sorted_at_once_is_listed_in_order() throws IOException {
         Path file = Files.createFile(directory.resolve("file"));
         Files.createDirectory(root());
-        List<String> names = IntStream.range(10_000, 10_100 + (1 << 15)).mapToObj(Integer::toString).toList();
+        List<String> names = IntStream.range(10_000, 10_100 + (1 << 15))
+                .mapToObj(Integer::toString)
+                .toList();
         for (String name : names) {
             Files.createLink(root().resolve(name), file);
         }

@@ -57,9 +57,13 @@ class ProxyVariablesTest {
         try {
             String port = Integer.toString(server.getAddress().getPort());
             AwsSettings settings = AwsSettings.read(Map.of(
-                    "http_proxy", login + "127.0.0.1:" + proxy.getAddress().getPort(),
-                    "NO_PROXY", exceptions.replace("PORT", port)));
-            return new ProxyVariables(settings).open(URI.create("http://127.0.0.1:" + port + "/")).getResponseCode();
+                    "http_proxy",
+                    login + "127.0.0.1:" + proxy.getAddress().getPort(),
+                    "NO_PROXY",
+                    exceptions.replace("PORT", port)));
+            return new ProxyVariables(settings)
+                    .open(URI.create("http://127.0.0.1:" + port + "/"))
+                    .getResponseCode();
         } finally {
             proxy.stop(0);
         }

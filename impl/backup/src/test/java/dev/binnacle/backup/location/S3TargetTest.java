@@ -37,11 +37,15 @@ class S3TargetTest {
     }
 
     private static List<String> names(int count) {
-        return IntStream.range(10_000, 10_000 + count).mapToObj(Integer::toString).toList();
+        return IntStream.range(10_000, 10_000 + count)
+                .mapToObj(Integer::toString)
+                .toList();
     }
 
     private List<String> methods() {
-        return server.requests().stream().map(request -> request.split(" ", 2)[0]).toList();
+        return server.requests().stream()
+                .map(request -> request.split(" ", 2)[0])
+                .toList();
     }
 
     @Test

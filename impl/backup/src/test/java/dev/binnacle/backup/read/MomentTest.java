@@ -26,7 +26,8 @@ class MomentTest {
     @Test
     void a_token_is_read_also_as_it_is_copied_from_a_sentence() {
         assertThat(Moment.AtPoint.isToken(" " + POINT.token() + "\n")).isTrue();
-        assertThat(Moment.AtPoint.parse(" " + POINT.token().toUpperCase(Locale.ROOT) + ".\n")).isEqualTo(POINT);
+        assertThat(Moment.AtPoint.parse(" " + POINT.token().toUpperCase(Locale.ROOT) + ".\n"))
+                .isEqualTo(POINT);
     }
 
     @ParameterizedTest

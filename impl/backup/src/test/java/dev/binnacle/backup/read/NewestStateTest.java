@@ -77,7 +77,8 @@ class NewestStateTest {
     void a_doubted_clock_is_not_compared_with_a_trusted_one(Timing first, Timing second, String outcome)
             throws IOException {
         backup.empty("1a", KEY, 1, 0).run(pointAt(1, 0), pointAt(3, 10).with(first));
-        backup.empty("2a", KEY, 2, 20).run(pointAt(1, 20).with(second), pointAt(3, 30).with(second));
+        backup.empty("2a", KEY, 2, 20)
+                .run(pointAt(1, 20).with(second), pointAt(3, 30).with(second));
 
         assertThat(newest()).isEqualTo(outcome);
     }
@@ -158,7 +159,8 @@ class NewestStateTest {
         backup.empty("1a", KEY, 1, 0).start(pointAt(1));
 
         assertThat(newest()).startsWith("memory:backup has no base yet, so nothing can be restored");
-        assertThat(StateFinder.newestTimeline(backup.catalog(), TestBackup.NOW_MS)).isEmpty();
+        assertThat(StateFinder.newestTimeline(backup.catalog(), TestBackup.NOW_MS))
+                .isEmpty();
     }
 
     @ParameterizedTest

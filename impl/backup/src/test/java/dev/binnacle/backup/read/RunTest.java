@@ -33,13 +33,15 @@ class RunTest {
     }
 
     private static BackupFile.Changes changesOf(String word) {
-        long[] numbers = Stream.of(word.split("[-/]", -1)).mapToLong(Long::parseLong).toArray();
+        long[] numbers =
+                Stream.of(word.split("[-/]", -1)).mapToLong(Long::parseLong).toArray();
         return new BackupFile.Changes(pointAt(numbers[1]), 0, numbers[0], numbers[2], 0, false);
     }
 
     private static String describe(Run run) {
         return (run.missingFiles().isPresent() ? "missing " : "") + run.first().index() + "-"
-                + run.last().index() + " b" + run.bases().size() + " f" + run.changes().size();
+                + run.last().index() + " b" + run.bases().size() + " f"
+                + run.changes().size();
     }
 
     @ParameterizedTest

@@ -154,8 +154,7 @@ class StateAtTimeTest {
                         + " written just now; try again, or choose that point"
             })
     void after_the_last_change_the_heartbeat_tells_how_long_the_state_has_lasted(
-            long index, long timeMs, String outcome)
-            throws IOException {
+            long index, long timeMs, String outcome) throws IOException {
         TestBackup.beat(backup.add(1, 0, 3_000), pointAt(index, 10_000));
 
         assertThat(at(timeMs)).isEqualTo(outcome);

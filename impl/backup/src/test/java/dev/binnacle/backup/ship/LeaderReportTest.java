@@ -26,7 +26,8 @@ class LeaderReportTest {
     @ParameterizedTest
     @ValueSource(strings = {".*", " 1234$", "1234$", "changes/", "bases/"})
     void bytes_that_lack_a_part_are_no_report(String missing) {
-        byte[] bytes = new String(REPORT.encode(), UTF_8).replaceFirst(missing, "").getBytes(UTF_8);
+        byte[] bytes =
+                new String(REPORT.encode(), UTF_8).replaceFirst(missing, "").getBytes(UTF_8);
 
         assertThat(LeaderReport.decode(bytes)).isEmpty();
     }

@@ -31,7 +31,9 @@ class PointRecorderTest {
     void a_recorded_point_is_the_newest_of_the_journal() {
         Point point = recorder.record(5, 3);
 
-        assertThat(point).isEqualTo(recorder.pointOf(5, 3)).isEqualTo(member.journal().newest());
+        assertThat(point)
+                .isEqualTo(recorder.pointOf(5, 3))
+                .isEqualTo(member.journal().newest());
     }
 
     @Test

@@ -20,9 +20,7 @@ class ShippingStateTest {
     void a_state_allows_only_its_moves(ShippingState state, boolean hasTimeline, String barred) {
         assertThat(state.hasTimeline()).isEqualTo(hasTimeline);
         for (ShippingState next : ShippingState.values()) {
-            assertThat(state.mayBecome(next))
-                    .as("to %s", next)
-                    .isEqualTo(!barred.contains(next.name()));
+            assertThat(state.mayBecome(next)).as("to %s", next).isEqualTo(!barred.contains(next.name()));
         }
     }
 }

@@ -41,7 +41,10 @@ final class TestMember implements BackupSource {
     Identity identity = new Identity(7, false, 1, Set.of(1L), false);
     CompletableFuture<byte[]> answer = completedFuture(new byte[0]);
     CompletableFuture<Long> read = new CompletableFuture<>();
-    @Nullable CompletableFuture<Snapshot> snapshot;
+
+    @Nullable
+    CompletableFuture<Snapshot> snapshot;
+
     boolean hasHash = true;
     int questionCount;
     int readCount;

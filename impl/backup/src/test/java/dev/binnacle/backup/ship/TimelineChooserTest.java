@@ -220,7 +220,8 @@ class TimelineChooserTest {
 
         chooser.describe(folder);
 
-        assertThat(TimelineFolder.open(target, timeline.name(), KEY, damage -> {}).timeline())
+        assertThat(TimelineFolder.open(target, timeline.name(), KEY, damage -> {})
+                        .timeline())
                 .isEqualTo(new Timeline(timeline.name(), 7, false, START_MS + 3_000, 0));
     }
 

@@ -124,7 +124,8 @@ class TimelineTrimTest {
         keepFromLastBase(trim, 0, 0);
 
         assertThat(target.takeRequests("^put|^delete"))
-                .map(request -> request.replaceAll(" [^/]+/([a-z]+)/\\S+", " $1").replaceAll("( \\w+)\\1+", "$1"))
+                .map(request ->
+                        request.replaceAll(" [^/]+/([a-z]+)/\\S+", " $1").replaceAll("( \\w+)\\1+", "$1"))
                 .containsExactly("put kept", "delete hashes", "delete bases", "delete changes", "delete parts");
     }
 

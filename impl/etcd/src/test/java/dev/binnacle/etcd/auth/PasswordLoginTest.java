@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PasswordLoginTest {
     private static final byte[] HASH = PasswordHasher.hash("secret", new byte[16], PasswordHasher.COST_MIN);
-    private static final String WRONG = "INVALID_ARGUMENT: etcdserver: authentication failed, invalid user ID or password";
+    private static final String WRONG =
+            "INVALID_ARGUMENT: etcdserver: authentication failed, invalid user ID or password";
 
     private SteppedServer server = new SteppedServer();
 
@@ -69,11 +70,17 @@ class PasswordLoginTest {
     private SteppedCall<AuthenticateRequest, AuthenticateResponse> logIn(String user, String password) {
         return server.call(
                 AuthGrpc.getAuthenticateMethod(),
-                AuthenticateRequest.newBuilder().setName(user).setPassword(password).build());
+                AuthenticateRequest.newBuilder()
+                        .setName(user)
+                        .setPassword(password)
+                        .build());
     }
 
     private String changePassword(String password, String hash) {
-        var request = AuthUserChangePasswordRequest.newBuilder().setName("ann").setPassword(password).setHashedPassword(hash);
+        var request = AuthUserChangePasswordRequest.newBuilder()
+                .setName("ann")
+                .setPassword(password)
+                .setHashedPassword(hash);
         var call = server.call(AuthGrpc.getUserChangePasswordMethod(), request.build());
         return call.outcome();
     }
@@ -101,10 +108,12 @@ class PasswordLoginTest {
     @Test
     void a_user_without_a_password_cannot_log_in() {
         enable();
-        AuthUserAddRequest.Builder add = AuthUserAddRequest.newBuilder().setName("bob").setPassword("secret");
+        AuthUserAddRequest.Builder add =
+                AuthUserAddRequest.newBuilder().setName("bob").setPassword("secret");
         add.getOptionsBuilder().setNoPassword(true);
 
-        assertThat(server.call(AuthGrpc.getUserAddMethod(), add.build()).outcome()).isEqualTo("OK");
+        assertThat(server.call(AuthGrpc.getUserAddMethod(), add.build()).outcome())
+                .isEqualTo("OK");
 
         assertThat(logIn("bob", "secret").outcome()).endsWith("password was given for no password user");
     }
@@ -181,7 +190,8 @@ class PasswordLoginTest {
 
         for (int i = 0; i < 2; i++) {
             assertThat(changePassword("secret", "")).isEqualTo("OK");
-            hashes.add(new String(requireNonNull(server.member.view().authState().user("ann")).password(), UTF_8));
+            hashes.add(new String(
+                    requireNonNull(server.member.view().authState().user("ann")).password(), UTF_8));
         }
 
         assertThat(hashes).doesNotHaveDuplicates().allMatch(hash -> hash.startsWith("$2a$04$"));

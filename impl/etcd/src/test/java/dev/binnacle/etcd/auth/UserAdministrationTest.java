@@ -51,30 +51,42 @@ class UserAdministrationTest {
     }
 
     private SteppedCall<AuthUserGetRequest, AuthUserGetResponse> user(String name) {
-        return server.call(AuthGrpc.getUserGetMethod(), AuthUserGetRequest.newBuilder().setName(name).build());
+        return server.call(
+                AuthGrpc.getUserGetMethod(),
+                AuthUserGetRequest.newBuilder().setName(name).build());
     }
 
     private SteppedCall<AuthRoleGetRequest, AuthRoleGetResponse> role(String name) {
-        return server.call(AuthGrpc.getRoleGetMethod(), AuthRoleGetRequest.newBuilder().setRole(name).build());
+        return server.call(
+                AuthGrpc.getRoleGetMethod(),
+                AuthRoleGetRequest.newBuilder().setRole(name).build());
     }
 
     private SteppedCall<?, AuthRoleGrantPermissionResponse> grant(Permission permission) {
         return server.call(
                 AuthGrpc.getRoleGrantPermissionMethod(),
-                AuthRoleGrantPermissionRequest.newBuilder().setName("staff").setPerm(permission).build());
+                AuthRoleGrantPermissionRequest.newBuilder()
+                        .setName("staff")
+                        .setPerm(permission)
+                        .build());
     }
 
     private List<String> users() {
-        return call(AuthGrpc.getUserListMethod(), AuthUserListRequest.getDefaultInstance()).getUsersList();
+        return call(AuthGrpc.getUserListMethod(), AuthUserListRequest.getDefaultInstance())
+                .getUsersList();
     }
 
     private List<String> roles() {
-        return call(AuthGrpc.getRoleListMethod(), AuthRoleListRequest.getDefaultInstance()).getRolesList();
+        return call(AuthGrpc.getRoleListMethod(), AuthRoleListRequest.getDefaultInstance())
+                .getRolesList();
     }
 
     @Test
     void a_user_is_added_and_deleted() {
-        var add = AuthUserAddRequest.newBuilder().setName("bob").setPassword("secret").build();
+        var add = AuthUserAddRequest.newBuilder()
+                .setName("bob")
+                .setPassword("secret")
+                .build();
         assertThat(call(AuthGrpc.getUserAddMethod(), add).hasHeader()).isTrue();
         assertThat(users()).containsExactly("ann", "bob", "root");
 
@@ -98,10 +110,16 @@ class UserAdministrationTest {
 
     @Test
     void a_role_is_granted_and_revoked() {
-        var grant = AuthUserGrantRoleRequest.newBuilder().setUser("ann").setRole("root").build();
+        var grant = AuthUserGrantRoleRequest.newBuilder()
+                .setUser("ann")
+                .setRole("root")
+                .build();
         assertThat(call(AuthGrpc.getUserGrantRoleMethod(), grant).hasHeader()).isTrue();
 
-        var revoke = AuthUserRevokeRoleRequest.newBuilder().setName("ann").setRole("staff").build();
+        var revoke = AuthUserRevokeRoleRequest.newBuilder()
+                .setName("ann")
+                .setRole("staff")
+                .build();
         assertThat(call(AuthGrpc.getUserRevokeRoleMethod(), revoke).hasHeader()).isTrue();
 
         assertThat(user("ann").response().getRolesList()).containsExactly("root");
@@ -117,15 +135,20 @@ class UserAdministrationTest {
                 .build();
         assertThat(grant(permission).response().hasHeader()).isTrue();
 
-        var revoke = AuthRoleRevokePermissionRequest.newBuilder().setRole("staff").setKey(utf8("a")).build();
-        assertThat(call(AuthGrpc.getRoleRevokePermissionMethod(), revoke).hasHeader()).isTrue();
+        var revoke = AuthRoleRevokePermissionRequest.newBuilder()
+                .setRole("staff")
+                .setKey(utf8("a"))
+                .build();
+        assertThat(call(AuthGrpc.getRoleRevokePermissionMethod(), revoke).hasHeader())
+                .isTrue();
 
         assertThat(role("staff").response().getPermList()).containsExactly(permission);
     }
 
     @Test
     void a_missing_or_unknown_permission_is_refused() {
-        var missing = AuthRoleGrantPermissionRequest.newBuilder().setName("staff").build();
+        var missing =
+                AuthRoleGrantPermissionRequest.newBuilder().setName("staff").build();
 
         assertThat(server.call(AuthGrpc.getRoleGrantPermissionMethod(), missing).outcome())
                 .endsWith("permission not given");
@@ -148,7 +171,10 @@ class UserAdministrationTest {
 
         assertThat(user("ann").response().getRolesList()).containsExactly("staff");
         assertThat(role("staff").response().getPermCount()).isOne();
-        assertThat(List.of(user("root").outcome(), user("nobody").outcome(), role("none").outcome()))
+        assertThat(List.of(
+                        user("root").outcome(),
+                        user("nobody").outcome(),
+                        role("none").outcome()))
                 .containsOnly(SteppedServer.PERMISSION_DENIED);
     }
 
@@ -167,9 +193,13 @@ class UserAdministrationTest {
 
     @Test
     void the_status_follows_disabling_and_enabling() {
-        assertThat(call(AuthGrpc.getAuthDisableMethod(), AuthDisableRequest.getDefaultInstance()).hasHeader()).isTrue();
+        assertThat(call(AuthGrpc.getAuthDisableMethod(), AuthDisableRequest.getDefaultInstance())
+                        .hasHeader())
+                .isTrue();
         var disabled = call(AuthGrpc.getAuthStatusMethod(), AuthStatusRequest.getDefaultInstance());
-        assertThat(call(AuthGrpc.getAuthEnableMethod(), AuthEnableRequest.getDefaultInstance()).hasHeader()).isTrue();
+        assertThat(call(AuthGrpc.getAuthEnableMethod(), AuthEnableRequest.getDefaultInstance())
+                        .hasHeader())
+                .isTrue();
         var enabled = call(AuthGrpc.getAuthStatusMethod(), AuthStatusRequest.getDefaultInstance());
 
         assertThat(List.of(disabled, enabled))

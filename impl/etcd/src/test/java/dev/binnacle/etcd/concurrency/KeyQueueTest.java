@@ -46,7 +46,11 @@ class KeyQueueTest {
     private SteppedCall<CampaignRequest, CampaignResponse> campaign(String name, String value) {
         return server.call(
                 ElectionGrpc.getCampaignMethod(),
-                CampaignRequest.newBuilder().setName(utf8(name)).setValue(utf8(value)).setLease(1).build());
+                CampaignRequest.newBuilder()
+                        .setName(utf8(name))
+                        .setValue(utf8(value))
+                        .setLease(1)
+                        .build());
     }
 
     @Test
@@ -158,7 +162,8 @@ class KeyQueueTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"TIMEOUT,, true", "STOPPED,, false", ",USER_EMPTY, true", ",AUTH_OLD_REVISION, true", ",CORRUPT, false"})
+    @CsvSource({"TIMEOUT,, true", "STOPPED,, false", ",USER_EMPTY, true", ",AUTH_OLD_REVISION, true", ",CORRUPT, false"
+    })
     void a_removal_is_repeated_after_half_a_second_if_that_can_help(
             @Nullable RequestFailure failure, @Nullable StoreError error, boolean isRepeated) {
         lock(1);

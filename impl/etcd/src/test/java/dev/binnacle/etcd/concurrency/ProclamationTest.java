@@ -31,18 +31,25 @@ class ProclamationTest {
     }
 
     private SteppedCall<ProclaimRequest, ProclaimResponse> proclaim(long leaseId, String value) {
-        LeaderKey.Builder leader = LeaderKey.newBuilder().setKey(utf8("e/1")).setRev(2).setLease(leaseId);
+        LeaderKey.Builder leader =
+                LeaderKey.newBuilder().setKey(utf8("e/1")).setRev(2).setLease(leaseId);
         return server.call(
                 ElectionGrpc.getProclaimMethod(),
-                ProclaimRequest.newBuilder().setLeader(leader).setValue(utf8(value)).build());
+                ProclaimRequest.newBuilder()
+                        .setLeader(leader)
+                        .setValue(utf8(value))
+                        .build());
     }
 
     @ParameterizedTest
     @CsvSource({"0, 1", "2, 2"})
     void the_key_keeps_its_lease_unless_the_request_names_another(long leaseId, long expectedLeaseId) {
-        assertThat(proclaim(leaseId, "new").response().getHeader().getRevision()).isEqualTo(3);
+        assertThat(proclaim(leaseId, "new").response().getHeader().getRevision())
+                .isEqualTo(3);
 
-        KeyValue kv = server.call(KVGrpc.getRangeMethod(), rangeRequest("e/1")).response().getKvs(0);
+        KeyValue kv = server.call(KVGrpc.getRangeMethod(), rangeRequest("e/1"))
+                .response()
+                .getKvs(0);
         assertThat(kv.getValue()).isEqualTo(utf8("new"));
         assertThat(kv.getLease()).isEqualTo(expectedLeaseId);
     }

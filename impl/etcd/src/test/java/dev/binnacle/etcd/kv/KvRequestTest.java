@@ -42,16 +42,24 @@ class KvRequestTest {
         server.requests.isPaused = true;
 
         assertThat(txn(TxnRequest.newBuilder()).outcome()).isEqualTo("OK");
-        assertThat(txn(compare.toBuilder().addSuccess(local).addFailure(local)).outcome()).isEqualTo("OK");
+        assertThat(txn(compare.toBuilder().addSuccess(local).addFailure(local)).outcome())
+                .isEqualTo("OK");
         assertThat(txn(compare.toBuilder()).outcome()).isEqualTo("open");
-        assertThat(txn(compare.toBuilder().addSuccess(local).addSuccess(linearizable)).outcome()).isEqualTo("open");
-        assertThat(txn(compare.toBuilder().addSuccess(local).addFailure(linearizable)).outcome()).isEqualTo("open");
+        assertThat(txn(compare.toBuilder().addSuccess(local).addSuccess(linearizable))
+                        .outcome())
+                .isEqualTo("open");
+        assertThat(txn(compare.toBuilder().addSuccess(local).addFailure(linearizable))
+                        .outcome())
+                .isEqualTo("open");
     }
 
     @Test
     void the_member_counts_every_range_that_was_read() {
         server.call(KVGrpc.getRangeMethod(), rangeRequest("a"));
-        txn(TxnRequest.newBuilder().addSuccess(read("a", false)).addSuccess(read("b", true)).addFailure(read("c", true)));
+        txn(TxnRequest.newBuilder()
+                .addSuccess(read("a", false))
+                .addSuccess(read("b", true))
+                .addFailure(read("c", true)));
 
         assertThat(server.member.rangeCount).hasValue(3);
     }
@@ -60,7 +68,8 @@ class KvRequestTest {
     void reads_need_the_permission_to_their_keys() {
         server.logInWith(Permission.Kind.READ, "a", "");
 
-        assertThat(txn(TxnRequest.newBuilder().addSuccess(read("a", false))).outcome()).isEqualTo("OK");
+        assertThat(txn(TxnRequest.newBuilder().addSuccess(read("a", false))).outcome())
+                .isEqualTo("OK");
         assertThat(txn(TxnRequest.newBuilder().addFailure(read("b", false))).outcome())
                 .isEqualTo(SteppedServer.PERMISSION_DENIED);
         assertThat(server.call(KVGrpc.getRangeMethod(), rangeRequest("b")).outcome())
@@ -74,10 +83,12 @@ class KvRequestTest {
         server.put("a", "new");
         server.compact();
 
-        TxnResponse response = txn(TxnRequest.newBuilder().addSuccess(read("a", false))).response();
+        TxnResponse response =
+                txn(TxnRequest.newBuilder().addSuccess(read("a", false))).response();
         RangeRequest old = rangeRequest("a").toBuilder().setRevision(2).build();
 
-        assertThat(response.getResponses(0).getResponseRange().getKvs(0).getValue()).isEqualTo(utf8("new"));
+        assertThat(response.getResponses(0).getResponseRange().getKvs(0).getValue())
+                .isEqualTo(utf8("new"));
         assertThat(server.call(KVGrpc.getRangeMethod(), old).outcome()).isEqualTo(SteppedServer.COMPACTED);
     }
 
@@ -88,7 +99,10 @@ class KvRequestTest {
         server.requests.isPaused = true;
         var call = server.call(
                 KVGrpc.getCompactMethod(),
-                CompactionRequest.newBuilder().setRevision(2).setPhysical(isPhysical).build());
+                CompactionRequest.newBuilder()
+                        .setRevision(2)
+                        .setPhysical(isPhysical)
+                        .build());
 
         server.step(server.requests);
         assertThat(call.outcome()).isEqualTo(outcome);

@@ -30,7 +30,10 @@ class LeaseRequestTest {
     private SteppedCall<LeaseTimeToLiveRequest, LeaseTimeToLiveResponse> timeToLive(long leaseId, boolean wantsKeys) {
         return server.call(
                 LeaseGrpc.getLeaseTimeToLiveMethod(),
-                LeaseTimeToLiveRequest.newBuilder().setID(leaseId).setKeys(wantsKeys).build());
+                LeaseTimeToLiveRequest.newBuilder()
+                        .setID(leaseId)
+                        .setKeys(wantsKeys)
+                        .build());
     }
 
     private SteppedCall<LeaseLeasesRequest, LeaseLeasesResponse> list() {
@@ -54,7 +57,8 @@ class LeaseRequestTest {
 
     @Test
     void a_chosen_id_is_positive() {
-        PrimitiveIterator.OfLong numbers = LongStream.of(0, Long.MIN_VALUE, Long.MIN_VALUE + 5).iterator();
+        PrimitiveIterator.OfLong numbers =
+                LongStream.of(0, Long.MIN_VALUE, Long.MIN_VALUE + 5).iterator();
 
         assertThat(LeaseService.randomId(numbers::nextLong)).isEqualTo(5);
     }

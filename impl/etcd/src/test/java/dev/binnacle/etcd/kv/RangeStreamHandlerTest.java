@@ -77,12 +77,23 @@ class RangeStreamHandlerTest {
 
         SteppedCall<RangeRequest, RangeStreamResponse> call = stream(all());
 
-        assertThat(call.responses().get(0).getRangeResponse().getSerializedSize()).isEqualTo(chunkBytes);
+        assertThat(call.responses().get(0).getRangeResponse().getSerializedSize())
+                .isEqualTo(chunkBytes);
         assertThat(keyCounts(call)).startsWith(10, nextCount);
     }
 
     @ParameterizedTest
-    @CsvSource({"0, false", "-1, false", "1, false", "10, false", "11, false", "29, false", "30, false", "31, false", "29, true"})
+    @CsvSource({
+        "0, false",
+        "-1, false",
+        "1, false",
+        "10, false",
+        "11, false",
+        "29, false",
+        "30, false",
+        "31, false",
+        "29, true"
+    })
     void the_chunks_merge_to_the_response_of_range(long limit, boolean isCountOnly) {
         putKeys(30, 1);
         putKeys(5, 2);
@@ -95,7 +106,8 @@ class RangeStreamHandlerTest {
 
             assertThat(call.outcome()).isEqualTo("OK");
             assertThat(merged.build())
-                    .isEqualTo(server.call(KVGrpc.getRangeMethod(), request.build()).response());
+                    .isEqualTo(server.call(KVGrpc.getRangeMethod(), request.build())
+                            .response());
         }
     }
 

@@ -27,7 +27,10 @@ class WriteAdmissionTest {
     }
 
     private String txn(List<RequestOp> success, List<RequestOp> failure) {
-        TxnRequest txn = TxnRequest.newBuilder().addAllSuccess(success).addAllFailure(failure).build();
+        TxnRequest txn = TxnRequest.newBuilder()
+                .addAllSuccess(success)
+                .addAllFailure(failure)
+                .build();
         return server.call(KVGrpc.getTxnMethod(), txn).outcome();
     }
 

@@ -17,7 +17,17 @@ class PeerUrlValidatorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a", "ftp://a:1", "http://a", "http:a", "http://a:1/", "http://[::1]", "http://a:b:1", "http://a b:1"})
+    @ValueSource(
+            strings = {
+                "a",
+                "ftp://a:1",
+                "http://a",
+                "http:a",
+                "http://a:1/",
+                "http://[::1]",
+                "http://a:b:1",
+                "http://a b:1"
+            })
     void one_invalid_url_refuses_all(String url) {
         assertThatThrownBy(() -> PeerUrlValidator.validated(List.of("http://b:1", url)))
                 .hasMessage("etcdserver: given member URLs are invalid");

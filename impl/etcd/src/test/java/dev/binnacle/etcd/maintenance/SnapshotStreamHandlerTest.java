@@ -63,7 +63,10 @@ class SnapshotStreamHandlerTest {
                 .containsExactly(
                         tuple(ByteString.copyFrom(file, 0, CHUNK_BYTES), 5L),
                         tuple(ByteString.copyFrom(file, CHUNK_BYTES, 5), 0L),
-                        tuple(ByteString.copyFrom(MessageDigest.getInstance("SHA-256").digest(file)), 0L));
+                        tuple(
+                                ByteString.copyFrom(
+                                        MessageDigest.getInstance("SHA-256").digest(file)),
+                                0L));
         assertThat(call.outcome()).isEqualTo("OK");
         assertNothingIsHeld(call);
     }

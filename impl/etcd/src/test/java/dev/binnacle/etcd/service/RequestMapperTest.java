@@ -41,7 +41,8 @@ class RequestMapperTest {
     }
 
     private String mapped(Compare.Builder compare) throws InvalidRequestException {
-        TxnRequest txn = TxnRequest.newBuilder().addCompare(compare.setKey(utf8("k"))).build();
+        TxnRequest txn =
+                TxnRequest.newBuilder().addCompare(compare.setKey(utf8("k"))).build();
         var result = mapper.txn(txn).compares().get(0);
         assertThat(result.keys().key()).isEqualTo("k".getBytes(UTF_8));
         return result.target() + " " + result.relation() + " " + result.number() + new String(result.value(), UTF_8);
@@ -59,7 +60,8 @@ class RequestMapperTest {
     })
     void a_sort_is_ascending_unless_it_is_descending(int order, int target, Sort.Target expected, boolean isDescending)
             throws InvalidRequestException {
-        RangeRequest request = range().setSortOrderValue(order).setSortTargetValue(target).build();
+        RangeRequest request =
+                range().setSortOrderValue(order).setSortTargetValue(target).build();
 
         assertThat(mapper.range(request).sort()).isEqualTo(new Sort(expected, isDescending));
     }
@@ -67,7 +69,8 @@ class RequestMapperTest {
     @ParameterizedTest
     @CsvSource({"-1, 0", "3, 0", "0, -1", "0, 5"})
     void an_unknown_sort_is_refused(int order, int target) {
-        RangeRequest request = range().setSortOrderValue(order).setSortTargetValue(target).build();
+        RangeRequest request =
+                range().setSortOrderValue(order).setSortTargetValue(target).build();
 
         assertRefused(() -> mapper.range(request), "etcdserver: invalid sort option");
     }
@@ -90,7 +93,8 @@ class RequestMapperTest {
     @CsvSource({"false, false, FULL", "false, true, KEYS_ONLY", "true, false, COUNT_ONLY", "true, true, COUNT_ONLY"})
     void a_count_goes_before_keys(boolean isCountOnly, boolean isKeysOnly, RangeQuery.Projection expected)
             throws InvalidRequestException {
-        RangeRequest request = range().setCountOnly(isCountOnly).setKeysOnly(isKeysOnly).build();
+        RangeRequest request =
+                range().setCountOnly(isCountOnly).setKeysOnly(isKeysOnly).build();
 
         assertThat(mapper.range(request).projection()).isEqualTo(expected);
     }
@@ -100,24 +104,36 @@ class RequestMapperTest {
         assertRefused(() -> mapper.range(RangeRequest.getDefaultInstance()), EMPTY_KEY);
         assertRefused(() -> mapper.put(PutRequest.getDefaultInstance()), EMPTY_KEY);
         assertRefused(() -> mapper.deleteRange(DeleteRangeRequest.getDefaultInstance()), EMPTY_KEY);
-        assertRefused(() -> mapper.txn(TxnRequest.newBuilder().addCompare(Compare.getDefaultInstance()).build()), EMPTY_KEY);
+        assertRefused(
+                () -> mapper.txn(TxnRequest.newBuilder()
+                        .addCompare(Compare.getDefaultInstance())
+                        .build()),
+                EMPTY_KEY);
     }
 
     @Test
     void a_compare_takes_the_field_of_its_target() throws InvalidRequestException {
         assertThat(mapped(Compare.newBuilder().setVersion(1))).isEqualTo("VERSION EQUAL 1");
-        assertThat(mapped(Compare.newBuilder().setTargetValue(1).setResultValue(1).setCreateRevision(2)))
+        assertThat(mapped(
+                        Compare.newBuilder().setTargetValue(1).setResultValue(1).setCreateRevision(2)))
                 .isEqualTo("CREATE GREATER 2");
-        assertThat(mapped(Compare.newBuilder().setTargetValue(2).setResultValue(2).setModRevision(3)))
+        assertThat(mapped(
+                        Compare.newBuilder().setTargetValue(2).setResultValue(2).setModRevision(3)))
                 .isEqualTo("MOD LESS 3");
-        assertThat(mapped(Compare.newBuilder().setTargetValue(3).setResultValue(3).setValue(utf8("v"))))
+        assertThat(mapped(
+                        Compare.newBuilder().setTargetValue(3).setResultValue(3).setValue(utf8("v"))))
                 .isEqualTo("VALUE NOT_EQUAL 0v");
         assertThat(mapped(Compare.newBuilder().setTargetValue(4).setLease(4))).isEqualTo("LEASE EQUAL 4");
         assertThat(mapped(Compare.newBuilder().setTargetValue(4).setVersion(4))).isEqualTo("LEASE EQUAL 0");
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 9, VERSION GREATER -1", "3, 9, VERSION GREATER 0", "9, 0, VERSION GREATER -1", "9, 1, VERSION LESS -1"})
+    @CsvSource({
+        "0, 9, VERSION GREATER -1",
+        "3, 9, VERSION GREATER 0",
+        "9, 0, VERSION GREATER -1",
+        "9, 1, VERSION LESS -1"
+    })
     void an_unknown_compare_becomes_one_with_etcds_outcome(int target, int relation, String expected)
             throws InvalidRequestException {
         assertThat(mapped(Compare.newBuilder().setTargetValue(target).setResultValue(relation)))
@@ -128,7 +144,10 @@ class RequestMapperTest {
         RequestOp op = RequestOp.newBuilder()
                 .setRequestTxn(TxnRequest.newBuilder().addAllSuccess(List.of(inner)))
                 .build();
-        return (isInSuccess ? TxnRequest.newBuilder().addSuccess(op) : TxnRequest.newBuilder().addFailure(op)).build();
+        return (isInSuccess
+                        ? TxnRequest.newBuilder().addSuccess(op)
+                        : TxnRequest.newBuilder().addFailure(op))
+                .build();
     }
 
     @ParameterizedTest

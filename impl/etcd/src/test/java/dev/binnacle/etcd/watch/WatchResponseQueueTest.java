@@ -89,7 +89,8 @@ class WatchResponseQueueTest {
         OpenStream stream = openWithoutReading();
         offer(stream, PROGRESS);
         offer(stream, PROGRESS);
-        assertThat(hasOffered ? offer(stream, PROGRESS) : stream.queue.hasRoom()).isFalse();
+        assertThat(hasOffered ? offer(stream, PROGRESS) : stream.queue.hasRoom())
+                .isFalse();
         assertThat(server.member.sinkReadyCount).hasValue(0);
 
         stream.client.receive(1);

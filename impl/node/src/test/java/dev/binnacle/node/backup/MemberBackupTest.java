@@ -75,7 +75,8 @@ class MemberBackupTest {
     void the_identity_has_the_data_dirs_of_all_members_that_this_one_has_met() {
         assertThat(backup.identity().isRestored()).isFalse();
 
-        record = recordOf(Origin.RESTORED).withPeer(2, new KnownDataDir(0, 0x21)).withPeer(3, new KnownDataDir(0, 0));
+        record =
+                recordOf(Origin.RESTORED).withPeer(2, new KnownDataDir(0, 0x21)).withPeer(3, new KnownDataDir(0, 0));
 
         assertThat(backup.identity())
                 .isEqualTo(new BackupSource.Identity(BareNode.CLUSTER_ID, false, 0x11, Set.of(0x11L, 0x21L), true));
@@ -158,7 +159,8 @@ class MemberBackupTest {
         CompletableFuture<BackupSource.Snapshot> snapshot = backup.openSnapshot();
         node.clock.settle();
 
-        assertThat(snapshot).isCompletedWithValueMatching(opened -> opened.point().revision() == 3);
+        assertThat(snapshot)
+                .isCompletedWithValueMatching(opened -> opened.point().revision() == 3);
         assertThat(backup.hash()).isPresent().isEqualTo(StateHash.of(node.view(), node.clock.wallTimeMs()));
         assertThat(backup.sizeBytes()).isEqualTo(700);
     }

@@ -171,6 +171,7 @@ class RevisionCompactorTest {
         var unused = new RevisionCompactor(restarted.context);
         restarted.clock.settle();
 
-        assertThat(restarted.context.store().keySpace().finishedCompactRevision()).isEqualTo(3);
+        assertThat(restarted.context.store().keySpace().finishedCompactRevision())
+                .isEqualTo(3);
     }
 }

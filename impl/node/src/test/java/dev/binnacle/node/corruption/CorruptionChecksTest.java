@@ -58,7 +58,8 @@ class CorruptionChecksTest {
     }
 
     private MemberHash ofCompaction(int age) {
-        return MemberHash.of(node.view().compactionHashes().get(age), node.view().revision());
+        return MemberHash.of(
+                node.view().compactionHashes().get(age), node.view().revision());
     }
 
     private static MemberHash changed(MemberHash hash) {
@@ -69,7 +70,9 @@ class CorruptionChecksTest {
     private void answer(long revision, @Nullable MemberHash second, @Nullable MemberHash third) {
         List<SentRequest> requests = node.transport.takeRequests();
         assertThat(requests).map(SentRequest::receiver).containsExactly(2L, 3L);
-        assertThat(requests).map(request -> request.as(CorruptionChecks.HASH_KV)).containsOnly(revision);
+        assertThat(requests)
+                .map(request -> request.as(CorruptionChecks.HASH_KV))
+                .containsOnly(revision);
         answer(requests.get(0), second);
         answer(requests.get(1), third);
         node.clock.settle();
@@ -96,8 +99,7 @@ class CorruptionChecksTest {
     void a_member_tells_its_hash_of_a_revision_that_it_has() {
         View.HashKv hash = node.view().hashKv(4);
 
-        assertThat(node.receive(CorruptionChecks.HASH_KV, 4L).value())
-                .isEqualTo(new MemberHash(hash.hash(), -1, 4, 6));
+        assertThat(node.receive(CorruptionChecks.HASH_KV, 4L).value()).isEqualTo(new MemberHash(hash.hash(), -1, 4, 6));
         assertThat(node.receive(CorruptionChecks.HASH_KV, 7L).failure()).isEqualTo(RequestFailure.TIMEOUT);
     }
 
@@ -106,7 +108,8 @@ class CorruptionChecksTest {
         for (int round = 0; round < 2; round++) {
             node.environment.thread("corruption-check").stall();
             for (int i = 0; i < 16; i++) {
-                assertThat(node.receive(CorruptionChecks.HASH_KV, 4L).isPending()).isTrue();
+                assertThat(node.receive(CorruptionChecks.HASH_KV, 4L).isPending())
+                        .isTrue();
             }
             assertThat(node.receive(CorruptionChecks.HASH_KV, 4L).failure())
                     .isEqualTo(RequestFailure.TOO_MANY_REQUESTS);

@@ -117,7 +117,8 @@ public final class FakeEnvironment implements MemberEnvironment, Scheduler, Netw
     /** The threads that nobody has ended, without those of agents, which end with them. */
     public List<String> runningWorkers() {
         return threads.keySet().stream()
-                .filter(name -> !thread(name).isShutdown() && !Set.of("store", "wal").contains(name))
+                .filter(name ->
+                        !thread(name).isShutdown() && !Set.of("store", "wal").contains(name))
                 .toList();
     }
 

@@ -31,7 +31,8 @@ public final class InboxContents implements Agent, ConsensusInbox.Handler {
 
     /** The proposed commands since the last call. */
     public List<Command> takeCommands() {
-        List<Command> commands = proposals.stream().map(InboxContents::commandOf).toList();
+        List<Command> commands =
+                proposals.stream().map(InboxContents::commandOf).toList();
         proposals.clear();
         return commands;
     }

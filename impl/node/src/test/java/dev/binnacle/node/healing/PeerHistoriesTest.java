@@ -61,7 +61,8 @@ class PeerHistoriesTest {
     })
     void a_member_that_is_known_with_another_data_dir_gives_up_unless_that_was_before_a_restore(
             Origin origin, long history, long historyOfPeer, @Nullable String evidence) {
-        assertThat(admission(origin, 0, history).admits(2, introduction(OTHER, historyOfPeer))).isFalse();
+        assertThat(admission(origin, 0, history).admits(2, introduction(OTHER, historyOfPeer)))
+                .isFalse();
 
         assertThat(evidence()).isEqualTo(Stream.ofNullable(evidence).toList());
         assertThat(log.take()).hasSize(evidence == null ? 1 : 0);
@@ -87,7 +88,8 @@ class PeerHistoriesTest {
     })
     void members_of_different_histories_refuse_each_other_and_only_an_unused_one_gives_up(
             Origin origin, int generation, long history, long historyOfPeer, @Nullable String evidence) {
-        assertThat(admission(origin, generation, history).admits(2, introduction(UNKNOWN, historyOfPeer))).isFalse();
+        assertThat(admission(origin, generation, history).admits(2, introduction(UNKNOWN, historyOfPeer)))
+                .isFalse();
 
         assertThat(evidence()).isEqualTo(Stream.ofNullable(evidence).toList());
         assertThat(log.take()).hasSize(evidence == null ? 1 : 0);
@@ -120,7 +122,8 @@ class PeerHistoriesTest {
     void a_member_has_lost_its_data_if_a_peer_knows_a_later_generation(int knownGeneration, boolean isLost) {
         PeerAdmission admission = admission(Origin.EMPTY, 1, 0);
 
-        assertThat(admission.admits(2, introduction(new KnownDataDir(knownGeneration, 0), 0))).isEqualTo(!isLost);
+        assertThat(admission.admits(2, introduction(new KnownDataDir(knownGeneration, 0), 0)))
+                .isEqualTo(!isLost);
         assertThat(losses).hasSize(isLost ? 1 : 0);
     }
 
@@ -165,7 +168,8 @@ class PeerHistoriesTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "no url", "ftp://127.0.0.2:2380"})
     void an_invalid_url_in_an_introduction_is_not_used(String url) {
-        assertThat(PeerAdmission.urlsOf(new Introduction(PEER, false, UNKNOWN, false, url, 0))).isEmpty();
+        assertThat(PeerAdmission.urlsOf(new Introduction(PEER, false, UNKNOWN, false, url, 0)))
+                .isEmpty();
     }
 
     @ParameterizedTest

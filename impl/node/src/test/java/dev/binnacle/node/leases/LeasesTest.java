@@ -52,11 +52,13 @@ class LeasesTest {
     }
 
     private long renew(long leaseId) {
-        return this.<Long>confirmed(callback -> leases.leaseKeepAlive(leaseId, callback)).value();
+        return this.<Long>confirmed(callback -> leases.leaseKeepAlive(leaseId, callback))
+                .value();
     }
 
     private LeaseTimes timesOf(long leaseId, boolean wantsKeys) {
-        return this.<LeaseTimes>confirmed(callback -> leases.leaseTimeToLive(leaseId, wantsKeys, callback)).value();
+        return this.<LeaseTimes>confirmed(callback -> leases.leaseTimeToLive(leaseId, wantsKeys, callback))
+                .value();
     }
 
     @Test
@@ -121,9 +123,8 @@ class LeasesTest {
         Outcome<Long> renewed = node.receive(Leases.RENEW, 7L);
         node.serveReads();
 
-        assertThat(times.value())
-                .usingRecursiveComparison()
-                .isEqualTo(new LeaseTimes(9, 10, List.of(new byte[] {1, 2})));
+        assertThat(times.value()).usingRecursiveComparison().isEqualTo(new LeaseTimes(9, 10, List.of(new byte[] {1, 2
+        })));
         assertThat(renewed.value()).isEqualTo(10);
     }
 

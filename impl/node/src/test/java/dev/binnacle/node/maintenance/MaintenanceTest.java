@@ -44,7 +44,8 @@ class MaintenanceTest {
         node.database.statedSize = new Size(700 + freeBytes, 700);
         node.database.hold();
 
-        assertThat(maintenance.defragmentIfWorthIt().toCompletableFuture().isDone()).isEqualTo(defragmentCount == 0);
+        assertThat(maintenance.defragmentIfWorthIt().toCompletableFuture().isDone())
+                .isEqualTo(defragmentCount == 0);
         assertThat(node.database.defragmentCount).isEqualTo(defragmentCount);
     }
 
@@ -53,7 +54,8 @@ class MaintenanceTest {
         BareNode other = new BareNode();
         other.database.statedSize = new Size(1L << 40, 0);
 
-        assertThat(new Maintenance(other.context, () -> 0).defragmentIfWorthIt().toCompletableFuture()).isDone();
+        assertThat(new Maintenance(other.context, () -> 0).defragmentIfWorthIt().toCompletableFuture())
+                .isDone();
         assertThat(other.database.defragmentCount).isZero();
     }
 

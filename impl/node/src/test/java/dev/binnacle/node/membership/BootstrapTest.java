@@ -41,8 +41,7 @@ class BootstrapTest {
     private final FakeTransport transport = new FakeTransport(clock);
     private final PeerClient client =
             new PeerClient(() -> transport, new Worker(new ManualExecutor(clock), failure -> {}));
-    private Findings files =
-            findings(StartRules.RecordState.ABSENT, StartRules.PartState.ABSENT, /* record= */ null);
+    private Findings files = findings(StartRules.RecordState.ABSENT, StartRules.PartState.ABSENT, /* record= */ null);
 
     private static Findings findings(
             StartRules.RecordState state, StartRules.PartState database, @Nullable DataDirRecord record) {
@@ -63,7 +62,9 @@ class BootstrapTest {
     }
 
     private static long clusterIdOfFlags() throws StartException {
-        return InitialState.ofNewCluster(Members.configOfFirst(THREE)).identity().clusterId();
+        return InitialState.ofNewCluster(Members.configOfFirst(THREE))
+                .identity()
+                .clusterId();
     }
 
     @Test
@@ -75,7 +76,8 @@ class BootstrapTest {
 
         assertThat(requests).map(SentRequest::receiver).containsExactly(Members.peerUrl(2), Members.peerUrl(3));
         assertThat(requests).map(SentRequest::timeout).containsOnly(Duration.ofSeconds(1));
-        assertThat(state).isCompletedWithValueMatching(initial -> initial.entries().size() == 3);
+        assertThat(state)
+                .isCompletedWithValueMatching(initial -> initial.entries().size() == 3);
     }
 
     @Test
@@ -89,7 +91,8 @@ class BootstrapTest {
         requests.get(1).answer(PeerRpcCodec.MEMBERS, new ClusterMembers(clusterIdOfFlags(), AFTER_ADDING, 77));
         clock.settle();
 
-        WalIdentity identity = InitialState.ofNewCluster(Members.configOfFirst(THREE)).identity();
+        WalIdentity identity =
+                InitialState.ofNewCluster(Members.configOfFirst(THREE)).identity();
         assertThat(state).isCompletedWithValue(new InitialState(identity, AFTER_ADDING, List.of(), 77));
     }
 
@@ -143,13 +146,14 @@ class BootstrapTest {
 
         answerAll(new ClusterMembers(9, Members.voters(1, 2, 3), 77));
 
-        assertThat(state).isCompletedWithValueMatching(initial -> initial.identity().clusterId() == 9);
+        assertThat(state)
+                .isCompletedWithValueMatching(initial -> initial.identity().clusterId() == 9);
     }
 
     @Test
     void a_joining_member_that_its_flags_do_not_list_asks_nobody() {
-        MemberConfig config = Members.configOfFirst(JOINS)
-                .withInitialCluster(Map.of("m2", List.of(Members.peerUrl(2))), "token");
+        MemberConfig config =
+                Members.configOfFirst(JOINS).withInitialCluster(Map.of("m2", List.of(Members.peerUrl(2))), "token");
 
         assertThatThrownBy(() -> Bootstrap.initialState(config, files, client).getNow(null))
                 .isInstanceOf(StartException.class)

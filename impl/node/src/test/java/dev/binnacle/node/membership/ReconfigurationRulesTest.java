@@ -50,7 +50,8 @@ class ReconfigurationRulesTest {
 
     @Test
     void a_new_member_needs_an_id_and_a_url_that_nobody_has() {
-        ClusterMember withTakenUrl = Members.voter(4).withPeerUrls(Members.voter(2).peerUrls());
+        ClusterMember withTakenUrl =
+                Members.voter(4).withPeerUrls(Members.voter(2).peerUrls());
 
         assertThat(rejectionOfAdding(Members.voter(4))).isEmpty();
         assertThat(rejectionOfAdding(Members.voter(2))).contains(RequestFailure.MEMBER_ID_EXISTS);
@@ -95,7 +96,8 @@ class ReconfigurationRulesTest {
         apply(new Command.ReplaceDataDir(2, 0));
 
         assertThat(rejectionOf(2, new Command.ReplaceDataDir(2, 0))).contains(RequestFailure.MEMBER_NOT_FOUND);
-        assertThat(rejectionOf(ServerIds.of(2, 1), new Command.ReplaceDataDir(2, 1))).isEmpty();
+        assertThat(rejectionOf(ServerIds.of(2, 1), new Command.ReplaceDataDir(2, 1)))
+                .isEmpty();
     }
 
     /** A letter for each member: healthy, just connected, down, unstarted, learner. The ids count from 1. */

@@ -169,7 +169,8 @@ class PeerNetworkTest {
         handler.onRequest(2, 4, new byte[0], request);
 
         assertThatThrownBy(() -> request.response().getNow(null)).hasMessageContaining("still starting");
-        assertThat(handler.onHttpRequest("GET", "/version", new byte[0]).status()).isEqualTo(503);
+        assertThat(handler.onHttpRequest("GET", "/version", new byte[0]).status())
+                .isEqualTo(503);
         assertThat(handler.acceptsMember(2)).isFalse();
     }
 }

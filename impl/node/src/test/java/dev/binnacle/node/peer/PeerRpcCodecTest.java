@@ -79,7 +79,8 @@ class PeerRpcCodecTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 2})
     void a_length_may_reach_to_the_end(int length) {
-        assertThat(PeerRpcCodec.readBytes(ByteBuffer.allocate(6).putInt(0, length))).hasSize(length);
+        assertThat(PeerRpcCodec.readBytes(ByteBuffer.allocate(6).putInt(0, length)))
+                .hasSize(length);
     }
 
     @ParameterizedTest

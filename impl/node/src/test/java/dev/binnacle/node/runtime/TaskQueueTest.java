@@ -13,7 +13,8 @@ class TaskQueueTest {
 
     @Test
     void a_full_queue_refuses_offers_but_takes_the_work_of_the_member() {
-        assertThat(List.of(queue.offer("a"), queue.offer("b"), queue.offer("c"))).containsExactly(true, true, false);
+        assertThat(List.of(queue.offer("a"), queue.offer("b"), queue.offer("c")))
+                .containsExactly(true, true, false);
         queue.add("d");
 
         assertThat(queue.drain(handled::add, 2)).isEqualTo(2);

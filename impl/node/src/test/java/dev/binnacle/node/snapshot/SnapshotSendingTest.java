@@ -117,7 +117,8 @@ class SnapshotSendingTest {
 
         assertThat(copy.isClosed).isTrue();
         assertThat(transfers()).containsExactly(0.0, 1.0, 0.0);
-        assertThat(node.metric("etcd_network_snapshot_send_total_duration_seconds")).isEqualTo(2);
+        assertThat(node.metric("etcd_network_snapshot_send_total_duration_seconds"))
+                .isEqualTo(2);
     }
 
     @ParameterizedTest
@@ -127,7 +128,8 @@ class SnapshotSendingTest {
         FakeCopy copy = open();
         node.setProgress(firstIndexOfLog, 9, Map.of());
 
-        assertThat(read(snapshotIndex, offset) instanceof Input.SnapshotChunkRead).isEqualTo(isUsed);
+        assertThat(read(snapshotIndex, offset) instanceof Input.SnapshotChunkRead)
+                .isEqualTo(isUsed);
         assertThat(copy.isClosed).isEqualTo(!isUsed);
         assertThat(node.database.copies).hasSize(isUsed ? 1 : 2);
     }

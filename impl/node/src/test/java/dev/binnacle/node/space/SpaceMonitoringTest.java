@@ -110,7 +110,8 @@ class SpaceMonitoringTest {
 
         node.clock.advanceMs(1_000);
 
-        assertThat(node.inbox.takeCommands().contains(new Command.AlarmChange(false, ALARM))).isEqualTo(isEnded);
+        assertThat(node.inbox.takeCommands().contains(new Command.AlarmChange(false, ALARM)))
+                .isEqualTo(isEnded);
     }
 
     @Test

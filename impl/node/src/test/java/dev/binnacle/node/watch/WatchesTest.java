@@ -20,9 +20,8 @@ class WatchesTest {
     private final BareNode node = new BareNode("watch-progress-notify-interval=1s");
     private final List<WatchResponse> responses = new ArrayList<>();
     private boolean hasRoom = true;
-    private final MemberApi.WatchStreamHandle stream = ServingNode.start(node)
-            .member()
-            .openWatchStream(response -> hasRoom && responses.add(response));
+    private final MemberApi.WatchStreamHandle stream =
+            ServingNode.start(node).member().openWatchStream(response -> hasRoom && responses.add(response));
 
     private void watchFrom(long revision) {
         var options = new WatchRequest.Options(false, true, false, false);

@@ -52,7 +52,8 @@ class ElectionTimerTest {
     void any_message_that_shows_a_new_leader_restarts_the_timeout() {
         member.tick(9);
 
-        assertThat(member.receive(new Message.AckedIndexNotice(header(2, 2), 10))).startsWith("FOLLOWER of 2");
+        assertThat(member.receive(new Message.AckedIndexNotice(header(2, 2), 10)))
+                .startsWith("FOLLOWER of 2");
 
         assertCampaignAfterTenTicks();
     }
@@ -62,7 +63,8 @@ class ElectionTimerTest {
         member.receive(appendRequest(1, 2, 1, 10, 10));
         member.tick(9);
 
-        member.receive(new Message.SnapshotChunk(header(1, 2), new SnapshotMeta(20, 1, SteppedCore.THREE), 0, new byte[1], false));
+        member.receive(new Message.SnapshotChunk(
+                header(1, 2), new SnapshotMeta(20, 1, SteppedCore.THREE), 0, new byte[1], false));
 
         assertCampaignAfterTenTicks();
     }

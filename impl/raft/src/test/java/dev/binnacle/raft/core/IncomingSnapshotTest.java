@@ -95,8 +95,10 @@ class IncomingSnapshotTest {
     void while_it_restores_a_member_takes_no_entries_and_no_chunks_and_does_not_campaign() {
         startRestoring();
 
-        assertThat(follower.receive(appendRequest(1, 2, 1, 10, 10, entry(1, 11)))).containsExactly("accept 10");
-        assertThat(chunk(1, new SnapshotMeta(30, 1, SteppedCore.THREE), 0, true)).isEmpty();
+        assertThat(follower.receive(appendRequest(1, 2, 1, 10, 10, entry(1, 11))))
+                .containsExactly("accept 10");
+        assertThat(chunk(1, new SnapshotMeta(30, 1, SteppedCore.THREE), 0, true))
+                .isEmpty();
         assertThat(follower.receive(new Message.TimeoutNow(header(1, 2)))).isEmpty();
         assertThat(follower.tick(10)).containsExactly("FOLLOWER");
     }
@@ -124,7 +126,8 @@ class IncomingSnapshotTest {
     void a_snapshot_of_an_entry_in_the_log_commits_that_entry() {
         follower.receive(appendRequest(1, 2, 1, 10, 10, entry(1, 11), entry(1, 12)));
 
-        assertThat(chunk(1, new SnapshotMeta(11, 1, SteppedCore.THREE), 0, false)).containsExactly("accept 12");
+        assertThat(chunk(1, new SnapshotMeta(11, 1, SteppedCore.THREE), 0, false))
+                .containsExactly("accept 12");
         assertThat(follower.status().positions().commitIndex()).isEqualTo(11);
     }
 

@@ -69,8 +69,10 @@ class LeaderTest {
 
     @Test
     void forwarded_proposals_and_changes_are_appended_also_from_an_earlier_term() {
-        assertThat(leader.receive(new Message.ForwardedProposals(header(2, 3), List.of(new byte[1])))).containsExactly("append 11+1");
-        assertThat(leader.receive(new Message.ForwardedChange(header(1, 3), change(Kind.UPDATE, 2)))).containsExactly("append 12+1");
+        assertThat(leader.receive(new Message.ForwardedProposals(header(2, 3), List.of(new byte[1]))))
+                .containsExactly("append 11+1");
+        assertThat(leader.receive(new Message.ForwardedChange(header(1, 3), change(Kind.UPDATE, 2))))
+                .containsExactly("append 12+1");
     }
 
     @Test

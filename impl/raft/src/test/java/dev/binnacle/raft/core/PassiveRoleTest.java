@@ -42,7 +42,8 @@ class PassiveRoleTest {
         member.tick(tickCount);
 
         assertAllFail(member, "NO_LEADER");
-        assertThat(member.receive(new Message.ReadIndexRequest(header(term, 2), 7))).containsExactly("index -1 for 7");
+        assertThat(member.receive(new Message.ReadIndexRequest(header(term, 2), 7)))
+                .containsExactly("index -1 for 7");
     }
 
     @Test
@@ -55,7 +56,8 @@ class PassiveRoleTest {
     void proposals_are_forwarded_in_messages_of_up_to_the_limit() {
         member.receive(HEARTBEAT);
 
-        assertThat(member.propose(50, 50, 100, 1, 200, 201)).containsExactly("forward 3", "forward 1", "forward 1", "forward 1");
+        assertThat(member.propose(50, 50, 100, 1, 200, 201))
+                .containsExactly("forward 3", "forward 1", "forward 1", "forward 1");
         assertThat(member.step(CHANGE)).containsExactly("ForwardedChange");
     }
 
@@ -106,7 +108,8 @@ class PassiveRoleTest {
 
     @Test
     void a_message_for_another_member_is_ignored() {
-        assertThat(member.receive(new Message.TimeoutNow(new Message.Header(5, 2, 3)))).isEmpty();
+        assertThat(member.receive(new Message.TimeoutNow(new Message.Header(5, 2, 3))))
+                .isEmpty();
         assertThat(member.status().hardState().term()).isOne();
     }
 
@@ -116,8 +119,10 @@ class PassiveRoleTest {
         SteppedCore candidate = new SteppedCore(TestNode.LIMITS, SteppedCore.THREE, isPreVote);
         candidate.tick(10);
 
-        assertThat(candidate.receive(isPreVote ? preVoteRejected(1, 2) : voteRejected(2, 2))).isEmpty();
-        assertThat(candidate.receive(isPreVote ? preVoteRejected(1, 3) : voteRejected(2, 3))).containsExactly("FOLLOWER");
+        assertThat(candidate.receive(isPreVote ? preVoteRejected(1, 2) : voteRejected(2, 2)))
+                .isEmpty();
+        assertThat(candidate.receive(isPreVote ? preVoteRejected(1, 3) : voteRejected(2, 3)))
+                .containsExactly("FOLLOWER");
     }
 
     @Test
@@ -133,7 +138,11 @@ class PassiveRoleTest {
         SnapshotMeta snapshot = new SnapshotMeta(10, 1, SteppedCore.THREE);
 
         assertThatThrownBy(() -> RaftCore.start(
-                        TestNode.config(memberId), new HardState(1, 0, 0), snapshot, List.of(entry(1, 11)), appliedIndex))
+                        TestNode.config(memberId),
+                        new HardState(1, 0, 0),
+                        snapshot,
+                        List.of(entry(1, 11)),
+                        appliedIndex))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(problem);
     }

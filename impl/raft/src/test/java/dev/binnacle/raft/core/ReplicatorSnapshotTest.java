@@ -63,7 +63,8 @@ class ReplicatorSnapshotTest {
 
         assertThat(stored(10, 12)).isEmpty();
 
-        assertThat(leader.receive(new Message.SnapshotReply(header(2, 2), 10, 12, true))).containsExactly("append 10+1");
+        assertThat(leader.receive(new Message.SnapshotReply(header(2, 2), 10, 12, true)))
+                .containsExactly("append 10+1");
     }
 
     @Test
@@ -86,7 +87,8 @@ class ReplicatorSnapshotTest {
         leader.receive(appendAccepted(2, 3, 11));
         leader.compactThrough(11);
 
-        assertThat(leader.receive(new Message.SnapshotReply(header(2, 2), 10, 4, true))).containsExactly("read chunk 0@0");
+        assertThat(leader.receive(new Message.SnapshotReply(header(2, 2), 10, 4, true)))
+                .containsExactly("read chunk 0@0");
     }
 
     @Test
@@ -119,7 +121,8 @@ class ReplicatorSnapshotTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void a_missing_or_empty_snapshot_is_requested_again_after_an_election_timeout(boolean isMissing) {
-        assertThat(isMissing ? leader.step(new Input.SnapshotUnavailable(2)) : chunkRead(0, 0, true)).isEmpty();
+        assertThat(isMissing ? leader.step(new Input.SnapshotUnavailable(2)) : chunkRead(0, 0, true))
+                .isEmpty();
 
         assertThat(tick(9, 2)).isEmpty();
         assertThat(tick(1, 2)).containsExactly("read chunk 0@0");

@@ -109,9 +109,11 @@ class ReplicatorTest {
         SteppedCore leader = withFullWindow(0);
 
         assertThat(leader.receive(appendAccepted(2, 2, 12))).containsExactly("read entries 13..13");
-        assertThat(leader.step(new Input.EntriesRead(2, 12, List.of(entry(2, 12))))).isEmpty();
+        assertThat(leader.step(new Input.EntriesRead(2, 12, List.of(entry(2, 12)))))
+                .isEmpty();
         assertThat(leader.step(new Input.EntriesRead(9, 13, List.of()))).isEmpty();
-        assertThat(leader.step(new Input.EntriesRead(2, 13, List.of(entry(2, 13))))).containsExactly("append 12+1");
+        assertThat(leader.step(new Input.EntriesRead(2, 13, List.of(entry(2, 13)))))
+                .containsExactly("append 12+1");
     }
 
     @Test
@@ -121,7 +123,8 @@ class ReplicatorTest {
         leader.receive(appendAccepted(2, 2, 13));
         leader.propose(6);
 
-        assertThat(leader.step(new Input.EntriesRead(2, 13, List.of(entry(2, 13))))).containsExactly("append 13+1");
+        assertThat(leader.step(new Input.EntriesRead(2, 13, List.of(entry(2, 13)))))
+                .containsExactly("append 13+1");
     }
 
     @ParameterizedTest
@@ -130,6 +133,7 @@ class ReplicatorTest {
         SteppedCore leader = withFullWindow(0);
         leader.receive(appendAccepted(2, 2, 12));
 
-        assertThat(leader.step(new Input.EntriesRead(2, 13, List.of(entry(term, index))))).containsExactly("read chunk 0@0");
+        assertThat(leader.step(new Input.EntriesRead(2, 13, List.of(entry(term, index)))))
+                .containsExactly("read chunk 0@0");
     }
 }

@@ -83,7 +83,8 @@ final class SteppedCore {
                 inputs.add(new Input.Persisted(lastPersistId));
             }
         } else if (output instanceof Output.Apply apply) {
-            inputs.add(new Input.Applied(apply.entries().get(apply.entries().size() - 1).index()));
+            inputs.add(new Input.Applied(
+                    apply.entries().get(apply.entries().size() - 1).index()));
         } else if (output instanceof Output.Send send) {
             long to = send.message().to();
             if (to != 3 || showsThird) {
@@ -141,12 +142,16 @@ final class SteppedCore {
     }
 
     List<String> tick(int count) {
-        return Stream.generate(Input.Tick::new).limit(count).flatMap(tick -> step(tick).stream()).toList();
+        return Stream.generate(Input.Tick::new)
+                .limit(count)
+                .flatMap(tick -> step(tick).stream())
+                .toList();
     }
 
     /** Each entry has 24 bytes beside its payload. */
     List<String> propose(int... payloadBytes) {
-        return step(new Input.Proposed(Arrays.stream(payloadBytes).mapToObj(byte[]::new).toList()));
+        return step(new Input.Proposed(
+                Arrays.stream(payloadBytes).mapToObj(byte[]::new).toList()));
     }
 
     List<String> resumeDisk() {

@@ -35,7 +35,11 @@ class RaftLogTest {
     @ParameterizedTest
     @CsvSource({"1, 1", "59, 1", "60, 2", "999, 3"})
     void a_slice_may_reach_its_size(int sizeBytesMax, int count) {
-        assertThat(log.entriesUpToSize(12, 14, sizeBytesMax)).hasSize(count).first().extracting(Entry::index).isEqualTo(12L);
+        assertThat(log.entriesUpToSize(12, 14, sizeBytesMax))
+                .hasSize(count)
+                .first()
+                .extracting(Entry::index)
+                .isEqualTo(12L);
     }
 
     @ParameterizedTest
@@ -78,7 +82,9 @@ class RaftLogTest {
 
             assertThat(log.sizeBytesBetween(0, index)).isEqualTo(30 * (index - log.baseIndex()));
             assertThat(log.releasedIndex()).isEqualTo(index - 3);
-            assertThat(log.entriesBetween(index - 2, index)).extracting(Entry::index).containsExactly(index - 2, index - 1, index);
+            assertThat(log.entriesBetween(index - 2, index))
+                    .extracting(Entry::index)
+                    .containsExactly(index - 2, index - 1, index);
         }
 
         assertThat(LongStream.rangeClosed(200, 400)).allMatch(index -> log.termAt(index) == index);

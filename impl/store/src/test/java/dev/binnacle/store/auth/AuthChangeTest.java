@@ -53,7 +53,8 @@ class AuthChangeTest {
 
     private List<String> permissions() {
         return requireNonNull(store.state().role("r")).permissions().stream()
-                .map(each -> each.kind() + " " + new String(each.keys().key(), UTF_8) + new String(each.keys().end(), UTF_8))
+                .map(each -> each.kind() + " " + new String(each.keys().key(), UTF_8)
+                        + new String(each.keys().end(), UTF_8))
                 .toList();
     }
 
@@ -144,11 +145,15 @@ class AuthChangeTest {
 
     @Test
     void only_a_user_with_a_password_gets_a_token() {
-        apply(addUser("root"), new AuthCommand.GrantRole("root", "root"), new AuthCommand.AddUser("bob", bytes(""), true));
+        apply(
+                addUser("root"),
+                new AuthCommand.GrantRole("root", "root"),
+                new AuthCommand.AddUser("bob", bytes(""), true));
         apply(new AuthCommand.Enable());
 
         assertRefused(new AuthCommand.AssignToken("bob", 4, "t"), StoreError.AUTH_FAILED);
         assertRefused(new AuthCommand.AssignToken("x", 4, "t"), StoreError.AUTH_FAILED);
-        assertThat(store.apply(9, new AuthCommand.AssignToken("root", 4, "t"))).isEqualTo(new Result.Token("root", "t.9"));
+        assertThat(store.apply(9, new AuthCommand.AssignToken("root", 4, "t")))
+                .isEqualTo(new Result.Token("root", "t.9"));
     }
 }

@@ -124,9 +124,10 @@ class PermissionCheckTest {
 
     @Test
     void reading_and_writing_at_once_needs_both_permissions() {
-        assertThat(Stream.of("r", "w", "b").filter(key -> store.state()
-                        .checkPermission(principal("ann"), new Permission(Kind.READWRITE, key(key)))
-                        .isEmpty()))
+        assertThat(Stream.of("r", "w", "b")
+                        .filter(key -> store.state()
+                                .checkPermission(principal("ann"), new Permission(Kind.READWRITE, key(key)))
+                                .isEmpty()))
                 .containsExactly("b");
     }
 

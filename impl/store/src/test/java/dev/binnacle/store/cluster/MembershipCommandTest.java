@@ -92,7 +92,8 @@ class MembershipCommandTest {
 
         assertMembersAfter(new Command.PublishMember(5, "one", List.of("client")), published, LEARNER);
         assertMembersAfter(new Command.ReplaceDataDir(5, 0), published.withNewDataDir(), LEARNER);
-        assertMembersAfter(new Command.UpdateMember(5, urls), published.withNewDataDir().withPeerUrls(urls), LEARNER);
+        assertMembersAfter(
+                new Command.UpdateMember(5, urls), published.withNewDataDir().withPeerUrls(urls), LEARNER);
     }
 
     @Test

@@ -27,7 +27,8 @@ class NestedValidationTest {
     void every_branch_of_a_nested_transaction_is_checked(boolean outer, boolean inner) {
         TxnOp a = put("a", "");
 
-        assertThat(validator.check(txn(outer, txn(inner, a, put("b", "")), delete("c")))).isEmpty();
+        assertThat(validator.check(txn(outer, txn(inner, a, put("b", "")), delete("c"))))
+                .isEmpty();
         assertThat(validator.check(txn(outer, txn(inner, a, a)))).contains(RequestError.DUPLICATE_KEY);
         assertThat(validator.check(txn(outer, txn(inner, a), a))).contains(RequestError.DUPLICATE_KEY);
         assertThat(validator.check(txn(outer, txn(inner, a), delete("a")))).contains(RequestError.DUPLICATE_KEY);

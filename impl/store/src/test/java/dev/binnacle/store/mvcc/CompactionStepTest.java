@@ -50,7 +50,12 @@ class CompactionStepTest {
 
     private static RangeQuery at(long revision) {
         return new RangeQuery(
-                KeyRange.all(), revision, 0, RangeQuery.Sort.BY_KEY, RangeQuery.RevisionBounds.NONE, RangeQuery.Projection.FULL);
+                KeyRange.all(),
+                revision,
+                0,
+                RangeQuery.Sort.BY_KEY,
+                RangeQuery.RevisionBounds.NONE,
+                RangeQuery.Projection.FULL);
     }
 
     @Test
@@ -81,7 +86,9 @@ class CompactionStepTest {
         assertThat(store.finishedCompactRevision()).isEqualTo(4);
         assertThat(store.appliedTerm()).isEqualTo(7);
         compact(5);
-        assertThat(store.view().compactionHashes()).extracting(View.HashKv::hashRevision).containsExactly(5L);
+        assertThat(store.view().compactionHashes())
+                .extracting(View.HashKv::hashRevision)
+                .containsExactly(5L);
     }
 
     @ParameterizedTest
@@ -118,7 +125,8 @@ class CompactionStepTest {
         Result compacted = new Result.Refused(StoreError.COMPACTED);
         Result future = new Result.Refused(StoreError.FUTURE_REVISION);
 
-        assertThat(List.of(at(4), at(6), at(0), at(-1))).allMatch(query -> view.range(query).result() instanceof Result.Range);
+        assertThat(List.of(at(4), at(6), at(0), at(-1)))
+                .allMatch(query -> view.range(query).result() instanceof Result.Range);
         assertThat(view.range(at(3)).result()).isEqualTo(compacted);
         assertThat(view.range(at(7)).result()).isEqualTo(future);
         assertThat(List.of(3L, 4L, 6L, 7L))
@@ -136,7 +144,9 @@ class CompactionStepTest {
         compact(4);
 
         assertThat(store.view().readOnlyTxn(minusOne).result()).isEqualTo(new Result.Refused(StoreError.COMPACTED));
-        assertThat(store.view().readOnlyTxn(new TxnOp.Txn(List.of(), List.of(at(0)), List.of())).result())
+        assertThat(store.view()
+                        .readOnlyTxn(new TxnOp.Txn(List.of(), List.of(at(0)), List.of()))
+                        .result())
                 .isInstanceOf(Result.Txn.class);
     }
 
@@ -157,9 +167,12 @@ class CompactionStepTest {
         backend.beforeScan = () -> compact(4);
 
         assertThat(view.scanChanges(3, 9, (main, sub, record) -> true)).isFalse();
-        assertThat(view.scanChanges(4, 9, (main, sub, record) -> revisions.add(main))).isTrue();
-        assertThat(store.view().scanChanges(3, 9, (main, sub, record) -> revisions.add(main))).isFalse();
-        assertThat(store.view().scanChanges(4, 4, (main, sub, record) -> revisions.add(main))).isTrue();
+        assertThat(view.scanChanges(4, 9, (main, sub, record) -> revisions.add(main)))
+                .isTrue();
+        assertThat(store.view().scanChanges(3, 9, (main, sub, record) -> revisions.add(main)))
+                .isFalse();
+        assertThat(store.view().scanChanges(4, 4, (main, sub, record) -> revisions.add(main)))
+                .isTrue();
 
         assertThat(revisions).containsExactly(4L, 5L, 6L, 4L);
     }
@@ -185,7 +198,10 @@ class CompactionStepTest {
 
     @Test
     void a_negative_revision_has_the_hash_of_no_records() {
-        int emptyHash = KeySpace.open(new MemoryBackend(), StoreConfig.DEFAULT).view().hashKv(0).hash();
+        int emptyHash = KeySpace.open(new MemoryBackend(), StoreConfig.DEFAULT)
+                .view()
+                .hashKv(0)
+                .hash();
 
         compact(4);
 

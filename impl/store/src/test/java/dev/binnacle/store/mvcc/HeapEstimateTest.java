@@ -44,7 +44,9 @@ class HeapEstimateTest {
 
     @Test
     void older_changes_count_until_they_are_compacted() {
-        List<Long> sizes = Stream.generate(() -> heapBytesAfter(put("k", "")) - KEY_BYTES).limit(5).toList();
+        List<Long> sizes = Stream.generate(() -> heapBytesAfter(put("k", "")) - KEY_BYTES)
+                .limit(5)
+                .toList();
 
         assertThat(sizes).containsExactly(0L, 48L, 80L, 80L, 144L);
         assertThat(heapBytesAfterRestart()).isEqualTo(KEY_BYTES + 144);

@@ -35,28 +35,39 @@ class KeyHistoryTest {
     private static KeyHistory historyOf(List<Change> changes) {
         KeyHistory history = KeyHistory.startingWith(changes.get(0), 7);
         for (Change change : changes.subList(1, changes.size())) {
-            history = change.isDelete() ? history.delete(change.main(), change.sub()) : history.put(change.main(), change.sub(), 7);
+            history = change.isDelete()
+                    ? history.delete(change.main(), change.sub())
+                    : history.put(change.main(), change.sub(), 7);
         }
         return history;
     }
 
     private static int indexAt(List<Change> changes, long revision) {
-        return (int) changes.stream().filter(change -> change.main() <= revision).count() - 1;
+        return (int) changes.stream()
+                        .filter(change -> change.main() <= revision)
+                        .count()
+                - 1;
     }
 
     private static void assertSame(KeyHistory history, List<Change> changes) {
-        assertThat(IntStream.range(0, history.size()).mapToObj(history::changeAt).toList()).isEqualTo(changes);
+        assertThat(IntStream.range(0, history.size())
+                        .mapToObj(history::changeAt)
+                        .toList())
+                .isEqualTo(changes);
         Change newest = changes.get(changes.size() - 1);
-        assertThat(new Change(history.main(), history.sub(), history.createRevision(), history.version())).isEqualTo(newest);
+        assertThat(new Change(history.main(), history.sub(), history.createRevision(), history.version()))
+                .isEqualTo(newest);
         assertThat(history.lease()).isEqualTo(newest.isDelete() ? 0 : 7);
         assertThat(changes).allMatch(each -> history.contains(each.main(), each.sub()));
-        assertThat(changes).noneMatch(each -> history.contains(each.main() + 1, each.sub()) || history.contains(each.main(), 0));
+        assertThat(changes)
+                .noneMatch(each -> history.contains(each.main() + 1, each.sub()) || history.contains(each.main(), 0));
         for (long revision = 1; revision <= CHANGE_COUNT_MAX + 1; revision++) {
             int index = indexAt(changes, revision);
             boolean exists = index >= 0 && !changes.get(index).isDelete();
             assertThat(history.indexAt(revision)).isEqualTo(index);
             assertThat(history.wasCountedAt(revision)).isEqualTo(exists);
-            assertThat(revision < history.unchangedSince() || exists == history.isCounted()).isTrue();
+            assertThat(revision < history.unchangedSince() || exists == history.isCounted())
+                    .isTrue();
         }
     }
 

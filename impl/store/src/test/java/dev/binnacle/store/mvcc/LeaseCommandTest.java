@@ -26,7 +26,8 @@ class LeaseCommandTest {
     }
 
     private void assertLeases(String... expected) {
-        for (View view : List.of(store.view(), KeySpace.open(backend, StoreConfig.DEFAULT).view())) {
+        for (View view : List.of(
+                store.view(), KeySpace.open(backend, StoreConfig.DEFAULT).view())) {
             assertThat(view.leases())
                     .map(lease -> lease.leaseId() + ": " + lease.remainingTtlSeconds() + " of "
                             + lease.grantedTtlSeconds() + " " + ValueFormatter.of(lease.keys()))

@@ -49,7 +49,8 @@ class RangeReadTest {
     }
 
     private static List<String> keysOf(Result result) {
-        return ((Result.Range) result).kvs().stream().map(kv -> new String(kv.key(), UTF_8)).toList();
+        return ((Result.Range) result)
+                .kvs().stream().map(kv -> new String(kv.key(), UTF_8)).toList();
     }
 
     @ParameterizedTest
@@ -131,7 +132,8 @@ class RangeReadTest {
                 .forEach(this::apply);
         List<String> keys = List.of(ascending.split(" ", -1));
 
-        assertThat(keysOf(read(0, new Sort(target, false), RevisionBounds.NONE, Projection.FULL))).isEqualTo(keys);
+        assertThat(keysOf(read(0, new Sort(target, false), RevisionBounds.NONE, Projection.FULL)))
+                .isEqualTo(keys);
         assertThat(keysOf(read(1, new Sort(target, true), RevisionBounds.NONE, Projection.KEYS_ONLY)))
                 .containsExactly(keys.get(2));
     }

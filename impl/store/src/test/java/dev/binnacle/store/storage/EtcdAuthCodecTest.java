@@ -46,12 +46,15 @@ class EtcdAuthCodecTest {
     void a_role_may_be_of_any_size(int nameBytes) {
         AuthRole role = new AuthRole("r".repeat(nameBytes), List.of(Permission.toWrite(KeyRange.all())));
 
-        assertThat(ValueFormatter.of(EtcdAuthCodec.role(EtcdAuthCodec.role(role)))).isEqualTo(ValueFormatter.of(role));
+        assertThat(ValueFormatter.of(EtcdAuthCodec.role(EtcdAuthCodec.role(role))))
+                .isEqualTo(ValueFormatter.of(role));
     }
 
     @Test
     void of_repeated_fields_the_last_counts_and_unknown_ones_are_ignored() {
-        assertThat(EtcdAuthCodec.role(HEX.parseHex("0a0161" + "7805" + "0a0162")).name()).isEqualTo("b");
+        assertThat(EtcdAuthCodec.role(HEX.parseHex("0a0161" + "7805" + "0a0162"))
+                        .name())
+                .isEqualTo("b");
     }
 
     @ParameterizedTest

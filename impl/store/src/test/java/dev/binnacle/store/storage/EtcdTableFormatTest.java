@@ -26,8 +26,10 @@ class EtcdTableFormatTest {
 
     @Test
     void a_record_without_a_key_is_no_tombstone() {
-        assertThat(EtcdRecordCodec.isTombstone(new MvccKeyValue(bytes("k"), 0, 2, 0, bytes(""), 0))).isTrue();
-        assertThat(EtcdRecordCodec.isTombstone(new MvccKeyValue(bytes(""), 0, 2, 0, bytes(""), 0))).isFalse();
+        assertThat(EtcdRecordCodec.isTombstone(new MvccKeyValue(bytes("k"), 0, 2, 0, bytes(""), 0)))
+                .isTrue();
+        assertThat(EtcdRecordCodec.isTombstone(new MvccKeyValue(bytes(""), 0, 2, 0, bytes(""), 0)))
+                .isFalse();
     }
 
     @Test
@@ -38,8 +40,10 @@ class EtcdTableFormatTest {
 
     @Test
     void a_lease_may_have_the_largest_numbers_and_unknown_fields() {
-        assertThat(EtcdRecordCodec.decodeLease(EtcdRecordCodec.encodeLease(-1, -2, -3))).containsExactly(-1, -2, -3);
-        assertThat(EtcdRecordCodec.decodeLease(HEX.parseHex("0009" + "0801" + "1803" + "2009"))).containsExactly(1, 0, 3);
+        assertThat(EtcdRecordCodec.decodeLease(EtcdRecordCodec.encodeLease(-1, -2, -3)))
+                .containsExactly(-1, -2, -3);
+        assertThat(EtcdRecordCodec.decodeLease(HEX.parseHex("0009" + "0801" + "1803" + "2009")))
+                .containsExactly(1, 0, 3);
     }
 
     @Test
@@ -63,6 +67,14 @@ class EtcdTableFormatTest {
         assertThat(StorageBackend.Table.REPLICATED)
                 .extracting(StorageBackend.Table::bucket)
                 .containsExactly(
-                        "meta", "lease", "alarm", "members", "members_removed", "cluster", "auth", "authUsers", "authRoles");
+                        "meta",
+                        "lease",
+                        "alarm",
+                        "members",
+                        "members_removed",
+                        "cluster",
+                        "auth",
+                        "authUsers",
+                        "authRoles");
     }
 }

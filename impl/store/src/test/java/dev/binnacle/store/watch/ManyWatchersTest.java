@@ -42,7 +42,8 @@ class ManyWatchersTest {
     void each_of_a_hundred_thousand_keys_finds_its_watcher() {
         IntStream.range(0, 100_000).forEach(number -> add(number, KeyRange.single(key(number))));
 
-        assertThat(IntStream.range(0, 100_000).allMatch(number -> watchersOf(number).equals(List.of((long) number))))
+        assertThat(IntStream.range(0, 100_000)
+                        .allMatch(number -> watchersOf(number).equals(List.of((long) number))))
                 .isTrue();
     }
 
@@ -56,7 +57,9 @@ class ManyWatchersTest {
 
         watchers.stream().filter(watcher -> watcher.watchId % 2 == 1).forEach(index::remove);
 
-        assertThat(watchers.stream().flatMap(watcher -> watchersOf((int) watcher.watchId).stream()).count())
+        assertThat(watchers.stream()
+                        .flatMap(watcher -> watchersOf((int) watcher.watchId).stream())
+                        .count())
                 .isEqualTo(15_000);
     }
 }

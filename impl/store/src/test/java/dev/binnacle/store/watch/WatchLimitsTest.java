@@ -55,7 +55,10 @@ class WatchLimitsTest {
 
     private static String describe(WatchResponse response) {
         if (response instanceof Events events) {
-            return events.events().stream().map(each -> each.event().kv().modRevision()).toList().toString();
+            return events.events().stream()
+                    .map(each -> each.event().kv().modRevision())
+                    .toList()
+                    .toString();
         }
         if (response instanceof WatchResponse.Canceled canceled) {
             return (canceled.isOversized() ? "oversized " : "canceled ") + canceled.compactRevision();
@@ -264,7 +267,9 @@ class WatchLimitsTest {
         hub.sendProgress();
         hub.sendProgress();
 
-        assertThat(clients).map(client -> String.join(" ", client.responses)).containsExactly("[2]", "[2] progress 2", "");
+        assertThat(clients)
+                .map(client -> String.join(" ", client.responses))
+                .containsExactly("[2]", "[2] progress 2", "");
     }
 
     @Test

@@ -53,7 +53,8 @@ class ChronicleSegmentFilesTest {
             assertThat(calls)
                     .containsExactly(
                             "touch " + positionOf(RecordKind.SYNC_MARK, 1).offset(),
-                            "force " + endOf(positionOf(RecordKind.ENTRY, 1)) + ".." + endOf(positionOf(RecordKind.ENTRY, 2)),
+                            "force " + endOf(positionOf(RecordKind.ENTRY, 1)) + ".."
+                                    + endOf(positionOf(RecordKind.ENTRY, 2)),
                             "touch " + positionOf(RecordKind.ENTRY, 2).offset());
         }
     }
@@ -63,7 +64,8 @@ class ChronicleSegmentFilesTest {
         try (WriteAheadLog log = open(LogFixture.singleSegmentConfig(temp))) {
             log.append(null, List.of(new Entry(1, 1, EntryKind.COMMAND, new byte[10_000])));
 
-            assertThat(allocatedBytes - endOf(positionOf(RecordKind.ENTRY, 1))).isBetween(FRAMING_BYTES - 16L, FRAMING_BYTES + 2048L);
+            assertThat(allocatedBytes - endOf(positionOf(RecordKind.ENTRY, 1)))
+                    .isBetween(FRAMING_BYTES - 16L, FRAMING_BYTES + 2048L);
         }
     }
 

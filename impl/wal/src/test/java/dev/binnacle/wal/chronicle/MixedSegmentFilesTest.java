@@ -63,7 +63,8 @@ class MixedSegmentFilesTest {
     @Test
     void a_flush_reaches_a_plain_file() {
         WalConfig config = LogFixture.singleSegmentConfig(temp);
-        try (WriteAheadLog log = ChronicleLog.open(config, new FaultyStorage().skipForces().copyOnWrite())) {
+        try (WriteAheadLog log =
+                ChronicleLog.open(config, new FaultyStorage().skipForces().copyOnWrite())) {
             log.append(null, LogFixture.entries(1, 1));
             log.flush();
         }
@@ -93,6 +94,7 @@ class MixedSegmentFilesTest {
 
         assertThat(cycle.toCycle(index)).isEqualTo(7);
         assertThat(cycle.toSequenceNumber(index)).isEqualTo(9);
-        assertThat(cycle.maxMessagesPerCycle()).isGreaterThan(WalConfig.SEGMENT_BYTES_DEFAULT / RecordCodec.HEADER_BYTES);
+        assertThat(cycle.maxMessagesPerCycle())
+                .isGreaterThan(WalConfig.SEGMENT_BYTES_DEFAULT / RecordCodec.HEADER_BYTES);
     }
 }

@@ -115,7 +115,9 @@ class WalDumpTest {
 
         assertThat(dump(temp.toString())).isEqualTo(1);
 
-        assertThat(err.toString(StandardCharsets.UTF_8)).startsWith("cannot read " + temp).contains("is damaged");
+        assertThat(err.toString(StandardCharsets.UTF_8))
+                .startsWith("cannot read " + temp)
+                .contains("is damaged");
     }
 
     @Test

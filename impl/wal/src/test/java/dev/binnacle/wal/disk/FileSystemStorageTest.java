@@ -86,7 +86,8 @@ class FileSystemStorageTest {
         }
 
         assertThat(target.flip())
-                .isEqualTo(expectedCount < 0 ? ByteBuffer.allocate(0) : ByteBuffer.wrap(bytes, position, expectedCount));
+                .isEqualTo(
+                        expectedCount < 0 ? ByteBuffer.allocate(0) : ByteBuffer.wrap(bytes, position, expectedCount));
     }
 
     @Test
@@ -97,7 +98,8 @@ class FileSystemStorageTest {
         storage.makePrivate(file);
         storage.makePrivate(temp.resolve("missing"));
 
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-r-----");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-r-----");
     }
 
     @Test

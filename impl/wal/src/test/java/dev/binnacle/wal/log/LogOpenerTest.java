@@ -55,7 +55,9 @@ class LogOpenerTest {
         new IdentityFile(MemoryStorage.IDENTITY, "plain").write(MemoryStorage.DIRECTORY, storage);
         writer.segment(4);
 
-        new LogOpener(CONFIG, storage, new PlainSegmentFiles(CONFIG, storage), "plain", () -> 77).open().close();
+        new LogOpener(CONFIG, storage, new PlainSegmentFiles(CONFIG, storage), "plain", () -> 77)
+                .open()
+                .close();
 
         assertThat(IdentityFile.read(storage, MemoryStorage.DIRECTORY))
                 .contains(new IdentityFile(MemoryStorage.IDENTITY, "plain", 77, 6));
@@ -66,7 +68,8 @@ class LogOpenerTest {
     void a_failed_creation_closes_its_files_and_can_be_repeated(String call) {
         storage.fail(call, new IOException("Input/output error"));
 
-        assertThat(catchThrowableOfType(WalException.class, this::openAndClose).reason()).isEqualTo(Reason.DISK_FAILED);
+        assertThat(catchThrowableOfType(WalException.class, this::openAndClose).reason())
+                .isEqualTo(Reason.DISK_FAILED);
         assertThat(storage.openCount).isZero();
         storage.beforeCall = any -> {};
         openAndClose();

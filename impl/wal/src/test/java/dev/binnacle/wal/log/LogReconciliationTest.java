@@ -40,7 +40,9 @@ class LogReconciliationTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void a_log_that_has_the_applied_entry_stays_as_it_is(long appliedIndex) {
-        assertThat(reconcile(appliedIndex, appliedIndex).entries()).extracting(Entry::index).containsExactly(2L, 3L);
+        assertThat(reconcile(appliedIndex, appliedIndex).entries())
+                .extracting(Entry::index)
+                .containsExactly(2L, 3L);
     }
 
     @ParameterizedTest

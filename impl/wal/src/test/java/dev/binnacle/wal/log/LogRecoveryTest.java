@@ -48,11 +48,13 @@ class LogRecoveryTest {
     private void assertDamagedAfter(long segment, long index, long sequence) {
         assertDamaged(
                 segment,
-                "is damaged after entry " + index + " (record " + sequence + "): durable records are missing or were changed");
+                "is damaged after entry " + index + " (record " + sequence
+                        + "): durable records are missing or were changed");
     }
 
     private void assertContradiction(long sequence, long index) {
-        assertDamaged(1, "holds record " + sequence + " (index " + index + "), which contradicts the records before it");
+        assertDamaged(
+                1, "holds record " + sequence + " (index " + index + "), which contradicts the records before it");
     }
 
     private void confirm(long segment, long sequence, long sizeBytes) {
@@ -86,7 +88,13 @@ class LogRecoveryTest {
 
     @Test
     void a_snapshot_may_repeat_the_previous_one_or_cover_the_last_entry() {
-        writer.segment(1).snapshot(0).append(1, 2).snapshot(1).snapshot(1).snapshot(2).append(3);
+        writer.segment(1)
+                .snapshot(0)
+                .append(1, 2)
+                .snapshot(1)
+                .snapshot(1)
+                .snapshot(2)
+                .append(3);
 
         assertThat(recoveredIndexes()).containsExactly(3L);
     }
@@ -198,7 +206,8 @@ class LogRecoveryTest {
 
         assertThat(recoveredIndexes()).containsExactly(10L, 11L);
         assertThat(storage.changes)
-                .containsSequence("force 4.wal", "force entry 4.wal", "delete 1.wal", "force entry 1.wal", "delete 2.wal");
+                .containsSequence(
+                        "force 4.wal", "force entry 4.wal", "delete 1.wal", "force entry 1.wal", "delete 2.wal");
         assertThat(storage.names()).contains("3.wal");
     }
 

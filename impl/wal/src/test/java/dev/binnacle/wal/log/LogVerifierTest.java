@@ -91,7 +91,8 @@ class LogVerifierTest {
         storage.files.keySet().removeIf(file -> !file.toString().endsWith(".wal"));
 
         assertThat(stepsOfPass(ALL)).isEqualTo(2);
-        assertThatThrownBy(() -> log.verifyNext(ALL)).hasMessageStartingWith("/wal was in use but has no identity file");
+        assertThatThrownBy(() -> log.verifyNext(ALL))
+                .hasMessageStartingWith("/wal was in use but has no identity file");
     }
 
     @Test

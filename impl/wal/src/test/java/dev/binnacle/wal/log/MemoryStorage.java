@@ -151,7 +151,8 @@ final class MemoryStorage implements WalStorage {
         public void write(ByteBuffer source, long position) throws IOException {
             if (source.hasRemaining()) {
                 change("write " + nameOf(path) + " " + position + "+" + source.remaining());
-                byte[] bytes = Arrays.copyOf(existing(path), Math.max(existing(path).length, (int) position + source.remaining()));
+                byte[] bytes = Arrays.copyOf(
+                        existing(path), Math.max(existing(path).length, (int) position + source.remaining()));
                 source.get(bytes, (int) position, source.remaining());
                 files.put(path, bytes);
             }

@@ -89,7 +89,8 @@ class PreallocatedFileTest {
         }
 
         assertThat(storage.changes)
-                .containsExactly("write f 0+100", "force f", "force entry f", "force f 10..20", "write f 100+100", "force f");
+                .containsExactly(
+                        "write f 0+100", "force f", "force entry f", "force f 10..20", "write f 100+100", "force f");
     }
 
     @ParameterizedTest
@@ -97,7 +98,8 @@ class PreallocatedFileTest {
     void a_file_is_cut_off_if_two_looks_miss_its_last_byte(int missCount, boolean isTruncated) throws IOException {
         try (PreallocatedFile file = create(100)) {
             AtomicInteger looks = new AtomicInteger();
-            storage.beforeCall = call -> storage.files.put(FILE, new byte[looks.getAndIncrement() < missCount ? 99 : 100]);
+            storage.beforeCall =
+                    call -> storage.files.put(FILE, new byte[looks.getAndIncrement() < missCount ? 99 : 100]);
 
             assertThat(file.isTruncated()).isEqualTo(isTruncated);
         }

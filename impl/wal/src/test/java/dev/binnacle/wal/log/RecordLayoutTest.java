@@ -38,7 +38,12 @@ class RecordLayoutTest {
 
     private static byte[] record(int kind, int version, byte[] payload) {
         ByteBuffer bytes = ByteBuffer.allocate(48 + payload.length).order(ByteOrder.LITTLE_ENDIAN);
-        bytes.putInt(0x20b).putInt(0).putInt(payload.length).put((byte) kind).put((byte) 3).putShort((short) version);
+        bytes.putInt(0x20b)
+                .putInt(0)
+                .putInt(payload.length)
+                .put((byte) kind)
+                .put((byte) 3)
+                .putShort((short) version);
         bytes.putLong(11).putLong(10).putLong(7).putLong(2).put(payload);
         ByteBuffer prefix = ByteBuffer.allocate(32).order(ByteOrder.LITTLE_ENDIAN);
         CRC32C crc = new CRC32C();
@@ -85,7 +90,8 @@ class RecordLayoutTest {
         byte[] expected = Arrays.copyOf(record(2, 2, PAYLOAD), 48);
         ByteBuffer memory = ByteBuffer.allocateDirect(9).put(4, PAYLOAD);
 
-        assertThat(encodedHeader(new UnsafeBuffer(new byte[] {9, 1, 2, 3, 9}, 1, 3))).isEqualTo(expected);
+        assertThat(encodedHeader(new UnsafeBuffer(new byte[] {9, 1, 2, 3, 9}, 1, 3)))
+                .isEqualTo(expected);
         assertThat(encodedHeader(new UnsafeBuffer(memory, 4, 3))).isEqualTo(expected);
         assertThat(memory.remaining()).isEqualTo(9);
     }
@@ -110,7 +116,10 @@ class RecordLayoutTest {
     @ValueSource(ints = {-1, 1 << 30, Integer.MAX_VALUE})
     void a_damaged_length_hides_no_later_record(int payloadBytes) throws IOException {
         byte[] valid = record(2, 2, new byte[0]);
-        byte[] damaged = ByteBuffer.wrap(valid.clone()).order(ByteOrder.LITTLE_ENDIAN).putInt(8, payloadBytes).array();
+        byte[] damaged = ByteBuffer.wrap(valid.clone())
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putInt(8, payloadBytes)
+                .array();
 
         assertThat(scan(0, new byte[70_000], damaged, valid)).containsExactly("bad 70000", "70048..70096");
     }
@@ -138,7 +147,12 @@ class RecordLayoutTest {
         SnapshotMeta snapshot = new SnapshotMeta(4, 5, new Membership(List.of(6L, 7L), List.of(8L)));
         SegmentStart start = new SegmentStart(new HardState(1, 2, 3), snapshot, replacesAll);
         ByteBuffer expected = ByteBuffer.allocate(76).order(ByteOrder.LITTLE_ENDIAN);
-        expected.putLong(1).putLong(2).putLong(3).putInt(replacesAll ? 1 : 0).putLong(4).putLong(5);
+        expected.putLong(1)
+                .putLong(2)
+                .putLong(3)
+                .putInt(replacesAll ? 1 : 0)
+                .putLong(4)
+                .putLong(5);
         expected.putInt(2).putLong(6).putLong(7).putInt(1).putLong(8);
 
         assertThat(start.encode()).isEqualTo(expected.array());

@@ -38,7 +38,9 @@ final class SegmentWriter {
     }
 
     static List<Entry> entries(long first, long last) {
-        return LongStream.rangeClosed(first, last).mapToObj(index -> entry(index, 1)).toList();
+        return LongStream.rangeClosed(first, last)
+                .mapToObj(index -> entry(index, 1))
+                .toList();
     }
 
     SegmentWriter file(long number) {
@@ -54,7 +56,11 @@ final class SegmentWriter {
 
     SegmentWriter start(boolean replacesAll) {
         state.syncedThrough = state.lastSequence;
-        return write(RecordKind.SEGMENT_START, state.lastIndex, state.lastTerm, state.segmentStart(replacesAll).encode());
+        return write(
+                RecordKind.SEGMENT_START,
+                state.lastIndex,
+                state.lastTerm,
+                state.segmentStart(replacesAll).encode());
     }
 
     SegmentWriter append(long... indexes) {

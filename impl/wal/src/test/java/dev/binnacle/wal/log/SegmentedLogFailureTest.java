@@ -38,12 +38,18 @@ class SegmentedLogFailureTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"No space left on device, DISK_FULL", "Disk quota exceeded, DISK_FULL", "Input/output error, DISK_FAILED"})
+    @CsvSource({
+        "No space left on device, DISK_FULL",
+        "Disk quota exceeded, DISK_FULL",
+        "Input/output error, DISK_FAILED"
+    })
     void the_message_of_the_system_tells_a_full_disk_from_a_failing_one(String message, Reason reason) {
         WalException failure = failureOfForce(new IOException(message));
 
         assertThat(failure.reason()).isEqualTo(reason);
-        assertThat(failure).hasMessageStartingWith("cannot write /wal/0000000002.wal after entry 1: java.io.IOException: " + message);
+        assertThat(failure)
+                .hasMessageStartingWith(
+                        "cannot write /wal/0000000002.wal after entry 1: java.io.IOException: " + message);
     }
 
     @Test
@@ -99,7 +105,8 @@ class SegmentedLogFailureTest {
             }
         };
 
-        assertThat(catchThrowableOfType(WalException.class, log::force).reason()).isEqualTo(Reason.DISK_FAILED);
+        assertThat(catchThrowableOfType(WalException.class, log::force).reason())
+                .isEqualTo(Reason.DISK_FAILED);
     }
 
     @Test
@@ -109,7 +116,8 @@ class SegmentedLogFailureTest {
             throw call.startsWith("exists") ? new IOException("Input/output error") : missing(1);
         };
 
-        assertThat(catchThrowableOfType(WalException.class, log::force).reason()).isEqualTo(Reason.DISK_FAILED);
+        assertThat(catchThrowableOfType(WalException.class, log::force).reason())
+                .isEqualTo(Reason.DISK_FAILED);
     }
 
     @ParameterizedTest

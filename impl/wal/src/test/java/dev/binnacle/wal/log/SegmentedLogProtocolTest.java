@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.wal.format.RecordHeader;
-import dev.binnacle.wal.log.SpareFiles.SpareFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,7 +45,8 @@ class SegmentedLogProtocolTest {
     void a_reset_waits_too_and_reports_the_deleted_segments() {
         log.resetTo(snapshotAt(9));
 
-        assertThat(calls).containsExactly("await", "start 2 for 0", "SEGMENT_START", "force", "await", "SYNC_MARK", "deleted 1");
+        assertThat(calls)
+                .containsExactly("await", "start 2 for 0", "SEGMENT_START", "force", "await", "SYNC_MARK", "deleted 1");
     }
 
     @ParameterizedTest
@@ -86,7 +86,8 @@ class SegmentedLogProtocolTest {
         }
 
         @Override
-        public void startSegment(long number, int payloadBytesMax, SpareFiles.@Nullable SpareFile spare) throws IOException {
+        public void startSegment(long number, int payloadBytesMax, SpareFiles.@Nullable SpareFile spare)
+                throws IOException {
             calls.add("start " + number + " for " + payloadBytesMax);
             plain.startSegment(number, payloadBytesMax, spare);
         }

@@ -168,7 +168,12 @@ class SegmentedLogWriteTest {
         assertThat(storage.changes)
                 .filteredOn(change -> !change.startsWith("write") && !change.contains("confirmed"))
                 .containsExactly(
-                        "force 1.wal", "force 2.wal", "force entry 2.wal", "rename 1.wal spare-1", "force entry 1.wal", "delete spare-1");
+                        "force 1.wal",
+                        "force 2.wal",
+                        "force entry 2.wal",
+                        "rename 1.wal spare-1",
+                        "force entry 1.wal",
+                        "delete spare-1");
         assertThat(storage.changes).contains("force entry confirmed-2-3-2048");
         assertThat(log.segmentCount()).isOne();
     }
@@ -191,7 +196,11 @@ class SegmentedLogWriteTest {
         assertThat(storage.changes)
                 .filteredOn(change -> !change.startsWith("write"))
                 .containsExactly(
-                        "force 4.wal", "rename 1.wal spare-1", "force entry 1.wal", "rename 2.wal spare-2", "force entry 2.wal");
+                        "force 4.wal",
+                        "rename 1.wal spare-1",
+                        "force entry 1.wal",
+                        "rename 2.wal spare-2",
+                        "force entry 2.wal");
         assertThat(log.segmentCount()).isEqualTo(2);
         assertThat(log.read(2, 4, 999)).isEmpty();
         assertThat(log.read(3, 4, 999)).hasSize(2);
@@ -207,6 +216,10 @@ class SegmentedLogWriteTest {
         log.force();
 
         assertThat(log.writtenBytes()).isEqualTo(148 + 2 * 52 + paddedBytes);
-        assertThat(log.read(1, 3, 1 << 20)).hasSize(3).element(1).extracting(Entry::payload).isEqualTo(payload);
+        assertThat(log.read(1, 3, 1 << 20))
+                .hasSize(3)
+                .element(1)
+                .extracting(Entry::payload)
+                .isEqualTo(payload);
     }
 }

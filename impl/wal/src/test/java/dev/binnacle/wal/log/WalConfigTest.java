@@ -15,7 +15,8 @@ class WalConfigTest {
         "0, 65536, 'segmentBytes must be positive, not 0'"
     })
     void invalid_sizes_are_refused(long segmentBytes, int blockBytes, String message) {
-        assertThatThrownBy(() -> new WalConfig(MemoryStorage.DIRECTORY, MemoryStorage.IDENTITY, segmentBytes, blockBytes))
+        assertThatThrownBy(
+                        () -> new WalConfig(MemoryStorage.DIRECTORY, MemoryStorage.IDENTITY, segmentBytes, blockBytes))
                 .hasMessage(message);
     }
 

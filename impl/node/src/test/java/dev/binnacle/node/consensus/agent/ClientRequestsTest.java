@@ -196,7 +196,8 @@ class ClientRequestsTest {
     void the_refusal_of_an_overloaded_leader_reaches_the_client() {
         Outcome<StoreResponse> written = write();
 
-        Outcome<Boolean> reply = node.receive(PROPOSALS_REFUSED, List.of(ProposalHeader.sequence(proposed().get(0))));
+        Outcome<Boolean> reply = node.receive(
+                PROPOSALS_REFUSED, List.of(ProposalHeader.sequence(proposed().get(0))));
 
         assertThat(reply.value()).isTrue();
         assertThat(written.failure()).isEqualTo(RequestFailure.TOO_MANY_REQUESTS);
@@ -253,12 +254,14 @@ class ClientRequestsTest {
         member.elect(2);
         AtomicInteger attemptCount = new AtomicInteger();
 
-        node.context.leaderRequests().run(
-                (leadership, attempt) -> {
-                    attemptCount.incrementAndGet();
-                    attempt.fail(RequestFailure.NOT_LEADER);
-                },
-                new Outcome<Boolean>());
+        node.context
+                .leaderRequests()
+                .run(
+                        (leadership, attempt) -> {
+                            attemptCount.incrementAndGet();
+                            attempt.fail(RequestFailure.NOT_LEADER);
+                        },
+                        new Outcome<Boolean>());
         node.clock.advanceMs(1_000);
 
         assertThat(attemptCount).hasValue(5);

@@ -145,7 +145,8 @@ class MembershipChangeQueueTest {
         remove(3);
         node.transport.setConnectedForMs(2, isConnected ? 0 : PeerStats.NOT_CONNECTED);
 
-        member.emit(new Output.Send(new Message.ForwardedChange(new Message.Header(1, 1, 2), proposed().get(0))));
+        member.emit(new Output.Send(new Message.ForwardedChange(
+                new Message.Header(1, 1, 2), proposed().get(0))));
 
         assertThat(node.transport.messages).hasSize(isConnected ? 1 : 0);
         assertThat(proposed()).hasSize(isConnected ? 1 : 2);
