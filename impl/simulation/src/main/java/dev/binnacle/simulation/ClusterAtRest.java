@@ -42,11 +42,17 @@ record ClusterAtRest(SimulatedCluster cluster, SimulationContext context, Deadli
                 "a call has no end",
                 () -> cluster.current().allMatch(machine -> new MachineAccess(machine).openCallCount() == 0));
         awaitTrueReports();
-        checkIdleness();
+        // A member may find a flipped bit at any later time, and its healing then changes the term.
+        boolean isIntact = cluster.current().noneMatch(Machine::hasLostData);
+        if (isIntact) {
+            checkIdleness();
+        }
         SimulatedBackup backup = context.backup();
         if (backup.isUsed()) {
             awaitUpkeep();
-            checkShipping();
+            if (isIntact) {
+                checkShipping();
+            }
             backup.loseBases();
             long index = context.state().appliedIndex();
             deadlines.await("the backup gets no new base after it has lost its bases", () -> backup.canRestore(index));
@@ -106,6 +112,7 @@ record ClusterAtRest(SimulatedCluster cluster, SimulationContext context, Deadli
         awaitTrueReports();
         writeAndAwaitBackup(leader, SHIPPED_MS_MAX, "the backup does not get a change");
         if (cluster.current().count() > 1) {
+            awaitTrueReports(); // a follower that finds a file it did not know of waits for the leader once more
             long failureCount = new MemberReports(leader).backupFailureCount();
             backup.failFor(leader.number(), Simulation.PROGRESS_MS_MAX);
             writeAndAwaitBackup(leader, TAKEN_OVER_MS_MAX, "no follower ships in place of the leader");
