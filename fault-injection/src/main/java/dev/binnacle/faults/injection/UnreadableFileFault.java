@@ -9,8 +9,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Kills members, and starts them while every access to one of their files fails. The file is replaced by a link to
@@ -76,16 +79,28 @@ final class UnreadableFileFault implements Fault {
     public void heal(FaultContext context) throws IOException {
         CampaignCluster cluster = context.cluster();
         for (Map.Entry<String, Path> file : files.entrySet()) {
-            Path hidden = hidden(cluster, file.getKey());
-            // A member may delete a leftover without reading it.
-            if (Files.isSymbolicLink(file.getValue())) {
-                Files.move(hidden, file.getValue(), StandardCopyOption.ATOMIC_MOVE);
-            }
-            Files.deleteIfExists(hidden);
+            putBack(hidden(cluster, file.getKey()), file.getValue());
             if (cluster.members().contains(file.getKey())) {
                 cluster.restart(file.getKey());
             }
         }
+    }
+
+    /**
+     * Puts the file in the place of its link. Without reading it, a member may have given a segment of its log another
+     * name, or may have deleted a leftover.
+     */
+    static void putBack(Path hidden, Path original) throws IOException {
+        Path folder = Objects.requireNonNull(original.getParent());
+        if (Files.isDirectory(folder)) {
+            try (Stream<Path> names = Files.list(folder)) {
+                Optional<Path> link = names.filter(Files::isSymbolicLink).findFirst();
+                if (link.isPresent()) {
+                    Files.move(hidden, link.get(), StandardCopyOption.ATOMIC_MOVE);
+                }
+            }
+        }
+        Files.deleteIfExists(hidden);
     }
 
     @Override
