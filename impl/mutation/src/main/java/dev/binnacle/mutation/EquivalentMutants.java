@@ -3,8 +3,9 @@ package dev.binnacle.mutation;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
-/** The list of the mutants that no check can detect. Each id is followed by an indented line with the reason. */
+/** The list of the mutants that no check can detect. Each group of ids is followed by an indented line with the reason. */
 final class EquivalentMutants {
     static final String FILE = "impl/mutation/equivalent-mutants.txt";
 
@@ -15,16 +16,12 @@ final class EquivalentMutants {
         List<String> lines = text.lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .toList();
-        Set<String> ids = new LinkedHashSet<>();
-        for (int i = 0; i < lines.size(); i++) {
-            if (!lines.get(i).startsWith(" ")) {
-                if (i + 1 == lines.size() || !lines.get(i + 1).startsWith(" ")) {
-                    throw new IllegalArgumentException(
-                            FILE + " gives no reason for " + lines.get(i) + "; add it on an indented line below");
-                }
-                ids.add(lines.get(i));
-            }
+        if (!lines.isEmpty() && !lines.get(lines.size() - 1).startsWith(" ")) {
+            throw new IllegalArgumentException(FILE + " gives no reason for " + lines.get(lines.size() - 1)
+                    + "; add it on an indented line below");
         }
-        return ids;
+        return lines.stream()
+                .filter(line -> !line.startsWith(" "))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 }

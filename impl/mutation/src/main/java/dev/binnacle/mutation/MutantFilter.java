@@ -6,6 +6,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -101,9 +102,12 @@ final class MutantFilter {
         return 0;
     }
 
-    /** A jump to the return would have a label between the constant and the return. */
+    /** A jump to the return would have a frame between the constant and the return. A label alone ends a try block. */
     private static boolean returnsSameConstant(MutationSite site) {
         AbstractInsnNode value = site.instruction().getPrevious();
+        if (value instanceof LabelNode) {
+            value = value.getPrevious();
+        }
         if (value instanceof MethodInsnNode call
                 && call.name.equals("valueOf")
                 && call.owner.startsWith("java/lang/")) {

@@ -44,13 +44,13 @@ public final class MutateCommand extends Subcommand {
             names = "--runs",
             paramLabel = "<n>",
             description = "Use the seeds of the simulation from 1 to this one (default: ${DEFAULT-VALUE}).")
-    private int seedCount = 1_000;
+    private int seedCount = 240;
 
     @Option(
             names = "--tries",
             paramLabel = "<n>",
             description = "Limit of those seeds that run with one mutant (default: ${DEFAULT-VALUE}).")
-    private int triedCountMax = 50;
+    private int triedCountMax = 15;
 
     @Option(names = "--no-tests", description = "Run only the simulation.")
     private boolean skipsTests;

@@ -24,6 +24,7 @@ class MutantGeneratorTest {
                         "mutation/MutatedExample negate-conditionals `while (value != 0) {`",
                         "mutation/MutatedExample math `value = value - 1;`",
                         "mutation/MutatedExample false-returns `return true;`",
+                        "mutation/MutatedExample false-returns `return true;` 2",
                         "mutation/MutatedExample void-method-calls `afterwards.run();`");
     }
 

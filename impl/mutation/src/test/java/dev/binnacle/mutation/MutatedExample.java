@@ -22,6 +22,15 @@ final class MutatedExample {
         return true;
     }
 
+    static boolean isNumber(String text) {
+        try {
+            LOG.trace("{}", Long.parseLong(text));
+            return true;
+        } catch (NumberFormatException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
     static void greet(List<String> names, Runnable afterwards) {
         for (String name : names) {
             LOG.atTrace().addKeyValue("letters", name.length() + 1).log(name.isEmpty() ? "no name" : "hello");

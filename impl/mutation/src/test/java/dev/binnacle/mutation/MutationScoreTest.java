@@ -31,8 +31,9 @@ class MutationScoreTest {
     void each_equivalent_mutant_needs_a_reason() throws IOException {
         assertThat(EquivalentMutants.parse(Files.readString(Path.of("../..", EquivalentMutants.FILE))))
                 .allMatch(id -> id.matches("[\\w/]+ [a-z-]+ `.*`( \\d+)?"));
-        assertThatThrownBy(() -> EquivalentMutants.parse("one\nother\n    a reason"))
-                .hasMessageContaining("gives no reason for one");
+        assertThat(EquivalentMutants.parse("one\nother\n    a reason")).containsExactly("one", "other");
+        assertThatThrownBy(() -> EquivalentMutants.parse("one\n    a reason\nother"))
+                .hasMessageContaining("gives no reason for other");
     }
 
     @Test
