@@ -145,6 +145,28 @@ class DirectoryTargetTest {
     }
 
     @Test
+    void a_large_folder_is_listed_in_order_and_read_in_pages_of_32768_names() throws IOException {
+        BackupTarget target = open();
+        target.put("a", new byte[0]);
+        List<String> expected = new ArrayList<>(List.of("a"));
+        for (int number = 100_000; number < 133_000; number++) {
+            expected.add("b" + number);
+            Files.createLink(root().resolve("b" + number), root().resolve("a"));
+        }
+        expected.add("in a later page");
+        List<String> names = new ArrayList<>();
+
+        target.list("", "", name -> {
+            if (names.isEmpty()) {
+                target.put("in a later page", new byte[0]);
+            }
+            return names.add(name);
+        });
+
+        assertThat(names).isEqualTo(expected);
+    }
+
+    @Test
     void a_failure_of_the_file_system_names_the_action_the_file_and_the_reason() throws IOException {
         BackupTarget target = open();
         target.put("a/b", new byte[0]);

@@ -207,6 +207,13 @@ class TimelineTrimTest {
     }
 
     @Test
+    void old_bases_are_deleted_without_being_read() throws IOException {
+        keepFromLastBase(trim, 0, 0);
+
+        assertThat(target.takeRequests("^get .*/bases/")).isEmpty();
+    }
+
+    @Test
     void a_damaged_file_does_not_stop_the_trim() throws IOException {
         target.damage(files.get(0).name());
 

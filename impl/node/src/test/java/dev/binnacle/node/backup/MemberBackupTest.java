@@ -212,6 +212,20 @@ class MemberBackupTest {
     }
 
     @Test
+    void a_stop_closes_the_copy_that_is_being_opened_for_a_base() {
+        node.database.hold();
+        ship();
+
+        assertThat(stop(false)).isDone();
+        node.database.work();
+        node.clock.settle();
+
+        assertThat(node.database.closedStateCopyCount)
+                .isEqualTo(node.database.stateCopyCount)
+                .isOne();
+    }
+
+    @Test
     void a_backup_that_has_not_started_stops_at_once() {
         assertThat(stop(true)).isCompletedWithValue(true);
     }

@@ -28,6 +28,7 @@ public final class FakeDatabase implements DurableBackend {
     public int flushCount;
     public int defragmentCount;
     public int stateCopyCount;
+    public int closedStateCopyCount;
     public boolean isClosed;
 
     private final CompletableFuture<BackendException> failure = new CompletableFuture<>();
@@ -158,10 +159,10 @@ public final class FakeDatabase implements DurableBackend {
         stateCopyCount++;
         List<MvccKeyValue> records = new ArrayList<>();
         scan(0, Long.MAX_VALUE, (main, sub, record) -> records.add(record));
-        return background.thenApply(done -> new RecordsCopy(records));
+        return background.thenApply(done -> new RecordsCopy(records, () -> closedStateCopyCount++));
     }
 
-    private record RecordsCopy(List<MvccKeyValue> records) implements StateCopy {
+    private record RecordsCopy(List<MvccKeyValue> records, Runnable onClose) implements StateCopy {
         @Override
         public boolean readNext(Visitor visitor) throws IOException {
             for (MvccKeyValue record : records) {
@@ -171,7 +172,9 @@ public final class FakeDatabase implements DurableBackend {
         }
 
         @Override
-        public void close() {}
+        public void close() {
+            onClose.run();
+        }
     }
 
     @Override

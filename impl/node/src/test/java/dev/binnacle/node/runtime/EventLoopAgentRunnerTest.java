@@ -70,6 +70,22 @@ class EventLoopAgentRunnerTest {
     }
 
     @Test
+    void no_producer_has_to_wake_an_agent_that_its_timer_has_resumed() throws Exception {
+        start(Duration.ofMillis(1));
+        idlePeriods.acquire();
+        CompletableFuture<Boolean> isParkedAtWork = new CompletableFuture<>();
+
+        // Between two runs of the agent, the item arrives without a wake-up.
+        loop.execute(() -> {
+            signal.cancelPark();
+            tasks.offer(() -> isParkedAtWork.complete(signal.isParked()));
+            signal.prepareToPark();
+        });
+
+        assertThat(isParkedAtWork.get()).isFalse();
+    }
+
+    @Test
     void a_busy_agent_leaves_time_for_the_loop_and_can_be_stopped() throws Exception {
         EventLoopAgentRunner runner = start(Duration.ofDays(1));
         addWorkForever();
@@ -93,6 +109,7 @@ class EventLoopAgentRunnerTest {
         });
 
         assertThat(failure.get()).hasMessage("broken invariant");
+        assertThat(loop.submit(closeCount::get).get()).isOne();
         runner.stop().toCompletableFuture().get(30, TimeUnit.SECONDS);
         assertThat(loop.submit(closeCount::get).get()).isOne();
     }

@@ -125,6 +125,18 @@ class RangeReadTest {
         assertThat(view.forConcurrentReads().responseSizeBytesMax()).isEqualTo(100);
     }
 
+    /** Sorting all keys that were found so far, for each further key, would take minutes. */
+    @Test
+    void the_last_two_of_150_000_keys_are_found_by_sorting() {
+        List<TxnOp> puts = IntStream.range(100_000, 250_000)
+                .<TxnOp>mapToObj(key -> put("k" + key, ""))
+                .toList();
+        apply(new TxnOp.Txn(List.of(), puts, List.of()));
+
+        assertThat(keysOf(read(2, new Sort(Sort.Target.KEY, true), RevisionBounds.NONE, Projection.KEYS_ONLY)))
+                .containsExactly("k249999", "k249998");
+    }
+
     @ParameterizedTest
     @CsvSource({"VERSION, b c a", "CREATE, c a b", "MOD, c b a", "VALUE, b a c"})
     void a_sort_comes_before_the_limit(Sort.Target target, String ascending) {

@@ -74,6 +74,18 @@ class FileSystemStorageTest {
         }
     }
 
+    @Test
+    void an_uncached_file_bypasses_the_page_cache_where_dd_can() throws Exception {
+        Path path = Files.write(temp.resolve("f"), new byte[PAGE_BYTES]);
+        Process dd = new ProcessBuilder("dd", "if=" + path, "of=/dev/null", "iflag=direct", "bs=4096", "status=none")
+                .start();
+        boolean isPossible = dd.waitFor() == 0;
+
+        try (StorageFile file = storage.openUncached(path)) {
+            assertThat(file instanceof UncachedFile).isEqualTo(isPossible);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"0, 100", "4095, 100", "69950, 50", "69999, 1", "70000, -1", "90000, -1"})
     void an_uncached_read_has_the_bytes_at_any_position(int position, int expectedCount) throws IOException {
