@@ -224,6 +224,7 @@ public final class SnapshotWorker {
                     copy.appliedPosition().index(), copy.appliedPosition().term(), membership);
             outgoing.put(followerId, new OutgoingSnapshot(meta, copy, clock.nowNs()));
             metrics.sent().started(followerId);
+            scheduleCleanUp(); // the one of the request may have run while the snapshot was being opened
         } else {
             copy.close();
         }

@@ -179,6 +179,18 @@ class SnapshotSendingTest {
     }
 
     @Test
+    void a_snapshot_that_opens_long_after_the_last_request_is_closed_too() {
+        node.database.hold();
+        FakeCopy copy = open();
+        node.clock.advanceMs(10_000);
+        node.database.work();
+
+        node.clock.advanceMs(10_000);
+
+        assertThat(copy.isClosed).isTrue();
+    }
+
+    @Test
     void a_snapshot_is_closed_after_ten_seconds_without_a_request() {
         FakeCopy copy = open();
 
