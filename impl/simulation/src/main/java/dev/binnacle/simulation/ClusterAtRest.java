@@ -13,6 +13,7 @@ import java.util.Optional;
 /** The last phase of a run, without faults and clients. What the members do by themselves has a deadline, too. */
 record ClusterAtRest(SimulatedCluster cluster, SimulationContext context, Deadlines deadlines) {
     private static final String BACKUP_KEEPS_UP = "BackupKeepsUp";
+    private static final String STATE_IS_REPORTED = "StateIsReported";
     private static final int IDLE_MS = 3_000;
 
     /** An idle member has timers, heartbeats and the comparison of hashes. The busiest ones have half of this. */
@@ -60,13 +61,20 @@ record ClusterAtRest(SimulatedCluster cluster, SimulationContext context, Deadli
     }
 
     private void awaitTrueReports() {
-        deadlines.await(
-                "StateIsReported",
-                REPORTED_MS_MAX,
-                () -> cluster.current()
-                        .map(machine -> new MemberReports(machine).firstMistake())
-                        .flatMap(Optional::stream)
-                        .findFirst());
+        if (cluster.current().anyMatch(Machine::hasLostData)) {
+            // A healing may begin during the wait. It changes the term, and the deadline then begins again.
+            List<Long> terms = terms();
+            deadlines.await(
+                    STATE_IS_REPORTED, REPORTED_MS_MAX, () -> firstMistake().filter(any -> terms().equals(terms)));
+        }
+        deadlines.await(STATE_IS_REPORTED, REPORTED_MS_MAX, this::firstMistake);
+    }
+
+    private Optional<String> firstMistake() {
+        return cluster.current()
+                .map(machine -> new MemberReports(machine).firstMistake())
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
     /** IdleIsQuiet: without requests and faults there is no election, and no member is busy. */
