@@ -10,7 +10,9 @@ import dev.binnacle.wal.log.LogOpener;
 import dev.binnacle.wal.log.WalConfig;
 import dev.binnacle.wal.log.WriteAheadLog;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.security.ProviderException;
 import java.security.SecureRandom;
 import java.util.Optional;
 
@@ -49,11 +51,16 @@ public final class ChronicleLog {
 
     static WriteAheadLog open(WalConfig config, WalStorage storage) {
         return LogDamagedException.ifSeenTwice(() -> new LogOpener(
-                        config,
-                        storage,
-                        new MixedSegmentFiles(config, storage),
-                        "chronicle",
-                        () -> new SecureRandom().nextLong())
+                        config, storage, new MixedSegmentFiles(config, storage), "chronicle", ChronicleLog::newSalt)
                 .open());
+    }
+
+    /** The JDK reads the number from a file. If that fails, a start must try again, as after any other failed read. */
+    private static long newSalt() {
+        try {
+            return new SecureRandom().nextLong();
+        } catch (ProviderException e) {
+            throw new UncheckedIOException(new IOException("the system gives no random number: " + e.getCause(), e));
+        }
     }
 }
