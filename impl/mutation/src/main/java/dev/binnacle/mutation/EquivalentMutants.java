@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The list of the mutants that no check can detect. Each group of ids is followed by an indented line with the reason. */
+/** The mutants that no check can detect. Each group of ids is followed by an indented line with the reason. */
 final class EquivalentMutants {
     static final String FILE = "impl/mutation/equivalent-mutants.txt";
 
