@@ -34,6 +34,8 @@ class MutationScoreTest {
         assertThat(EquivalentMutants.parse("one\nother\n    a reason")).containsExactly("one", "other");
         assertThatThrownBy(() -> EquivalentMutants.parse("one\n    a reason\nother"))
                 .hasMessageContaining("gives no reason for other");
+        assertThatThrownBy(() -> EquivalentMutants.parse("one\n\nother\n    a reason"))
+                .hasMessageContaining("gives no reason for one");
     }
 
     @Test
