@@ -133,6 +133,22 @@ class LockFreeScenarios {
         }
     }
 
+    @Test
+    void a_wait_for_the_jvm_to_link_a_class_is_not_a_wait_for_a_lock_of_ours() throws Exception {
+        try (Recording recording = recordAllWaits()) {
+            SlowLinking.whileLinking(firstUse -> {
+                Thread atLinking = new Thread(firstUse, "at-linking");
+                startUntil(atLinking, Thread.State.BLOCKED);
+                return atLinking;
+            });
+
+            assertThat(waitsIn(recording))
+                    .filteredOn(wait -> wait.thread().equals("at-linking"))
+                    .isNotEmpty()
+                    .noneMatch(LockWait::isOurs);
+        }
+    }
+
     private static void startUntil(Thread thread, Thread.State state) {
         thread.start();
         Poll.await(thread.getName() + " to wait", () -> thread.getState() == state ? true : null);

@@ -19,6 +19,12 @@ final class LockWaits {
     /** The JDK's containers and locks act for their caller. Its class loaders, files and TLS do not. */
     private static final Pattern ACTS_FOR_CALLER = Pattern.compile("java\\.util\\..*|jdk\\.internal\\.misc\\.Unsafe");
 
+    /**
+     * The JVM locks an {@code int[]} while it links or initializes a class. The top frame of a thread that waits for
+     * that monitor is the method that uses the class.
+     */
+    private static final String MONITOR_OF_A_NEW_CLASS = int[].class.getName();
+
     private LockWaits() {}
 
     /** @param place the method that has asked for the lock */
@@ -46,6 +52,10 @@ final class LockWaits {
     }
 
     private static String placeOf(RecordedEvent event) {
+        RecordedClass monitor = event.hasField("monitorClass") ? event.getClass("monitorClass") : null;
+        if (monitor != null && monitor.getName().equals(MONITOR_OF_A_NEW_CLASS)) {
+            return "the JVM";
+        }
         Optional<RecordedMethod> caller = event.getStackTrace().getFrames().stream()
                 .map(RecordedFrame::getMethod)
                 .filter(method ->
