@@ -9,7 +9,10 @@ import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.HexFormat;
+import java.util.IdentityHashMap;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +61,18 @@ class EffectCodecTest {
                 value == null ? null : HexFormat.of().parseHex(value)));
 
         assertEncodedAndDecodedAs("02" + longs(5, 3) + "0000000461757468" + "000000010a" + encoded);
+    }
+
+    @Test
+    void ever_larger_records_replace_the_buffer_only_a_few_times() {
+        Set<byte[]> buffers = Collections.newSetFromMap(new IdentityHashMap<>());
+
+        for (int valueBytes = 100_000; valueBytes <= 200_000; valueBytes += 1_000) {
+            codec.onRecord(0, new MvccKeyValue(new byte[1], 2, 2, 1, new byte[valueBytes], 0));
+            buffers.add(codec.take().array());
+        }
+
+        assertThat(buffers.size()).isLessThanOrEqualTo(3);
     }
 
     @ParameterizedTest

@@ -150,6 +150,18 @@ class JournaledBackendTest {
     }
 
     @Test
+    void the_entry_that_deletes_released_changes_also_stores_that_they_are_gone() {
+        apply(grant(5), grant(6));
+        journal.release(now());
+        apply(put("a"));
+
+        store = open();
+
+        assertThat(journal.hasChangesAfter(new Point(1, 1, 0))).isFalse();
+        assertThat(journal.hasChangesAfter(new Point(2, 1, 0))).isTrue();
+    }
+
+    @Test
     void a_store_that_changes_no_table_keeps_its_start_over_a_restart() {
         apply(put("a"), put("b"));
 

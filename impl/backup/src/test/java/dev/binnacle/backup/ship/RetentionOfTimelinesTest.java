@@ -97,6 +97,19 @@ class RetentionOfTimelinesTest {
         assertThat(other.indexesOf(FileKind.BASES)).hasToString(kept);
     }
 
+    @ParameterizedTest
+    @CsvSource({"7, 1", "9, 0"})
+    void a_heartbeat_is_read_only_if_the_timeline_has_no_base_within_the_window(long baseHour, int readCount)
+            throws IOException {
+        beat(add(0, baseHour), 9 * HOUR_MS, Timing.EXACT);
+        TestTimeline current = add(0, 4, 8, 12, 16);
+        member.target.forgetRequests();
+
+        apply(current);
+
+        assertThat(member.target.takeRequests("^get .*/alive")).hasSize(readCount);
+    }
+
     @Test
     void nothing_is_deleted_until_the_current_timeline_has_a_base() throws IOException {
         TestTimeline old = add(0, 0);

@@ -140,6 +140,17 @@ class LeaderTest {
     }
 
     @Test
+    void a_removed_leader_needs_one_more_round_also_if_its_own_disk_commits_the_removal() {
+        leader.isDiskPaused = true;
+        proposeChange(Kind.REMOVE, 1);
+        leader.receive(appendAccepted(2, 2, 12));
+        leader.resumeDisk();
+
+        assertThat(leader.receive(appendAcceptedInRound(2, 2, 12, 1))).isEmpty();
+        assertThat(leader.receive(appendAcceptedInRound(2, 3, 12, 1))).endsWith("LEARNER");
+    }
+
+    @Test
     void a_repeated_request_of_a_follower_is_answered_once_and_every_own_read_each_time() {
         leader.step(new Input.ReadRequested(1));
         for (int i = 0; i < 2; i++) {
