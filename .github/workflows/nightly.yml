@@ -15,7 +15,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [models, properties, mutation-score, mutants, library, packages, etcd, kubernetes, machines, pressure, campaigns, reports]
+        part: [models, properties, failed-calls, mutation-score, mutants, library, packages, etcd, kubernetes, machines, pressure,
+               campaigns, reports]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * and the same operation works once the error has passed.
  */
 @Tag("exhaustive")
+@Tag("strace")
 class FailedCallTest {
     private static final int ENTRY_COUNT = 20;
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.backend.BackendException;
+import dev.binnacle.backend.InMemoryTempDir;
 import dev.binnacle.backend.Strace;
 import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.config.ConfigException;
@@ -32,12 +33,13 @@ import org.junit.jupiter.params.provider.MethodSource;
  * again, it is never taken for a loss of data, and the next attempt succeeds.
  */
 @Tag("exhaustive")
+@Tag("strace")
 class FailedCallTest {
     private static final byte[] KEY = "only in the database".getBytes(UTF_8);
 
     private final SplittableRandom random = new SplittableRandom(1);
 
-    @TempDir
+    @TempDir(factory = InMemoryTempDir.class)
     Path folder = Path.of("set by JUnit");
 
     private long id;

@@ -56,7 +56,7 @@ class SuiteTableTest {
     @Test
     void the_nightly_workflow_runs_every_part_of_the_extended_checks() {
         String nightly = read(".github/workflows/nightly.yml");
-        List<String> jobs = new ArrayList<>(listAfter("part: \\[(.*)]", nightly));
+        List<String> jobs = new ArrayList<>(listAfter("part: \\[([^]]*)]", nightly));
         jobs.add("simulation"); // it has a job of its own, in shards
 
         assertThat(jobs).containsExactlyInAnyOrderElementsOf(listAfter("all_parts=\\((.*)\\)", read(".ci/extended")));
@@ -66,7 +66,7 @@ class SuiteTableTest {
     private static List<String> listAfter(String pattern, String text) {
         Matcher list = Pattern.compile(pattern).matcher(text);
         assertThat(list.find()).as(pattern).isTrue();
-        return List.of(list.group(1).split(",? ", -1));
+        return List.of(list.group(1).split(",?\\s+", -1));
     }
 
     private static String read(String file) {
