@@ -28,11 +28,14 @@ class UncachedFileTest {
     void closing_frees_the_direct_memory_without_a_garbage_collection(@TempDir Path temp) throws IOException {
         Optional<StorageFile> file = UncachedFile.open(Files.createFile(temp.resolve("f")));
         assumeTrue(file.isPresent(), "the file system has O_DIRECT");
-        long whileOpenBytes = directBytes();
+        try {
+            long whileOpenBytes = directBytes();
 
-        file.get().close();
+            file.get().close();
 
-        assertThat(directBytes()).isLessThanOrEqualTo(whileOpenBytes - (64 << 10));
-        Reference.reachabilityFence(file);
+            assertThat(directBytes()).isLessThanOrEqualTo(whileOpenBytes - (64 << 10));
+        } finally {
+            Reference.reachabilityFence(file);
+        }
     }
 }
