@@ -20,6 +20,7 @@ import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,13 +28,13 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 
 class ListenAddressTest {
     private final InMemoryMember member = new InMemoryMember();
-
-    @TempDir
-    Path directory = Path.of("set by JUnit");
 
     @AfterEach
     void stop() {
@@ -88,8 +89,18 @@ class ListenAddressTest {
         }
     }
 
+    /** The path of a Unix socket must fit into about 100 bytes, and {@code java.io.tmpdir} may be longer than that. */
+    static final class ShortPath implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension)
+                throws IOException {
+            return Files.createTempDirectory(Path.of("/tmp"), "junit-");
+        }
+    }
+
     @Test
-    void a_unix_socket_replaces_the_one_of_a_killed_process() throws IOException {
+    void a_unix_socket_replaces_the_one_of_a_killed_process(@TempDir(factory = ShortPath.class) Path directory)
+            throws IOException {
         Path path = directory.resolve("member.sock");
         try (SocketChannel old = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             old.bind(UnixDomainSocketAddress.of(path));
