@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [models, properties, failed-calls, mutation-score, mutants, library, packages, etcd, kubernetes, machines, pressure,
+        part: [models, properties, system-calls, mutation-score, mutants, library, packages, etcd, kubernetes, machines, pressure,
                campaigns, reports]
     steps:
       - uses: actions/checkout@v4
