@@ -9,8 +9,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordedEvent;
+import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +66,33 @@ class DirectoryTargetTest {
                 .isEqualTo(PosixFilePermissions.fromString("rwx------"));
         assertThat(target.url()).isEqualTo("file://" + root());
         assertThat(target.isBilled()).isFalse();
+    }
+
+    /** A test cannot cut the power, but the JDK's flight recorder reports each sync with its path. */
+    @Test
+    void a_write_syncs_the_file_before_it_has_its_name_and_then_its_folder() throws IOException {
+        BackupTarget target = open();
+        target.put("a/first", new byte[1]); // creates the folders, which syncs their parents
+        Path events = directory.resolve("events.jfr");
+
+        try (Recording recording = new Recording()) {
+            recording.enable("jdk.FileForce").withoutThreshold();
+            recording.start();
+            target.put("a/second", new byte[1]);
+            recording.stop();
+            recording.dump(events);
+        }
+
+        List<Path> synced = RecordingFile.readAllEvents(events).stream()
+                .filter(event -> event.getEventType().getName().equals("jdk.FileForce"))
+                .sorted(Comparator.comparing(RecordedEvent::getStartTime))
+                .map(event -> Path.of(event.getString("path")))
+                .filter(path -> path.startsWith(root()))
+                .toList();
+        assertThat(synced)
+                .satisfiesExactly(
+                        file -> assertThat(file).hasParentRaw(root().resolve(".unfinished")),
+                        folder -> assertThat(folder).isEqualTo(root().resolve("a")));
     }
 
     @ParameterizedTest
