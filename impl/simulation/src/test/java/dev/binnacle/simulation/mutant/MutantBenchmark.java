@@ -13,18 +13,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
  * Measures which methods detect each mutant, and writes the table. It is not part of the build, which only verifies the
  * table. Run it with {@code ./mvnw -pl impl/simulation -am test -Dtest=MutantBenchmark
- * -Dsurefire.failIfNoSpecifiedTests=false}. {@code -Dmutants.only=PART_OF_A_NAME} selects rows; a text that is part of
- * no name selects the missing ones. Times are CPU times of the process, so other load on the
- * machine has little effect.
+ * -Dsurefire.failIfNoSpecifiedTests=false}. {@code -Dmutants.only=REGEX} selects the rows whose name contains a match;
+ * missing rows are always measured. Only the times depend on the machine. They are CPU times of the process, which
+ * other load can double.
  */
 class MutantBenchmark {
     private static final Path TABLE = Path.of("src", "test", "resources", MutantTable.FILE);
-    private static final long FIRST_START = Long.getLong("mutants.start", 20_261_225L);
+    private static final long FIRST_START = Long.getLong("mutants.start", 1L);
 
     private static final int TRACE_COUNT_MAX = 10;
     private static final double NS_PER_SECOND = 1e9;
@@ -33,7 +34,7 @@ class MutantBenchmark {
 
     @Test
     void measure() throws IOException {
-        String only = System.getProperty("mutants.only", "");
+        Pattern only = Pattern.compile(System.getProperty("mutants.only", ""));
         if (Files.exists(TABLE)) {
             Files.readAllLines(TABLE).stream()
                     .skip(1)
@@ -41,7 +42,7 @@ class MutantBenchmark {
                     .forEach(row -> rows.put(row.mutant(), row));
         }
         for (CodeMutant mutant : CodeMutant.values()) {
-            if (!rows.containsKey(mutant) || mutant.name().contains(only)) {
+            if (!rows.containsKey(mutant) || only.matcher(mutant.name()).find()) {
                 keep(measured(mutant));
             }
         }
@@ -91,13 +92,11 @@ class MutantBenchmark {
 
     private static Detection search(LongFunction<Optional<String>> test) {
         long startNs = processNs();
-        double seconds = 0;
-        for (int count = 1; seconds <= MutantTable.SECONDS_MAX; count++) {
+        for (int count = 1; count <= MutantTable.CLUSTER_COUNT_MAX; count++) {
             long seed = FIRST_START + count - 1;
             Optional<String> property = test.apply(seed);
-            seconds = (processNs() - startNs) / NS_PER_SECOND;
             if (property.isPresent()) {
-                return new Detection(property.get(), count, seconds, seed);
+                return new Detection(property.get(), count, (processNs() - startNs) / NS_PER_SECOND, seed);
             }
         }
         return Detection.NEVER;

@@ -20,8 +20,8 @@ final class MutantTable {
     /** Not detected. */
     static final String NONE = "-";
 
-    /** A mutant counts as detected by simulation if that takes at most this many seconds on one core. */
-    static final double SECONDS_MAX = 30;
+    /** A mutant counts as detected by simulation if that takes at most this many clusters. */
+    static final int CLUSTER_COUNT_MAX = 150;
 
     /** The bounds that exploration uses, from small to large. It cannot reach bugs that need long schedules. */
     static final List<String> EXPLORATION_BOUNDS = List.of(
