@@ -217,12 +217,12 @@ enum ProcessMutant {
                     "        if (at.main() % 50 != 49) {\n            commit.append(at, stored);\n        }\n"),
             new DetectionScenario(5, "workloads register set", "every 3s..4s one of grow for 2s | replace one")
                     .withFlags("--strict-reconfig-check=false")),
-    RING_LOSES_ITEMS(
-            "a full ring buffer loses an item",
+    QUEUE_LOSES_TASKS(
+            "the queue of the store loses a task when it is long",
             new SourceEdit(
-                    "node/runtime/AgentQueue",
-                    "return queue.drain(",
-                    "if (queue.size() > 8) { queue.poll(); } return queue.drain("),
+                    "node/runtime/TaskQueue",
+                    "int handledCount = 0;",
+                    "int handledCount = 0; if (count.get() > 2 && tasks.poll() != null) { count.decrementAndGet(); }"),
             new DetectionScenario(
                     10, "workloads register set txn", "rate 400", "every 2s..3s one of starve all for 1s")),
     TRANSACTION_IN_HASH_ORDER(
