@@ -132,7 +132,8 @@ enum ProcessMutant {
                     "store/watch/WatchHub",
                     "            if (recordMain != main) {\n",
                     "            if (recordMain != main || revisions == REVISIONS_PER_BATCH_MAX) {\n"),
-            new DetectionScenario(10, "workloads txn watch", "rate 300")),
+            // The last watch must read more than one batch, also on a slow machine.
+            new DetectionScenario(10, "run 30s", "workloads txn watch", "rate 300")),
     PROGRESS_ONE_TOO_FAR(
             "a progress notification precedes the events",
             new SourceEdit(
@@ -153,7 +154,7 @@ enum ProcessMutant {
                     "store/mvcc/KeySpace",
                     "state.compactRevision = Math.max(finishedCompactRevision, scheduled);",
                     "state.compactRevision = finishedCompactRevision;"),
-            new DetectionScenario(10, "workloads txn register compaction", "at 6s kill all for 100ms")
+            new DetectionScenario(10, "run 22s", "workloads txn register compaction", "at 6s kill all for 100ms")
                     .withFlags("--compaction-batch-limit=10 --compaction-sleep-interval=500ms")),
     LEASES_NOT_REFRESHED_BY_NEW_LEADER(
             "a new leader lets all leases expire at once",
@@ -202,12 +203,12 @@ enum ProcessMutant {
             new DetectionScenario(
                             10,
                             "workloads register set",
-                            "run 20s",
-                            "at 1s learner for 24s",
-                            "at 2s learner for 24s",
-                            "at 8s partition isolate leader,n4,n5 for 2500ms",
-                            "at 12s partition isolate leader,n4,n5 for 2500ms",
-                            "at 16s partition isolate leader,n4,n5 for 2500ms")
+                            "run 32s",
+                            "at 1s learner for 36s",
+                            "at 2s learner for 36s",
+                            "at 20s partition isolate leader,n4,n5 for 2500ms",
+                            "at 24s partition isolate leader,n4,n5 for 2500ms",
+                            "at 28s partition isolate leader,n4,n5 for 2500ms")
                     .withFlags("--max-learners=2 --strict-reconfig-check=false")),
     SNAPSHOT_INSTALLED_WITH_GAPS(
             "an installed snapshot lacks records",

@@ -117,7 +117,8 @@ final class ProcessMutantSearch {
                 ? List.of()
                 : List.of(mutant.detection.flags().split(" ", -1));
         Path classes = compile(mutant, checkout, directory.resolve("classes").resolve(mutant.name()));
-        SystemUnderTest system = SystemUnderTest.binnacle(checkout, flags).withPatchedClasses(classes);
+        Path agent = ClassReplacingAgent.writeJar(classes.resolveSibling("agent.jar"));
+        SystemUnderTest system = SystemUnderTest.binnacle(checkout, flags).withPatchedClasses(classes, agent);
         TestEnvironment environment = new TestEnvironment(system, backend, checkout);
         TreeSet<String> foundBy = new TreeSet<>();
         long startNs = System.nanoTime();

@@ -122,16 +122,21 @@ public record SystemUnderTest(
         return flag.find() ? Long.parseLong(flag.group(1)) : 1_000;
     }
 
-    /** Returns a copy whose members load these classes before their own; used to run mutants. */
-    public SystemUnderTest withPatchedClasses(Path classes) {
+    /**
+     * Returns a copy whose members use the classes in a directory; used to run mutants.
+     *
+     * @param agent the jar of a Java agent that replaces the member's own classes, and gets the directory as its option
+     */
+    public SystemUnderTest withPatchedClasses(Path classes, Path agent) {
         int classPath = command.indexOf("-cp") + 1;
         if (classPath == 0) {
             throw new IllegalArgumentException(name + " is not a Java program");
         }
         List<String> patchedCommand = new ArrayList<>(command);
-        patchedCommand.set(classPath, classes + ":" + command.get(classPath));
+        patchedCommand.set(classPath, command.get(classPath) + ":" + classes); // for classes that are new
+        patchedCommand.add(classPath - 1, "-javaagent:" + agent + "=" + classes);
         List<Path> patchedFiles = new ArrayList<>(files);
-        patchedFiles.add(classes);
+        patchedFiles.addAll(List.of(classes, agent));
         return new SystemUnderTest(name, version, patchedCommand, patchedFiles, extraFlags, missing);
     }
 

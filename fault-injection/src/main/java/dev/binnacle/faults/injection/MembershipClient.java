@@ -20,6 +20,10 @@ import java.util.concurrent.locks.LockSupport;
 public final class MembershipClient {
     private static final long CALL_TIMEOUT_MS = 3_000;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+
+    /** A new member must start and catch up while the others keep the processors busy. */
+    private static final long START_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
+
     private static final long RETRY_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final CampaignCluster cluster;
@@ -32,13 +36,18 @@ public final class MembershipClient {
         T apply(String member) throws IOException;
     }
 
+    private <T> T callAnyMember(String operation, String excludedMember, MemberCall<T> call) throws IOException {
+        return callAnyMember(operation, excludedMember, TIMEOUT_NS, call);
+    }
+
     /**
      * Calls the members one after the other until one succeeds or the time is up, since a rejection may be temporary.
      */
-    private <T> T callAnyMember(String operation, String excludedMember, MemberCall<T> call) throws IOException {
+    private <T> T callAnyMember(String operation, String excludedMember, long timeoutNs, MemberCall<T> call)
+            throws IOException {
         long startNs = System.nanoTime();
         String lastError = "no member is running";
-        while (System.nanoTime() - startNs < TIMEOUT_NS
+        while (System.nanoTime() - startNs < timeoutNs
                 && !Thread.currentThread().isInterrupted()) {
             for (String member : cluster.members()) {
                 if (member.equals(excludedMember) || !cluster.isRunning(member)) {
@@ -79,7 +88,7 @@ public final class MembershipClient {
         String name = cluster.prepareMember();
         long id = add(name, true);
         cluster.startAddedMember(name);
-        callAnyMember("start " + name, name, member -> {
+        callAnyMember("start " + name, name, START_TIMEOUT_NS, member -> {
             boolean isStarted = list(member).stream()
                     .anyMatch(knownMember ->
                             knownMember.getID() == id && !knownMember.getName().isEmpty());
@@ -114,7 +123,7 @@ public final class MembershipClient {
     }
 
     private void promote(String name, long id) throws IOException {
-        callAnyMember("promote " + name, name, member -> {
+        callAnyMember("promote " + name, name, START_TIMEOUT_NS, member -> {
             for (Member knownMember : list(member)) {
                 if (knownMember.getID() == id && !knownMember.getIsLearner()) {
                     return true;
