@@ -25,11 +25,13 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** The comparison with an exhaustive search detects a plausible bug in every reduction of the search. */
+@Tag("slow")
 class SearchMutantsTest {
     /** Random histories that are the first to detect some mutant. They go first, which saves most of the time. */
     private static final int[] RARE_SEEDS = {513, 651, 1316, 1562, 2287, 3028, 6803, 7399};

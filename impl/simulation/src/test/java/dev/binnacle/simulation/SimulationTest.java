@@ -7,6 +7,7 @@ import dev.binnacle.simulation.scenario.ScenarioFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,7 @@ class SimulationTest {
     }
 
     /** Runs that failed before a bug was fixed. */
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("regressions")
     void fixed_bugs_do_not_return(String line) throws IOException {

@@ -47,6 +47,7 @@ class TraceTest {
         return List.copyOf(lines.subList(0, Math.min(lines.size(), LINE_COUNT_MAX)));
     }
 
+    @Tag("slow")
     @Test
     void every_line_of_cores_with_several_elections_is_accepted() {
         assertAccepted(traceWith("; role LEADER [5-9] "));
@@ -182,6 +183,7 @@ class TraceTest {
         assertRejected(change);
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("changes")
     void the_model_of_the_proof_rejects_every_kind_of_change(TraceChange change) {
