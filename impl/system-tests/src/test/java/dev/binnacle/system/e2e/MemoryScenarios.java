@@ -99,10 +99,13 @@ class MemoryScenarios {
                 .collect(Collectors.toMap(line -> line.group(2), line -> Integer.valueOf(line.group(1))));
     }
 
-    /** The follower takes more writes than its leader has memory for. */
+    /**
+     * The follower takes more writes than its leader has memory for. On a busy machine, this load can pause a member
+     * for longer than the default election timeout, and the election would fail the writes for another reason.
+     */
     @Test
     void writes_through_a_follower_succeed_or_are_refused_at_once() throws IOException {
-        try (TestCluster cluster = new TestCluster(directory, 2)) {
+        try (TestCluster cluster = new TestCluster(directory, 2, "--election-timeout=5000")) {
             cluster.launch(0, new JvmLauncher("-Xmx128m"));
             cluster.launch(1, new JvmLauncher("-Xmx1g"));
             cluster.awaitReady(cluster.members());
