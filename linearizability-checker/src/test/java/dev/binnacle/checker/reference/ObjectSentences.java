@@ -42,9 +42,9 @@ final class ObjectSentences {
                         || Objects.equals(
                                 call.f().equals("enqueue") ? call.argument() : call.result(), failing.result()))
                 .toList();
-        addStates(initial, ofKey, new HashSet<>());
+        addStates(ofKey);
         if (model.equals(VERSIONED)) {
-            addStates(initial, prefix(), new HashSet<>());
+            addStates(prefix());
         }
     }
 
@@ -75,14 +75,32 @@ final class ObjectSentences {
                 .orElseThrow();
     }
 
-    private void addStates(@Nullable Object state, List<Call> rest, Set<List<?>> visited) {
+    /**
+     * What the states depend on. The many steps of drains without a response are equal in this form, so that the search
+     * does not try each subset of them.
+     */
+    private record Action(
+            String f, @Nullable Object argument, @Nullable Object result) {
+        static Action of(Call call) {
+            boolean isStep = call.argument() instanceof LinearizabilityReference.Step;
+            return new Action(call.f(), isStep ? null : call.argument(), call.result());
+        }
+    }
+
+    private void addStates(List<Call> calls) {
+        addStates(initial, calls.stream().map(Action::of).toList(), new HashSet<>());
+    }
+
+    private void addStates(@Nullable Object state, List<Action> rest, Set<List<?>> visited) {
         states.add(state);
-        for (Call call : visited.add(Arrays.asList(state, rest)) ? rest : List.<Call>of()) {
-            SequentialObjects.run(model, state, call.f(), call.argument()).stream()
+        for (Action action : visited.add(Arrays.asList(state, rest)) ? rest : List.<Action>of()) {
+            List<Action> others = new ArrayList<>(rest);
+            others.remove(action);
+            SequentialObjects.run(model, state, action.f(), action.argument()).stream()
                     .filter(effect -> effect.result() == null
-                            || call.result() == null
-                            || effect.result().equals(call.result()))
-                    .forEach(effect -> addStates(effect.state(), without(rest, call), visited));
+                            || action.result() == null
+                            || effect.result().equals(action.result()))
+                    .forEach(effect -> addStates(effect.state(), others, visited));
         }
     }
 
