@@ -91,6 +91,7 @@ class ProofTest {
         });
     }
 
+    @Tag("slow")
     @Test
     void a_failed_check_shows_the_smallest_counterexample() {
         String model =

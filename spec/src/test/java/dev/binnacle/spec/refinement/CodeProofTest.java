@@ -22,6 +22,7 @@ class CodeProofTest {
     private static final CodeProof.Bounds SMALL = new CodeProof.Bounds(3, 1);
     private static final Path SOURCES = Path.of("../impl/raft/src/main/java/dev/binnacle/raft");
 
+    @Tag("slow")
     @Test
     void every_input_output_and_instruction_is_covered_and_votes_are_proved() {
         CodeProof proof = CodeProof.ofClassPath(SMALL);

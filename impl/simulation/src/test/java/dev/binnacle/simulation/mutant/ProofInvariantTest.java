@@ -17,13 +17,13 @@ class ProofInvariantTest {
 
     @Test
     void the_core_keeps_the_invariant() {
-        assertInvariantHolds(LongStream.rangeClosed(1, 4));
+        assertInvariantHolds(LongStream.of(1));
     }
 
     @Tag("slow")
     @Test
     void the_core_keeps_the_invariant_in_more_clusters() {
-        assertInvariantHolds(LongStream.rangeClosed(5, 20));
+        assertInvariantHolds(LongStream.rangeClosed(2, 20));
     }
 
     private static void assertInvariantHolds(LongStream seeds) {

@@ -12,11 +12,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A writer that is killed with SIGKILL loses no entry that it has acknowledged. */
+@Tag("slow")
 class ProcessKillScenarios {
     private static final int KILLS = 5;
     private static final int ROUNDS_MAX = 600;
