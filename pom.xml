@@ -108,8 +108,9 @@
     <lint.newer/>
     <jvm.args>"@${root.dir}/.mvn/member.args"</jvm.args>
     <jvm.args.newer/>
-    <!-- Most tests end before the optimizing compiler has saved the time that it takes. -->
-    <jvm.args.compiler>-XX:TieredStopAtLevel=1</jvm.args.compiler>
+    <!-- Most tests end before the optimizing compiler has saved the time that it takes. They also start sooner if
+         the JVM does not verify the bytecode of the libraries. The slow tests run without these options. -->
+    <jvm.args.compiler>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</jvm.args.compiler>
     <!-- A module may add its own, such as -Xmx. -->
     <jvm.args.module/>
     <!-- A module that ./binnacle runs sets this to false and gets its run-time jars in target/lib. -->

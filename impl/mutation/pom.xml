@@ -15,6 +15,8 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- The tests load generated mutants, whose bytecode must be valid. -->
+    <jvm.args.compiler>-XX:TieredStopAtLevel=1</jvm.args.compiler>
   </properties>
 
   <dependencies>

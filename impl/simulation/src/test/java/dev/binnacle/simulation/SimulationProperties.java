@@ -25,14 +25,14 @@ import net.jqwik.api.constraints.IntRange;
 /** Members satisfy the specification under every generated combination of faults. */
 class SimulationProperties {
 
-    @Property(tries = 30, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 10, shrinking = ShrinkingMode.OFF)
     void every_seed_satisfies_the_specification(@ForAll long seed) {
         assertNoViolation(Simulation.run(seed));
     }
 
     /** Clusters of every size, with and without pre-vote and check-quorum, under all kinds of faults. */
     @Tag("slow")
-    @Property(tries = 10, shrinking = ShrinkingMode.OFF)
+    @Property(tries = 30, shrinking = ShrinkingMode.OFF)
     void every_cluster_size_satisfies_the_specification(
             @ForAll long seed,
             @ForAll @IntRange(min = 1, max = 7) int voterCount,

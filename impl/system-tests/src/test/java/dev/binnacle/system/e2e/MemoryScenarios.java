@@ -37,8 +37,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @Tag("slow")
+@Isolated("the load would delay the members of other scenarios")
 class MemoryScenarios {
     private static final int VALUE_COUNT = 80;
     private static final RangeRequest ALL = RangeRequest.newBuilder()

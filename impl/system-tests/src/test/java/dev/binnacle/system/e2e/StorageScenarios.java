@@ -17,10 +17,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Damage to the log of a member. What a crash can cause is repaired; other damage stops that member with a message. */
+@Tag("slow")
 @Order(1)
 class StorageScenarios {
     private static final int WRITER_COUNT = 3;
