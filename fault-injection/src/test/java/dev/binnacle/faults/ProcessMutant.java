@@ -327,16 +327,12 @@ enum ProcessMutant {
                     "if (lastRecordEnd < 0) {"),
             DetectionScenario.losingTheOnlyCopy("truncate log")),
     DAMAGED_LOG_NOT_HEALED(
-            "damage to the log or to its identity ends the member",
+            "damage to a record of the log ends the member",
             new SourceEdit(
                     "datadir/DataLostException",
                     "failure instanceof LogDamagedException damaged",
                     "failure instanceof LogDamagedException damaged && failure.getMessage() == null"),
-            new DetectionScenario(
-                    3,
-                    "run 8s",
-                    "workloads register",
-                    "every 1s..2s one of flip-bit metadata follower for 200ms | truncate metadata follower for 200ms")),
+            new DetectionScenario(3, "run 8s", "workloads register", "at 5s flip-bit log follower for 200ms")),
     DAMAGED_DATABASE_NOT_HEALED(
             "damage to the database ends the member",
             new SourceEdit(
