@@ -109,7 +109,7 @@
     <jvm.args>"@${root.dir}/.mvn/member.args"</jvm.args>
     <jvm.args.newer/>
     <!-- Most tests end before the optimizing compiler has saved the time that it takes. They also start sooner if
-         the JVM does not verify the bytecode of the libraries. The slow tests run without these options. -->
+         the JVM verifies no bytecode, neither ours nor that of libraries. The slow tests run without these options. -->
     <jvm.args.compiler>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</jvm.args.compiler>
     <!-- A module may add its own, such as -Xmx. -->
     <jvm.args.module/>
