@@ -32,6 +32,7 @@ public final class WalAgent implements Agent {
     // owned by this agent
     private long appendedId;
     private boolean needsSync;
+    private boolean hasFailed;
     private long term;
     private long votedFor;
     private long changeIndex; // of a change of the membership whose commitment may not be durable yet
@@ -98,10 +99,15 @@ public final class WalAgent implements Agent {
 
     @Override
     public int doWork() {
+        if (hasFailed) {
+            return 0; // the inbox has dropped the failed write, and a later id would report it as durable
+        }
+        hasFailed = true; // stays set if anything below throws
         int workCount = inbox.drain(this::append, BATCH_COUNT_MAX);
         if (workCount > 0) {
             commitGroup();
         }
+        hasFailed = false;
         return workCount;
     }
 

@@ -11,7 +11,7 @@ public interface Agent extends org.agrona.concurrent.Agent {
         return Long.MAX_VALUE;
     }
 
-    /** Called on the agent's thread when it stops, also after a failure. */
+    /** Called on the agent's thread when it stops, also after a failure. A failed agent does no further work. */
     @Override
     default void onClose() {}
 

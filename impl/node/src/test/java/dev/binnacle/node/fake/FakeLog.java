@@ -21,6 +21,9 @@ public final class FakeLog implements WriteAheadLog {
     public boolean isPassComplete = true;
     public boolean isClosed;
 
+    /** Runs in each call that writes, and may throw. */
+    public Runnable onWrite = () -> {};
+
     private final WalIdentity identity;
     private final List<Entry> entries;
     private HardState hardState;
@@ -45,6 +48,7 @@ public final class FakeLog implements WriteAheadLog {
     @Override
     public void append(@Nullable HardState newState, EntryBatch batch) {
         calls.add("append");
+        onWrite.run();
         hardState = newState == null ? hardState : newState;
         if (!batch.isEmpty()) {
             entries.removeIf(entry -> entry.index() >= batch.index(0));
@@ -60,6 +64,7 @@ public final class FakeLog implements WriteAheadLog {
     @Override
     public void force() {
         calls.add("force");
+        onWrite.run();
     }
 
     @Override
@@ -72,6 +77,7 @@ public final class FakeLog implements WriteAheadLog {
     @Override
     public void resetTo(SnapshotMeta newSnapshot) {
         calls.add("reset to " + newSnapshot.index());
+        onWrite.run();
         snapshot = newSnapshot;
         entries.clear();
     }

@@ -1,6 +1,7 @@
 package dev.binnacle.node.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.node.fake.FakeLog;
 import dev.binnacle.node.runtime.ManualClock;
@@ -16,6 +17,8 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When the log waits for the disk. It was recovered in term 2, with a vote for member 3 and commit index 5. */
 class WalAgentTest {
@@ -114,6 +117,27 @@ class WalAgentTest {
         wal.onClose();
 
         assertThat(log.calls).containsExactly("append", "force");
+        assertThat(log.isClosed).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4})
+    void after_any_call_of_the_log_has_failed_closing_writes_and_confirms_nothing(int failingCall) {
+        log.onWrite = () -> {
+            if (log.calls.size() == failingCall) {
+                throw new OutOfMemoryError("planted");
+            }
+        };
+        persist(null, entry(1, EntryKind.COMMAND));
+        wal.resetTo(new SnapshotMeta(5, 2, Membership.EMPTY), () -> {});
+        persist(null, entry(6, EntryKind.COMMAND));
+        assertThatThrownBy(wal::doWork).hasMessage("planted");
+        persist(new HardState(2, 3, 6));
+
+        wal.onClose();
+
+        assertThat(wal.persistedId()).isZero();
+        assertThat(log.calls).hasSize(failingCall);
         assertThat(log.isClosed).isTrue();
     }
 }
