@@ -72,7 +72,7 @@ public final class EtcdServices implements AutoCloseable {
         this.registry = registry;
         this.environment = environment;
         this.endpointMetrics = new EndpointMetrics(registry);
-        this.readExecutor = new ReadExecutor(environment.pools());
+        this.readExecutor = new ReadExecutor(environment);
         this.passwordHasher = new PasswordHasher(authentication.bcryptCost(), environment);
         member.onAuthChange(authentication.tokenProvider()::onApplied);
         LeaderMonitor leaderMonitor =

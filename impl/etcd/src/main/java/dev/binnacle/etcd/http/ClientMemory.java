@@ -88,6 +88,11 @@ public final class ClientMemory {
             return true;
         }
 
+        /** Adds what is missing to {@code sizeBytes}. */
+        public boolean tryGrowTo(long sizeBytes) {
+            return tryAdd(Math.max(0, sizeBytes - ownBytes.get()));
+        }
+
         /** The usual small calls do not keep the largest one out. */
         private boolean fits(long used, long sizeBytes) {
             return used + sizeBytes <= sizeBytesMax || used - ownBytes.get() <= sizeBytesMax / 8;

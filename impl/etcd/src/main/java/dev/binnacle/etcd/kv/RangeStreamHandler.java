@@ -11,6 +11,7 @@ import dev.binnacle.etcd.rpc.UnreadResponses;
 import dev.binnacle.etcd.service.ReadExecutor;
 import dev.binnacle.etcd.service.ResponseMapper;
 import dev.binnacle.etcd.service.ServiceContext;
+import dev.binnacle.etcd.service.WaitingReads;
 import dev.binnacle.etcd.token.VerifiedIdentity;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.MvccKeyValue;
@@ -77,6 +78,7 @@ public final class RangeStreamHandler {
         private final UnreadResponses unread;
         private @Nullable RangeRequest request;
         private @Nullable RangeCursor paused;
+        private volatile boolean hasEnded;
 
         RangeStreamCall(StreamingCall<RangeStreamResponse> stream) {
             this.stream = stream;
@@ -143,6 +145,7 @@ public final class RangeStreamHandler {
             try {
                 (isLarge ? readExecutor.largeReads() : readExecutor).execute(() -> readChunk(cursor, isLarge));
             } catch (RejectedExecutionException e) {
+                unread.release();
                 stream.closeAsync(EtcdErrors.TOO_MANY_REQUESTS);
             }
         }
@@ -155,15 +158,22 @@ public final class RangeStreamHandler {
                 boolean isSmallestChunk = cursor.keysPerChunk == 1;
                 cursor.keysPerChunk = 1; // large values follow small ones
                 read(cursor, isSmallestChunk);
-            } else if (isCounted || unread.tryAdd(retained.sizeBytes())) {
+            } else if (isCounted || unread.tryReserve(retained.sizeBytes())) {
                 stream.onEventLoop(() -> onChunk(cursor, response));
             } else {
-                stream.closeAsync(EtcdErrors.RESPONSE_MEMORY_FULL);
+                long sizeBytes = retained.sizeBytes();
+                cursor.sorted = null;
+                readExecutor.awaitMemory(new WaitingReads.Read(
+                        () -> hasEnded,
+                        () -> unread.tryReserve(sizeBytes),
+                        () -> read(cursor, isLarge),
+                        stream::closeAsync));
             }
         }
 
         @Override
         public void onEnd() {
+            hasEnded = true;
             unread.release();
         }
 

@@ -91,6 +91,13 @@ public final class UnaryCall<R> {
         }
     }
 
+    /** Reserves the memory of the response before {@link #send}. The call must then be answered, even if closed. */
+    public boolean tryReserve(long sizeBytes) {
+        boolean isReserved = memory.tryReserve(sizeBytes);
+        isResponseCounted = isReserved;
+        return isReserved;
+    }
+
     public void send(R response) {
         if (isResponseCounted || memory.tryAdd(((MessageLite) response).getSerializedSize())) {
             onEventLoop(() -> close(response, Status.OK));

@@ -44,6 +44,18 @@ public final class UnreadResponses {
         return sizeBytes < COUNTED_BYTES_MIN || reservation.tryAdd(factor * sizeBytes);
     }
 
+    /**
+     * Reserves {@code sizeBytes} in all. If that fails, the call holds nothing, so that calls that wait for memory do
+     * not wait for each other.
+     */
+    public boolean tryReserve(long sizeBytes) {
+        boolean isReserved = sizeBytes < COUNTED_BYTES_MIN || reservation.tryGrowTo(factor * sizeBytes);
+        if (!isReserved) {
+            release();
+        }
+        return isReserved;
+    }
+
     /** The client has read, but the call still needs its memory. */
     public void renew() {
         reservation.renew();

@@ -8,6 +8,7 @@ import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.mvcc.View;
+import io.grpc.Status;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
@@ -24,8 +25,11 @@ public final class ReadExecutor implements AutoCloseable, Executor {
 
     private final ExecutorService pool;
     private final ExecutorService largeReads;
+    private final WaitingReads waitingReads;
 
-    public ReadExecutor(ServiceEnvironment.ThreadPools pools) {
+    public ReadExecutor(ServiceEnvironment environment) {
+        ServiceEnvironment.ThreadPools pools = environment.pools();
+        this.waitingReads = new WaitingReads(environment);
         this.pool = pools.create("etcd-read", THREADS, WAITING_MAX);
         this.largeReads = pools.create("etcd-large-read", 1, WAITING_MAX);
     }
@@ -56,14 +60,35 @@ public final class ReadExecutor implements AutoCloseable, Executor {
     private void read(UnaryCall<?> call, ViewReader reader, Consumer<StoreResponse> next) {
         StoreResponse response = reader.read(View::forConcurrentReads);
         if (isTooLarge(response)) {
-            runIn(largeReads, call, () -> {
-                if (!call.isClosed()) {
-                    next.accept(reader.read(UnaryOperator.identity()));
-                }
-            });
+            readAlone(call, reader, next);
         } else {
-            next.accept(response);
+            respondOrWait(response, call, reader, next);
         }
+    }
+
+    private void readAlone(UnaryCall<?> call, ViewReader reader, Consumer<StoreResponse> next) {
+        runIn(largeReads, call, () -> {
+            if (call.isClosed()) {
+                call.fail(Status.CANCELLED); // releases what was reserved while the call was cancelled
+            } else {
+                respondOrWait(reader.read(UnaryOperator.identity()), call, reader, next);
+            }
+        });
+    }
+
+    private void respondOrWait(
+            StoreResponse response, UnaryCall<?> call, ViewReader reader, Consumer<StoreResponse> next) {
+        long sizeBytes = response.result().sizeBytes();
+        if (call.tryReserve(sizeBytes)) {
+            next.accept(response);
+        } else {
+            awaitMemory(new WaitingReads.Read(
+                    call::isClosed, () -> call.tryReserve(sizeBytes), () -> readAlone(call, reader, next), call::fail));
+        }
+    }
+
+    public void awaitMemory(WaitingReads.Read read) {
+        waitingReads.add(read);
     }
 
     public static boolean isTooLarge(StoreResponse response) {
@@ -114,6 +139,7 @@ public final class ReadExecutor implements AutoCloseable, Executor {
 
     @Override
     public void close() {
+        waitingReads.close();
         pool.shutdown();
         largeReads.shutdown();
     }

@@ -171,9 +171,11 @@ class RangeStreamHandlerTest {
         SteppedCall<RangeRequest, RangeStreamResponse> slow = stream(byModRevision(), 1);
         server.advanceMs(29_000);
         slow.receive(1);
-        server.advanceMs(29_000);
+        server.advanceMs(19_000);
+        var other = stream(byModRevision());
+        server.advanceMs(10_000);
 
-        assertThat(stream(byModRevision()).outcome()).contains("no memory for its response");
+        assertThat(other.outcome()).contains("no memory for its response");
         assertThat(slow.outcome()).isEqualTo("open");
     }
 
