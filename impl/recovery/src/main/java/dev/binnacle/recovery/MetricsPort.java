@@ -16,6 +16,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
@@ -56,7 +57,7 @@ final class MetricsPort extends SimpleChannelInboundHandler<HttpRequest> {
                         channel.pipeline()
                                 .addLast(
                                         new ReadTimeoutHandler(IDLE_SECONDS_MAX),
-                                        new HttpServerCodec(),
+                                        new HttpServerCodec(new HttpDecoderConfig().setStrictLineParsing(false)),
                                         new MetricsPort(status, silentSeconds));
                     }
                 })

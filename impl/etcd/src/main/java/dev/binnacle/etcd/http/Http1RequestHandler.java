@@ -5,6 +5,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.DecoderResult;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.FullHttpRequest;
@@ -14,6 +15,8 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the HTTP/1.1 requests of one connection one after the other, in their order. */
@@ -21,8 +24,14 @@ import org.jspecify.annotations.Nullable;
 final class Http1RequestHandler extends ChannelDuplexHandler {
     private static final int PIPELINED_MAX = 100;
 
-    /** A queued request in the form of the services, and its head in Netty's form. */
-    private record PendingHttpRequest(HttpRequest request, FullHttpRequest head, boolean isRefused) {}
+    /** What a script sends that appends a path to a URL with a final slash. */
+    private static final Pattern DOUBLED_SLASH = Pattern.compile("/+(/\\w\\p{Graph}*)");
+
+    /** A queued request in the form of the services, its head in Netty's form, and the refusal if it has one. */
+    private record PendingHttpRequest(
+            HttpRequest request,
+            FullHttpRequest head,
+            @Nullable HttpResponse refusal) {}
 
     private final LimitedHttpService httpService;
     private final HttpClientIdentity client;
@@ -30,6 +39,7 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
     private final AtomicLong unreadBytes = new AtomicLong();
     private @Nullable HttpExchange current;
     private Runnable afterResponse = () -> {};
+    private boolean isInputClosed;
 
     Http1RequestHandler(LimitedHttpService httpService, HttpClientIdentity client) {
         this.httpService = httpService;
@@ -41,8 +51,8 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
         try {
             FullHttpRequest request = (FullHttpRequest) message;
             FullHttpRequest head = request.replace(Unpooled.EMPTY_BUFFER);
-            boolean isRefused = Objects.equals(request.decoderResult().cause(), Http1BodyLimiter.NO_MEMORY.cause());
-            if ((!request.decoderResult().isSuccess() && !isRefused) || isFull()) {
+            HttpResponse refusal = refusalOf(request);
+            if (isFull()) {
                 new Http1ResponseWriter(context, head, false, () -> {}).respond(rejectionOf(request.decoderResult()));
                 return;
             }
@@ -51,12 +61,25 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
                     request.uri(),
                     name -> head.headers().get(name, ""),
                     client,
-                    isRefused ? new byte[0] : ByteBufUtil.getBytes(request.content()));
-            waiting.add(new PendingHttpRequest(pending, head, isRefused));
+                    refusal != null ? new byte[0] : ByteBufUtil.getBytes(request.content()));
+            waiting.add(new PendingHttpRequest(pending, head, refusal));
         } finally {
             ReferenceCountUtil.release(message);
         }
         serveNext(context);
+    }
+
+    private static @Nullable HttpResponse refusalOf(FullHttpRequest request) {
+        if (request.decoderResult().isFailure()) {
+            return isMalformed(request) ? rejectionOf(request.decoderResult()) : LimitedHttpService.NO_MEMORY;
+        }
+        Matcher doubled = DOUBLED_SLASH.matcher(request.uri());
+        return doubled.matches() ? HttpResponse.text(307, "").with("location", doubled.group(1)) : null;
+    }
+
+    private static boolean isMalformed(FullHttpRequest request) {
+        DecoderResult result = request.decoderResult();
+        return result.isFailure() && !Objects.equals(result.cause(), Http1BodyLimiter.NO_MEMORY.cause());
     }
 
     private static HttpResponse rejectionOf(DecoderResult result) {
@@ -74,22 +97,39 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
     }
 
     private void serveNext(ChannelHandlerContext context) {
-        if (current != null || waiting.isEmpty()) {
-            return;
+        if (current == null && !waiting.isEmpty()) {
+            serve(context, waiting.remove());
         }
-        PendingHttpRequest pending = waiting.remove();
-        Http1ResponseWriter responseWriter =
-                new Http1ResponseWriter(context, pending.head(), HttpUtil.isKeepAlive(pending.head()), () -> {
-                    current = null;
-                    afterResponse.run();
-                    serveNext(context);
-                });
+        if (isInputClosed) {
+            HttpExchange exchange = current;
+            // A response that is ready is already queued on the event loop, and goes first.
+            context.executor()
+                    .execute(exchange == null ? context::close : () -> exchange.onInputClosed(context::close));
+        }
+    }
+
+    private void serve(ChannelHandlerContext context, PendingHttpRequest pending) {
+        boolean keepsAlive = HttpUtil.isKeepAlive(pending.head()) && !isMalformed(pending.head());
+        Http1ResponseWriter responseWriter = new Http1ResponseWriter(context, pending.head(), keepsAlive, () -> {
+            current = null;
+            afterResponse.run();
+            serveNext(context);
+        });
         current = new HttpExchange(context.executor(), unreadBytes, responseWriter);
-        if (pending.isRefused()) {
-            current.respond(LimitedHttpService.NO_MEMORY);
+        if (pending.refusal() != null) {
+            current.respond(pending.refusal());
         } else {
             httpService.service().serve(pending.request(), current);
         }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            isInputClosed = true;
+            serveNext(context);
+        }
+        context.fireUserEventTriggered(event);
     }
 
     @Override

@@ -21,7 +21,8 @@ import io.netty.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a response in HTTP/1.1, with chunked encoding if it is streamed.
+ * Writes a response in the version of its request. A stream has chunks in HTTP/1.1, and ends with its connection in
+ * HTTP/1.0.
  *
  * @param request without its body
  * @param afterResponse runs when the response is written
@@ -40,24 +41,33 @@ record Http1ResponseWriter(
     public Future<?> respond(HttpResponse response) {
         boolean isHead = request.method().equals(HttpMethod.HEAD);
         var out = new DefaultFullHttpResponse(
-                HttpVersion.HTTP_1_1,
+                version(),
                 HttpResponseStatus.valueOf(response.status()),
                 isHead ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(response.body()));
         out.headers().setInt(HttpHeaderNames.CONTENT_LENGTH, response.body().length);
         setHeaders(out, response);
-        return finish(out);
+        HttpUtil.setKeepAlive(out, keepsAlive);
+        return finish(out, keepsAlive);
+    }
+
+    private HttpVersion version() {
+        return supportsChunks() ? HttpVersion.HTTP_1_1 : HttpVersion.HTTP_1_0;
+    }
+
+    /** Netty gives a malformed request the version 1.0. */
+    private boolean supportsChunks() {
+        return request.decoderResult().isFailure() || !request.protocolVersion().equals(HttpVersion.HTTP_1_0);
     }
 
     private void setHeaders(io.netty.handler.codec.http.HttpResponse out, HttpResponse response) {
         out.headers().set(HttpHeaderNames.CONTENT_TYPE, response.contentType());
         response.headers().forEach((name, value) -> out.headers().set(name, value));
-        HttpUtil.setKeepAlive(out, keepsAlive);
     }
 
-    private Future<?> finish(HttpObject last) {
+    private Future<?> finish(HttpObject last, boolean staysOpen) {
         var sent = context.writeAndFlush(last);
         return sent.addListener(result -> {
-            if (keepsAlive && result.isSuccess()) {
+            if (staysOpen && result.isSuccess()) {
                 afterResponse.run();
             } else {
                 context.channel().close();
@@ -67,8 +77,9 @@ record Http1ResponseWriter(
 
     @Override
     public void beginResponse(HttpResponse head) {
-        var out = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(head.status()));
-        HttpUtil.setTransferEncodingChunked(out, true);
+        var out = new DefaultHttpResponse(version(), HttpResponseStatus.valueOf(head.status()));
+        HttpUtil.setTransferEncodingChunked(out, supportsChunks());
+        HttpUtil.setKeepAlive(out, keepsAlive && supportsChunks());
         setHeaders(out, head);
         context.write(out);
     }
@@ -80,7 +91,7 @@ record Http1ResponseWriter(
 
     @Override
     public void endResponse() {
-        finish(LastHttpContent.EMPTY_LAST_CONTENT);
+        finish(LastHttpContent.EMPTY_LAST_CONTENT, keepsAlive && supportsChunks());
     }
 
     @Override

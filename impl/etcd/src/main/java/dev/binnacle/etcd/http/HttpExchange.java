@@ -1,6 +1,7 @@
 package dev.binnacle.etcd.http;
 
 import io.netty.util.concurrent.EventExecutor;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
@@ -18,6 +19,9 @@ public final class HttpExchange {
 
     /** gRPC's limit: a client with more unsent bytes is not ready for more. */
     private static final int PENDING_BYTES_MAX = 32 * 1024;
+
+    private static final HttpResponse CANCELLED = HttpResponse.of(
+            499, "application/json", "{\"code\":1,\"message\":\"context canceled\"}".getBytes(StandardCharsets.UTF_8));
 
     /** Receives events of the client during an exchange. */
     public interface ExchangeListener {
@@ -52,6 +56,7 @@ public final class HttpExchange {
     private ExchangeListener listener = NO_LISTENER;
     private long pendingBytes;
     private boolean isComplete;
+    private boolean isStream;
 
     HttpExchange(EventExecutor eventLoop, AtomicLong unreadBytes, ResponseWriter responseWriter) {
         this.unreadBytes = unreadBytes;
@@ -80,6 +85,7 @@ public final class HttpExchange {
         ResponseWriter webSocketWriter = responseWriter.upgrade(this);
         if (webSocketWriter != null) {
             responseWriter = webSocketWriter;
+            isStream = true;
         }
         return webSocketWriter != null;
     }
@@ -106,6 +112,7 @@ public final class HttpExchange {
     /** Begins a response of unknown length with status 200. */
     public void beginResponse(String contentType) {
         if (!isComplete) {
+            isStream = true;
             responseWriter.beginResponse(
                     HttpResponse.of(200, contentType, new byte[0]).with(headers));
         }
@@ -164,6 +171,19 @@ public final class HttpExchange {
         if (!isComplete) {
             isComplete = true;
             listener.onDisconnect();
+        }
+    }
+
+    /**
+     * The client has closed its direction of the connection. It may have left, so a call is cancelled as in etcd: it
+     * could otherwise take a lock for nobody. Requests without a listener, such as health checks, are still answered.
+     */
+    void onInputClosed(Runnable closeConnection) {
+        if (isStream) {
+            closeConnection.run();
+        } else if (!isComplete && listener != NO_LISTENER) {
+            onDisconnect();
+            var unused = responseWriter.respond(CANCELLED.with(headers));
         }
     }
 }

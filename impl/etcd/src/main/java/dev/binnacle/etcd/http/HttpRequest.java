@@ -3,6 +3,7 @@ package dev.binnacle.etcd.http;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * A plain HTTP request.
@@ -19,14 +20,20 @@ public record HttpRequest(
         HttpClientIdentity client,
         byte[] body) {
 
+    private static final Pattern SCHEME_AND_HOST = Pattern.compile("^(?i)https?://[^/?]*");
+    private static final Pattern PERCENT_WITHOUT_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
+
     /** Returns the value of the header with this lower-case name, or an empty text. */
     @FunctionalInterface
     public interface HeaderLookup {
         String get(String name);
     }
 
+    /** @param target a path with its query, or a whole URL as proxies send it */
     static HttpRequest of(String method, String target, HeaderLookup headers, HttpClientIdentity client, byte[] body) {
-        QueryStringDecoder uri = new QueryStringDecoder(target);
+        String pathAndQuery = SCHEME_AND_HOST.matcher(target).replaceFirst("");
+        var uri = new QueryStringDecoder(
+                PERCENT_WITHOUT_ESCAPE.matcher(pathAndQuery).replaceAll("%25"));
         return new HttpRequest(method, uri.path(), uri.parameters(), headers, client, body);
     }
 

@@ -12,6 +12,7 @@ import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalWriteBufferingAndExceptionHandlerUtils;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http.HttpDecoderConfig;
@@ -160,7 +161,9 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
         return attributes.build();
     }
 
+    /** Scripts end their lines without a carriage return, and close their direction before they read. */
     private void startHttp1(ChannelHandlerContext context) {
+        context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         ChannelPipeline pipeline = context.pipeline();
         pipeline.addAfter(context.name(), null, new Http1RequestHandler(httpService, HttpClientIdentity.of(pipeline)));
         pipeline.addAfter(context.name(), null, new HttpObjectAggregator(httpService.bodyBytesMax()));
@@ -172,6 +175,7 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
                 context.name(),
                 null,
                 new HttpServerCodec(new HttpDecoderConfig()
+                        .setStrictLineParsing(false)
                         .setMaxInitialLineLength(HTTP1_HEADER_BYTES_MAX)
                         .setMaxHeaderSize(HTTP1_HEADER_BYTES_MAX)));
         pipeline.remove(this);

@@ -17,6 +17,7 @@ import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
+import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.timeout.IdleStateEvent;
 
@@ -37,6 +38,7 @@ final class PeerHttpHandler extends SimpleChannelInboundHandler<FullHttpRequest>
     static void addTo(ChannelPipeline pipeline, TransportContext transportContext, PeerServer server) {
         pipeline.addLast(
                 new HttpServerCodec(new HttpDecoderConfig()
+                        .setStrictLineParsing(false) // scripts end their lines without a carriage return
                         .setMaxInitialLineLength(HEADER_BYTES_MAX)
                         .setMaxHeaderSize(HEADER_BYTES_MAX)),
                 new HttpServerKeepAliveHandler(),
@@ -48,7 +50,9 @@ final class PeerHttpHandler extends SimpleChannelInboundHandler<FullHttpRequest>
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
         PeerHttpResponse peerResponse = request.decoderResult().isSuccess()
                 ? transportContext.handler.onHttpRequest(
-                        request.method().name(), request.uri(), ByteBufUtil.getBytes(request.content()))
+                        request.method().name(),
+                        request.uri().replaceFirst("^(?i)https?://[^/?]*", ""),
+                        ByteBufUtil.getBytes(request.content()))
                 : PeerHttpResponse.text(HttpResponseStatus.BAD_REQUEST.code(), "malformed HTTP request\n");
         boolean wantsBody = !request.method().equals(HttpMethod.HEAD);
         ByteBuf body = wantsBody ? Unpooled.wrappedBuffer(peerResponse.body()) : Unpooled.EMPTY_BUFFER;
@@ -60,6 +64,7 @@ final class PeerHttpHandler extends SimpleChannelInboundHandler<FullHttpRequest>
         if (transportContext.config.clusterId() != 0) {
             response.headers().set(CLUSTER_ID_HEADER, TransportContext.hex(transportContext.config.clusterId()));
         }
+        HttpUtil.setKeepAlive(response.headers(), request.protocolVersion(), HttpUtil.isKeepAlive(request));
         context.writeAndFlush(response);
     }
 

@@ -260,6 +260,17 @@ class PeerServerTest {
     }
 
     @Test
+    void a_probe_may_name_a_whole_url_and_end_its_lines_without_a_carriage_return() throws Exception {
+        try (Socket socket = connect()) {
+            socket.getOutputStream()
+                    .write("GET http://a:2380/version HTTP/1.0\n\n".getBytes(StandardCharsets.US_ASCII));
+
+            assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+                    .startsWith("HTTP/1.1 200 OK");
+        }
+    }
+
+    @Test
     void http_headers_may_be_as_long_as_in_etcd() throws Exception {
         try (Socket socket = connect()) {
             String request = "GET /version HTTP/1.1\r\nLarge: " + "x".repeat(20_000) + "\r\nConnection: close\r\n\r\n";
