@@ -15,10 +15,11 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Encodes a state as a database file of etcd. It contains every bucket of a running etcd, including empty ones. */
+/**
+ * Encodes a state as a database file of etcd. It contains every bucket of a running etcd, including empty ones. It
+ * names no version, because etcd 3.4 to 3.7 read the same layout, and each refuses a file that names a later release.
+ */
 final class EtcdDatabaseEncoder implements EncodedCopy.Encoder {
-    private static final byte[] CLUSTER_VERSION = EtcdRecordCodec.text("clusterVersion");
-
     private final ReadSnapshot state;
     private final BoltWriter out;
     private final RecordCursor records;
@@ -90,19 +91,15 @@ final class EtcdDatabaseEncoder implements EncodedCopy.Encoder {
 
     private Map<byte[], byte[]> entriesOf(Table table) {
         Map<byte[], byte[]> found = new TreeMap<>(Arrays::compareUnsigned);
-        state.entries(table).forEach(entry -> found.put(entry.key(), entry.value()));
+        if (table != Table.CLUSTER) {
+            state.entries(table).forEach(entry -> found.put(entry.key(), entry.value()));
+        }
         if (table == Table.META) {
             found.put(
                     EtcdRecordCodec.text("consistent_index"),
                     number(state.appliedPosition().index()));
             found.put(
                     EtcdRecordCodec.text("term"), number(state.appliedPosition().term()));
-            // The layout of the buckets is the one of the cluster version.
-            state.entries(Table.CLUSTER).forEach(entry -> {
-                if (Arrays.equals(entry.key(), CLUSTER_VERSION)) {
-                    found.put(EtcdRecordCodec.text("storageVersion"), entry.value());
-                }
-            });
         }
         return found;
     }

@@ -80,7 +80,7 @@ class EtcdDatabaseEncoderTest {
     }
 
     @Test
-    void tables_become_buckets_and_meta_contains_the_applied_index() throws IOException {
+    void tables_become_buckets_with_the_applied_index_and_no_version() throws IOException {
         backend.put(Table.AUTH_USERS, bytes("root"), bytes("password"));
         backend.put(Table.CLUSTER, bytes("clusterVersion"), bytes("3.7.0"));
         backend.markApplied(42, 7);
@@ -89,11 +89,10 @@ class EtcdDatabaseEncoderTest {
 
         assertThat(bucket(copy, "authUsers")).containsExactly(hex(bytes("root")) + "=" + hex(bytes("password")));
         assertThat(bucket(copy, "lease")).isEmpty();
+        assertThat(bucket(copy, "cluster")).isEmpty();
         assertThat(bucket(copy, "meta"))
                 .containsExactly(
-                        hex(bytes("consistent_index")) + "=000000000000002a",
-                        hex(bytes("storageVersion")) + "=" + hex(bytes("3.7.0")),
-                        hex(bytes("term")) + "=0000000000000007");
+                        hex(bytes("consistent_index")) + "=000000000000002a", hex(bytes("term")) + "=0000000000000007");
     }
 
     @Test
