@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * The {@link DataDirRecord#history} of a restored database. It is a hash of the contents, so that members agree on it
  * without communication if, and only if, they were restored to the same state.
  */
-final class RestoredHistory {
+public final class RestoredHistory {
     private static final List<Table> TABLES = List.of(Table.LEASE, Table.AUTH_USERS, Table.AUTH_ROLES);
 
     private RestoredHistory() {}
@@ -33,7 +33,7 @@ final class RestoredHistory {
      * Never 0. Only the current version of each key counts, because two copies of one state may differ in how far their
      * compaction has come. The position in the log counts, because the logs of the members must match there.
      */
-    static long of(StorageBackend backend) {
+    public static long of(StorageBackend backend) {
         View view = KeySpace.open(backend, StoreConfig.DEFAULT).view();
         MessageDigest digest = ClusterIds.newDigest();
         for (long number : new long[] {

@@ -256,7 +256,8 @@ public final class StorageOpener {
         List<ClusterMember> members = KeySpace.membersIn(backend);
         long memberId = log.identity().memberId();
         ClusterMember self = ClusterMember.find(members, memberId);
-        // This is what etcdutl leaves: members that have never started, and a state that the log does not produce.
+        // A restore has left members that have never started, and a state that the log does not produce. The move from
+        // etcd writes its own record, because etcd's database does not tell who has started.
         boolean isRestored = self != null
                 && members.stream().noneMatch(ClusterMember::hasStarted)
                 && (RestoredHistory.hasContents(backend)

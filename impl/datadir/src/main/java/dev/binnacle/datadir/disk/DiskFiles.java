@@ -45,19 +45,7 @@ public final class DiskFiles implements MemberFiles {
         createPrivateDirectory(dataDir.root());
         createPrivateDirectory(dataDir.member());
         deleteLeftovers(dataDir);
-        takeOverDataOfEtcd(config);
-    }
-
-    /** Copies etcd's database and log if the data dir is still etcd's. */
-    private static void takeOverDataOfEtcd(MemberConfig config) throws IOException, StartException {
-        EtcdMigration.prepare(
-                DataDir.of(config),
-                new EtcdMigration.Settings(
-                        backendConfig(config),
-                        config.storage().catchUpCount(),
-                        config.cluster().learnersMax(),
-                        config.timing().leaseTtlSecondsMin(),
-                        config.auth().bcryptCost()));
+        EtcdMigration.prepare(config, backendConfig(config));
     }
 
     /**

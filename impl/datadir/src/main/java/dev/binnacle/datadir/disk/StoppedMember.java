@@ -37,7 +37,7 @@ public final class StoppedMember implements AutoCloseable {
 
     private StoppedMember(MemberStorage storage) {
         this.storage = storage;
-        this.keySpace = KeySpace.open(storage.backend(), StoreConfig.DEFAULT);
+        this.keySpace = KeySpace.open(storage.backend(), new StoreConfig(Integer.MAX_VALUE));
     }
 
     public static StoppedMember open(MemberConfig config) throws StartException {
@@ -109,26 +109,9 @@ public final class StoppedMember implements AutoCloseable {
         return keySpace.view();
     }
 
-    /** @throws StartException if the log has commands of which this member does not know whether they are committed */
+    /** @throws StartException if the member must first run again */
     public EtcdReturn.RaftState raftStateForEtcd() throws StartException {
-        List<Entry> undecided = storage.recovered().entries().stream()
-                .filter(entry -> entry.index() > keySpace.appliedIndex())
-                .toList();
-        if (keySpace.appliedIndex() == 0 || undecided.stream().anyMatch(entry -> entry.payload().length > 0)) {
-            throw new StartException("this member does not know whether the last writes in its log are committed;"
-                    + " start the cluster again, stop its clients, then stop the members and repeat this command");
-        }
-        if (view().members().stream().anyMatch(ClusterMember::isHealing)) {
-            throw new StartException("a member is still getting its data back; start the cluster again, and repeat this"
-                    + " command when all members are ready");
-        }
-        return new EtcdReturn.RaftState(
-                identity(),
-                Math.max(storage.recovered().hardState().term(), keySpace.appliedTerm()),
-                keySpace.appliedIndex(),
-                keySpace.appliedTerm(),
-                undecided.stream().map(Entry::term).toList(),
-                view().members());
+        return EtcdReturn.RaftState.of(storage.recovered(), storage.dataDir().label(), keySpace);
     }
 
     /** The state as a database file of etcd. */

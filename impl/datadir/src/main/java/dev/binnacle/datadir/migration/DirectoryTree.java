@@ -38,4 +38,12 @@ public final class DirectoryTree {
     public static void delete(Path directory) throws IOException {
         DurableFiles.deleteTree(directory);
     }
+
+    /** Writes a file that only its owner can read, durably but not atomically. */
+    static void writeFile(Path file, byte[] bytes) throws IOException {
+        Files.deleteIfExists(file);
+        Files.write(Files.createFile(file, DurableFiles.OWNER_ONLY_FILE), bytes);
+        DurableFiles.DISK.force(file);
+        DurableFiles.DISK.forceDirectory(file.toAbsolutePath().resolveSibling(""));
+    }
 }

@@ -19,6 +19,12 @@ import java.util.regex.Pattern;
 
 /** The contents of a database file in the buckets of etcd. Exceptions describe the file as "it". */
 public final class EtcdDatabase implements AutoCloseable {
+    /**
+     * A key in the bucket {@code meta} with pairs of a member id (8 bytes) and its generation (4). A return writes it
+     * if a member was healed. etcd ignores it, and copies it to new members with the database.
+     */
+    static final String GENERATIONS_KEY = "binnacleGenerationsV1";
+
     private static final int RECORDS_PER_COMMIT = 1000;
     private static final int TOMBSTONE_KEY_BYTES = 18;
     private static final byte[] NO_BYTES = {};
@@ -51,6 +57,16 @@ public final class EtcdDatabase implements AutoCloseable {
     /** Term of that entry; 0 if the file does not have it, as before etcd 3.5. */
     public long appliedTerm() {
         return number("term");
+    }
+
+    /** By member id; see {@link #GENERATIONS_KEY}. */
+    Map<Long, Integer> generations() {
+        Map<Long, Integer> generations = new HashMap<>();
+        ByteBuffer pairs = ByteBuffer.wrap(meta.getOrDefault(GENERATIONS_KEY, NO_BYTES));
+        while (pairs.hasRemaining()) {
+            generations.put(pairs.getLong(), pairs.getInt());
+        }
+        return generations;
     }
 
     private long number(String name) {

@@ -1,6 +1,7 @@
 package dev.binnacle.datadir.migration;
 
 import com.google.protobuf.ByteString;
+import dev.binnacle.datadir.migration.EtcdWalFiles.WalFile;
 import dev.binnacle.etcd.datadir.WalEntry;
 import dev.binnacle.etcd.datadir.WalHardState;
 import dev.binnacle.etcd.datadir.WalMetadata;
@@ -8,9 +9,10 @@ import dev.binnacle.etcd.datadir.WalRecord;
 import dev.binnacle.etcd.datadir.WalSnapshot;
 import dev.binnacle.wal.format.WalIdentity;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,46 +20,63 @@ import org.jspecify.annotations.Nullable;
  *
  * @param entries those after the snapshot, without gaps
  */
-record EtcdLog(WalIdentity identity, WalHardState hardState, List<WalEntry> entries) {
-    /** Tags of the first two fields of a request of the v2 API: a number and a text. */
-    private static final int ID_TAG = 0x08;
-
-    private static final int METHOD_TAG = 0x12;
+record EtcdLog(WalIdentity identity, WalHardState hardState, long lastIndex, Entries entries) {
+    /** Each call reads the entries from their files again. */
+    interface Entries {
+        void forEach(EntryConsumer<WalEntry> consumer) throws IOException;
+    }
 
     /**
-     * Reads the entries after {@code snapshot}. To save memory, requests of the v3 API through the index
-     * {@code contentAfter} are left empty.
+     * Verifies the log after {@code snapshot}, and finds the entries that count.
      *
      * @return nothing if the log does not mention the snapshot
      */
-    static Optional<EtcdLog> read(EtcdWalFiles files, SnapshotPosition snapshot, long contentAfter) throws IOException {
-        EtcdWalReader reader = new EtcdWalReader(files.after(snapshot.index()));
-        Builder builder = new Builder(reader, snapshot, contentAfter);
-        WalRecord record = reader.next();
-        while (record != null) {
-            builder.add(record);
-            record = reader.next();
-        }
-        return builder.build();
+    static Optional<EtcdLog> read(EtcdWalFiles files, SnapshotPosition snapshot) throws IOException {
+        return new Scan(files.after(snapshot.index()), snapshot).run();
     }
 
-    private static final class Builder {
+    private static final class Scan {
+        private final List<WalFile> files;
         private final EtcdWalReader reader;
         private final SnapshotPosition snapshot;
-        private final long contentAfter;
-        private final List<WalEntry> entries = new ArrayList<>();
+
+        /** For each index at which the log was begun or overwritten: the number of entries that were written before. */
+        private final NavigableMap<Long, Long> writtenBefore = new TreeMap<>();
+
+        private long writtenCount;
+        private long lastIndex;
+        private long firstTerm;
         private @Nullable WalMetadata metadata;
         private WalHardState hardState = WalHardState.getDefaultInstance();
         private boolean hasSnapshot;
 
-        Builder(EtcdWalReader reader, SnapshotPosition snapshot, long contentAfter) {
-            this.reader = reader;
+        Scan(List<WalFile> files, SnapshotPosition snapshot) throws IOException {
+            this.files = files;
+            this.reader = new EtcdWalReader(files);
             this.snapshot = snapshot;
-            this.contentAfter = contentAfter;
+            this.lastIndex = snapshot.index();
             this.hasSnapshot = snapshot.isFromDatabase();
         }
 
-        void add(WalRecord record) throws IOException {
+        Optional<EtcdLog> run() throws IOException {
+            for (WalRecord record = reader.next(); record != null; record = reader.next()) {
+                add(record);
+            }
+            if (!hasSnapshot) {
+                return Optional.empty();
+            }
+            if (metadata == null) {
+                throw reader.damaged("has no record with the ids of cluster and member");
+            }
+            // A snapshot from the leader replaces the whole log, but the file still has the entries after its index.
+            if (firstTerm < snapshot.term()) {
+                lastIndex = snapshot.index();
+            }
+            var identity = new WalIdentity(metadata.getClusterId(), metadata.getMemberId());
+            return Optional.of(new EtcdLog(identity, hardState, lastIndex, this::forEach));
+        }
+
+        private void add(WalRecord record) throws IOException {
             ByteString data = record.getData();
             switch ((int) record.getType()) {
                 case EtcdWalReader.METADATA -> metadata = WalMetadata.parseFrom(data);
@@ -73,51 +92,33 @@ record EtcdLog(WalIdentity identity, WalHardState hardState, List<WalEntry> entr
 
         /** An entry replaces all entries from its index on, which an earlier leader had not committed. */
         private void add(WalEntry entry) throws IOException {
-            long position = entry.getIndex() - snapshot.index() - 1;
-            if (position < 0) {
-                return;
+            long index = entry.getIndex();
+            if (index > lastIndex + 1) {
+                throw reader.damaged("lacks the entries before " + index);
             }
-            if (position > entries.size()) {
-                throw reader.damaged("lacks the entries before " + entry.getIndex());
+            boolean isFirst = index == snapshot.index() + 1;
+            if (isFirst || (index > snapshot.index() && index <= lastIndex)) {
+                writtenBefore.tailMap(index).clear();
+                writtenBefore.put(index, writtenCount);
             }
-            entries.subList((int) position, entries.size()).clear();
-            boolean isNeeded = entry.getIndex() > contentAfter
-                    || entry.getType() != WalEntry.Type.NORMAL
-                    || isV2Request(entry.getData());
-            entries.add(isNeeded ? entry : entry.toBuilder().clearData().build());
+            firstTerm = isFirst ? entry.getTerm() : firstTerm;
+            lastIndex = Math.max(index, snapshot.index());
+            writtenCount++;
         }
 
-        private static boolean isV2Request(ByteString data) {
-            int position = 0;
-            if (data.size() > 1 && data.byteAt(0) == ID_TAG) {
-                position++;
-                while (position < data.size() && data.byteAt(position) < 0) {
-                    position++;
+        private void forEach(EntryConsumer<WalEntry> consumer) throws IOException {
+            EtcdWalReader again = new EtcdWalReader(files);
+            long readCount = 0;
+            long index = snapshot.index() + 1;
+            while (index <= lastIndex) {
+                WalRecord record = again.next();
+                if (record == null) {
+                    throw new IOException("the write-ahead log has changed while it was read");
                 }
-                position++;
-            }
-            return position < data.size() && data.byteAt(position) == METHOD_TAG;
-        }
-
-        Optional<EtcdLog> build() throws IOException {
-            if (!hasSnapshot) {
-                return Optional.empty();
-            }
-            if (metadata == null) {
-                throw reader.damaged("has no record with the ids of cluster and member");
-            }
-            dropStaleEntries();
-            return Optional.of(new EtcdLog(
-                    new WalIdentity(metadata.getClusterId(), metadata.getMemberId()), hardState, List.copyOf(entries)));
-        }
-
-        /**
-         * A snapshot from the leader replaces the whole log, but the file still has the entries after its index. They
-         * are recognized by their terms, which are older than that of the snapshot.
-         */
-        private void dropStaleEntries() {
-            if (!entries.isEmpty() && entries.get(0).getTerm() < snapshot.term()) {
-                entries.clear();
+                if (record.getType() == EtcdWalReader.ENTRY && readCount++ >= writtenBefore.getOrDefault(index, 0L)) {
+                    consumer.accept(WalEntry.parseFrom(record.getData()));
+                    index++;
+                }
             }
         }
     }

@@ -1,7 +1,11 @@
 package dev.binnacle.datadir.migration;
 
 import dev.binnacle.backend.bolt.BoltReader;
+import dev.binnacle.config.MemberConfig;
+import dev.binnacle.datadir.DataDir;
+import dev.binnacle.datadir.ReturnNote;
 import dev.binnacle.datadir.migration.LogTranslator.TranslatedLog;
+import dev.binnacle.raft.Entry;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.wal.format.WalIdentity;
 import java.io.Closeable;
@@ -17,36 +21,30 @@ import java.util.stream.Stream;
 
 /**
  * The data of a member of etcd: its database, and the log that continues it. Reading verifies the whole log.
- *
- * @param members at the last entry that the database has
  */
-record EtcdMemberData(WalIdentity identity, EtcdDatabase database, TranslatedLog log, List<ClusterMember> members)
-        implements Closeable {
+record EtcdMemberData(EtcdDatabase database, LogTranslator.Source source, TranslatedLog log) implements Closeable {
     static final String DATABASE_FILE = "db";
 
-    /**
-     * What the reader takes from the flags of the member.
-     *
-     * @param learnersMax as etcd, which refuses more of them when it applies a change
-     * @param catchUpCount entries before the last applied one that are kept for slow followers
-     */
-    record Settings(int learnersMax, long catchUpCount, RequestTranslator.Settings requests) {}
+    /** A start loads the whole new log. A follower that lags further gets a snapshot. */
+    static final long LOG_HEAP_BYTES_MAX = 8L << 20;
 
-    /** @param directory with the database and the snapshots */
-    static EtcdMemberData read(Path directory, EtcdWalFiles wal, Settings settings) throws IOException {
+    /** {@code wal} must stay open while the result is used. */
+    static EtcdMemberData read(MemberConfig config, EtcdWalFiles wal) throws IOException {
+        Path directory = DataDir.of(config).etcdSnap();
         EtcdDatabase main = openDatabase(directory.resolve(DATABASE_FILE));
         try {
             for (Path file : snapshotFiles(directory)) {
-                Optional<SnapshotPosition> snapshot = SnapshotPosition.read(file, settings.learnersMax);
+                Optional<SnapshotPosition> snapshot =
+                        SnapshotPosition.read(file, config.cluster().learnersMax());
                 Optional<EtcdMemberData> data =
-                        snapshot.isEmpty() ? Optional.empty() : read(directory, main, wal, snapshot.get(), settings);
+                        snapshot.isEmpty() ? Optional.empty() : read(directory, main, wal, snapshot.get(), config);
                 if (data.isPresent()) {
                     return data.get();
                 }
             }
             SnapshotPosition start =
-                    wal.isComplete() ? SnapshotPosition.none(settings.learnersMax) : positionOf(main, settings);
-            return read(directory, main, wal, start, settings)
+                    wal.isComplete() ? SnapshotPosition.none(config.cluster().learnersMax()) : positionOf(main, config);
+            return read(directory, main, wal, start, config)
                     .orElseThrow(() -> new IOException("the write-ahead log does not belong to the database in "
                             + directory + "; restore the whole data dir from a backup"));
         } catch (IOException | RuntimeException e) {
@@ -79,21 +77,21 @@ record EtcdMemberData(WalIdentity identity, EtcdDatabase database, TranslatedLog
         }
     }
 
-    /** etcd 3.7 starts without snapshot files, because its database also has the members. */
-    private static SnapshotPosition positionOf(EtcdDatabase database, Settings settings) throws IOException {
-        if (database.appliedTerm() == 0) {
+    /** etcd 3.7 starts without snapshot files, because its database also has the members. That of 3.5 may not. */
+    private static SnapshotPosition positionOf(EtcdDatabase database, MemberConfig config) throws IOException {
+        if (database.appliedTerm() == 0 || database.clusterVersion().startsWith("3.5.")) {
             throw new IOException(
                     "it has no usable snapshot (member/snap/*.snap), and the write-ahead log does not have"
                             + " all entries; restore the whole data dir from a backup");
         }
-        EtcdMembers members = new EtcdMembers(settings.learnersMax);
+        EtcdMembers members = new EtcdMembers(config.cluster().learnersMax());
         database.loadMembers(members);
         return new SnapshotPosition(database.appliedIndex(), database.appliedTerm(), members, true, Set.of());
     }
 
     /** Returns nothing if there is no database for the snapshot, or if the log does not continue it. */
     private static Optional<EtcdMemberData> read(
-            Path directory, EtcdDatabase main, EtcdWalFiles wal, SnapshotPosition snapshot, Settings settings)
+            Path directory, EtcdDatabase main, EtcdWalFiles wal, SnapshotPosition snapshot, MemberConfig config)
             throws IOException {
         EtcdDatabase database = main;
         if (main.appliedIndex() < snapshot.index()) {
@@ -106,7 +104,7 @@ record EtcdMemberData(WalIdentity identity, EtcdDatabase database, TranslatedLog
         }
         Optional<EtcdMemberData> data = Optional.empty();
         try {
-            data = read(database, wal, snapshot, settings);
+            data = read(database, wal, snapshot, config);
             return data;
         } finally {
             if (database != main) {
@@ -116,21 +114,56 @@ record EtcdMemberData(WalIdentity identity, EtcdDatabase database, TranslatedLog
     }
 
     private static Optional<EtcdMemberData> read(
-            EtcdDatabase database, EtcdWalFiles wal, SnapshotPosition snapshot, Settings settings) throws IOException {
+            EtcdDatabase database, EtcdWalFiles wal, SnapshotPosition snapshot, MemberConfig config)
+            throws IOException {
         long appliedIndex = database.appliedIndex();
-        long startIndex = Math.max(0, appliedIndex - settings.catchUpCount);
-        Optional<EtcdLog> log = EtcdLog.read(wal, snapshot, startIndex);
+        Optional<EtcdLog> log = EtcdLog.read(wal, snapshot);
         if (log.isEmpty()) {
             return Optional.empty();
         }
-        WalIdentity identity = log.get().identity();
-        RequestTranslator requests = new RequestTranslator(settings.requests, identity.clusterId());
-        TranslatedLog translated =
-                new LogTranslator(snapshot, log.get(), requests, appliedIndex, startIndex).translate();
-        EtcdMembers stored = new EtcdMembers(settings.learnersMax);
-        database.loadMembers(stored);
-        List<ClusterMember> members = stored.withAttributes(translated.applied().members());
-        return Optional.of(new EtcdMemberData(identity, database, translated, members));
+        long startIndex = appliedIndex - config.storage().catchUpCount();
+        if (snapshot.term() == LogTranslator.FOUNDING_TERM) {
+            // An empty member has the same first entries as a restored one. It must get a snapshot, and not the log.
+            startIndex = Math.max(startIndex, Math.min(appliedIndex, snapshot.index() + 1));
+        }
+        snapshot.members().loadGenerations(database.generations());
+        var requests = new RequestTranslator(
+                new RequestTranslator.Settings(
+                        config.timing().leaseTtlSecondsMin(), config.auth().bcryptCost()),
+                log.get().identity().clusterId());
+        var source =
+                new LogTranslator.Source(snapshot, log.get(), requests, appliedIndex, startIndex, LOG_HEAP_BYTES_MAX);
+        return Optional.of(new EtcdMemberData(database, source, new LogTranslator(source).translate(entry -> {})));
+    }
+
+    WalIdentity identity() {
+        return source.log().identity();
+    }
+
+    /** At the last entry that the database has. */
+    List<ClusterMember> members() {
+        return log.applied().members();
+    }
+
+    /** Whether these are the files of {@code etcdutl snapshot restore}, to which no leader has added an entry. */
+    boolean isUnusedRestore() {
+        return source.snapshot().index() > 0 && log.lastTerm() == LogTranslator.FOUNDING_TERM;
+    }
+
+    /** A return begins a new term, which older or restored files do not have. */
+    boolean continues(ReturnNote note) {
+        return note.memberId() == identity().memberId() && log.hardState().term() > note.term();
+    }
+
+    /** Reads the committed entries that the database lacks, and for which {@link #log} has no room. */
+    void forEachEntryBeforeLog(EntryConsumer<Entry> consumer) throws IOException {
+        if (log.start().index() > log.applied().index()) {
+            new LogTranslator(source).translate(entry -> {
+                if (entry.index() <= log.start().index()) {
+                    consumer.accept(entry);
+                }
+            });
+        }
     }
 
     @Override

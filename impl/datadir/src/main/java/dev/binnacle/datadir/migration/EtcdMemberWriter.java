@@ -7,6 +7,8 @@ import com.google.protobuf.UnknownFieldSet;
 import dev.binnacle.backend.bolt.BoltWriter;
 import dev.binnacle.backend.bolt.BucketSource;
 import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.etcd.datadir.WalEntry;
+import dev.binnacle.raft.Invariant;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.store.storage.StorageBackend.Table;
@@ -14,6 +16,7 @@ import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,6 +75,7 @@ final class EtcdMemberWriter {
             if (table == Table.META) {
                 String json = "{\"voters\":[%s],\"learners\":[%s]}".formatted(idsText(false), idsText(true));
                 entries.put(EtcdRecordCodec.text("confState"), EtcdRecordCodec.text(json));
+                addGenerations(entries);
             }
             for (Map.Entry<byte[], byte[]> entry : entries.entrySet()) {
                 out.put(entry.getKey(), entry.getValue());
@@ -79,6 +83,17 @@ final class EtcdMemberWriter {
             out.endBucket(table.bucket());
         }
         return out.finish();
+    }
+
+    private void addGenerations(Map<byte[], byte[]> meta) {
+        List<ClusterMember> healed = state.members().stream()
+                .filter(member -> member.generation() > 0)
+                .toList();
+        if (!healed.isEmpty()) {
+            ByteBuffer pairs = ByteBuffer.allocate(healed.size() * (Long.BYTES + Integer.BYTES));
+            healed.forEach(member -> pairs.putLong(member.memberId()).putInt(member.generation()));
+            meta.put(EtcdRecordCodec.text(EtcdDatabase.GENERATIONS_KEY), pairs.array());
+        }
     }
 
     /** In etcd, a member's id is also its id in Raft, however often it was healed. */
@@ -157,8 +172,10 @@ final class EtcdMemberWriter {
             writeRecord(out, checksum, EtcdWalReader.SNAPSHOT, message(0L, 0L));
             long index = state.appliedIndex();
             writeRecord(out, checksum, EtcdWalReader.SNAPSHOT, message(index, state.appliedTerm(), configuration()));
-            for (long term : state.termsOfEmptyEntries()) {
-                writeRecord(out, checksum, EtcdWalReader.ENTRY, message(0L, term, ++index));
+            for (WalEntry entry : state.undecided()) {
+                index++;
+                Invariant.check(entry.getIndex() == index, "etcd's log continues its database without a gap");
+                writeRecord(out, checksum, EtcdWalReader.ENTRY, message(0L, entry.getTerm(), index, entry.getData()));
             }
             writeRecord(out, checksum, EtcdWalReader.HARD_STATE, message(state.term() + 1, 0L, state.appliedIndex()));
         }
@@ -166,7 +183,7 @@ final class EtcdMemberWriter {
     }
 
     /** {@link EtcdWalReader} describes the format. */
-    private static void writeRecord(DataOutputStream out, RollingCrc32c checksum, long type, ByteString data)
+    static void writeRecord(DataOutputStream out, RollingCrc32c checksum, long type, ByteString data)
             throws IOException {
         checksum.update(data.toByteArray());
         ByteString record = message(type, Integer.toUnsignedLong(checksum.value()), data);

@@ -6,6 +6,7 @@ import com.google.gson.JsonParser;
 import com.google.protobuf.ByteString;
 import dev.binnacle.etcd.datadir.MemberChange;
 import dev.binnacle.raft.ConfigurationChange;
+import dev.binnacle.raft.ServerIds;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.command.Command;
 import java.io.IOException;
@@ -26,6 +27,7 @@ final class EtcdMembers {
     private final int learnersMax;
     private final Map<Long, ClusterMember> members = new TreeMap<>(Long::compareUnsigned);
     private final Set<Long> removed = new HashSet<>();
+    private final Map<Long, Integer> generations = new TreeMap<>();
 
     EtcdMembers(int learnersMax) {
         this.learnersMax = learnersMax;
@@ -36,18 +38,35 @@ final class EtcdMembers {
 
     /** Ascending by id. */
     List<ClusterMember> list() {
-        return List.copyOf(members.values());
+        return members.values().stream().map(this::withGeneration).toList();
     }
 
-    /** The members of {@code others} with the names and client URLs that they have here. */
-    List<ClusterMember> withAttributes(List<ClusterMember> others) {
-        return others.stream()
-                .map(other -> {
-                    ClusterMember known = members.getOrDefault(other.memberId(), other);
-                    return new ClusterMember(
-                            other.memberId(), known.name(), other.peerUrls(), known.clientUrls(), other.isLearner());
-                })
-                .toList();
+    private ClusterMember withGeneration(ClusterMember member) {
+        var healing = new ClusterMember.Healing(generations.getOrDefault(member.memberId(), 0), false);
+        return new ClusterMember(
+                member.memberId(), member.name(), member.peerUrls(), member.clientUrls(), member.isLearner(), healing);
+    }
+
+    /** Gives the members the generations that they had before a return to etcd. */
+    void loadGenerations(Map<Long, Integer> byMemberId) {
+        generations.putAll(byMemberId);
+    }
+
+    long serverId(long memberId) {
+        return ServerIds.of(memberId, generations.getOrDefault(memberId, 0));
+    }
+
+    EtcdMembers copy() {
+        EtcdMembers copy = new EtcdMembers(learnersMax);
+        copy.members.putAll(members);
+        copy.removed.addAll(removed);
+        copy.generations.putAll(generations);
+        return copy;
+    }
+
+    void publish(Command.PublishMember publish) {
+        members.computeIfPresent(
+                publish.memberId(), (id, member) -> member.published(publish.name(), publish.clientUrls()));
     }
 
     Set<Long> removed() {

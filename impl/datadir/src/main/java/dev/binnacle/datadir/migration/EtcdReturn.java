@@ -2,14 +2,29 @@ package dev.binnacle.datadir.migration;
 
 import dev.binnacle.backend.DataFileReader;
 import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.config.StartException;
 import dev.binnacle.datadir.DataDir;
+import dev.binnacle.datadir.Label;
+import dev.binnacle.datadir.ProposalHeader;
+import dev.binnacle.datadir.ReturnNote;
+import dev.binnacle.etcd.datadir.WalEntry;
+import dev.binnacle.raft.Entry;
+import dev.binnacle.raft.EntryKind;
+import dev.binnacle.raft.Invariant;
 import dev.binnacle.store.ClusterMember;
+import dev.binnacle.store.command.Command;
+import dev.binnacle.store.command.CommandCodec;
+import dev.binnacle.store.mvcc.KeySpace;
+import dev.binnacle.store.mvcc.View;
 import dev.binnacle.wal.format.WalIdentity;
+import dev.binnacle.wal.log.RecoveredLog;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -29,15 +44,68 @@ public final class EtcdReturn {
      * What Raft needs beside the database. The member keeps the index and the term of its last entry, so etcd elects a
      * leader that has every acknowledged write.
      *
-     * @param termsOfEmptyEntries of the entries after the applied one
+     * @param undecided the entries after the applied one. That leader commits or replaces them
      */
     public record RaftState(
             WalIdentity identity,
+            Label label,
             long term,
             long appliedIndex,
             long appliedTerm,
-            List<Long> termsOfEmptyEntries,
-            List<ClusterMember> members) {}
+            List<WalEntry> undecided,
+            List<ClusterMember> members) {
+        /**
+         * @param keySpace has applied all entries that are known to be committed
+         * @throws StartException if the member must first run again
+         */
+        public static RaftState of(RecoveredLog log, Label label, KeySpace keySpace) throws StartException {
+            View view = keySpace.view();
+            if (keySpace.appliedIndex() == 0) {
+                throw undecidedWrites();
+            }
+            if (view.members().stream().anyMatch(ClusterMember::isHealing)) {
+                throw new StartException("a member is still getting its data back; start the cluster again, and repeat"
+                        + " this command when all members are ready");
+            }
+            List<WalEntry> undecided = new ArrayList<>();
+            for (Entry entry : log.entries()) {
+                if (entry.index() > keySpace.appliedIndex()) {
+                    undecided.add(translate(entry, view));
+                }
+            }
+            Invariant.check(
+                    keySpace.appliedIndex() + undecided.size() >= log.lastIndex(),
+                    "etcd gets every entry that this member may have acknowledged");
+            return new RaftState(
+                    log.identity(),
+                    label,
+                    Math.max(log.hardState().term(), keySpace.appliedTerm()),
+                    keySpace.appliedIndex(),
+                    keySpace.appliedTerm(),
+                    undecided,
+                    view.members());
+        }
+
+        private static WalEntry translate(Entry entry, View view) throws StartException {
+            if (entry.kind() == EntryKind.CONFIGURATION) {
+                throw undecidedWrites();
+            }
+            WalEntry.Builder translated =
+                    WalEntry.newBuilder().setIndex(entry.index()).setTerm(entry.term());
+            if (entry.payload().length > 0) {
+                Command command = CommandCodec.decode(entry.payload(), ProposalHeader.SIZE_BYTES);
+                translated.setData(
+                        CommandTranslator.translate(command, view.authState()).orElseThrow(RaftState::undecidedWrites));
+            }
+            return translated.build();
+        }
+
+        private static StartException undecidedWrites() {
+            return new StartException("this member does not know whether the last writes in its log are committed;"
+                    + " start Binnacle on all members, also on converted ones, stop the clients, then stop the members"
+                    + " and repeat this command for each");
+        }
+    }
 
     public EtcdReturn(DataDir dataDir) {
         this.dataDir = dataDir;
@@ -57,6 +125,10 @@ public final class EtcdReturn {
             EtcdMemberWriter writer = new EtcdMemberWriter(state);
             writer.writeSnap(database, unfinished);
             writer.writeWal(preparedWal());
+            DurableFiles.DISK.createDirectories(
+                    DataDir.setAsideByReturn(dataDir.member()), DurableFiles.OWNER_ONLY_DIRECTORY);
+            DirectoryTree.writeFile(
+                    noteFile(), new ReturnNote(state.label(), state.identity().memberId(), state.term()).encode());
             decide(unfinished);
         } finally {
             DirectoryTree.delete(unfinished);
@@ -78,9 +150,26 @@ public final class EtcdReturn {
                         + "/*.wal; if the member has --wal-dir, pass the same value");
             }
             Files.deleteIfExists(preparedWal());
+            deleteNote();
             decide(dataDir.etcdSnapBeforeMove());
         }
         finish();
+    }
+
+    private Path noteFile() {
+        return DataDir.setAsideByReturn(dataDir.member()).resolve("continued-by-etcd");
+    }
+
+    Optional<ReturnNote> note() throws IOException {
+        return DurableFiles.exists(noteFile()) ? ReturnNote.decode(Files.readAllBytes(noteFile())) : Optional.empty();
+    }
+
+    /** Called when etcd's files are no longer the newest state of the member. */
+    void deleteNote() throws IOException {
+        if (DurableFiles.exists(noteFile())) {
+            Files.delete(noteFile());
+            DurableFiles.DISK.forceDirectory(DataDir.setAsideByReturn(dataDir.member()));
+        }
     }
 
     private Path preparedWal() {
@@ -95,6 +184,8 @@ public final class EtcdReturn {
 
     /** Sets Binnacle's files aside and puts the prepared ones in their places. */
     public void finish() throws IOException {
+        Invariant.check(
+                DurableFiles.exists(dataDir.etcdSnapForReturn()), "files are set aside only when etcd's are ready");
         Path wal = dataDir.wal().toAbsolutePath().normalize();
         if (Files.exists(preparedWal())) {
             List<Path> outdated = EtcdWalFiles.list(dataDir.wal());

@@ -31,6 +31,16 @@ final class EtcdWalFiles implements Closeable {
     /** @param firstIndex the entries from this index on are in this file and the later ones */
     record WalFile(Path path, long number, long firstIndex, FileChannel channel) {}
 
+    /** What other processes may do while the files are open. */
+    enum Lock {
+        /** They may not use the data. This needs the permission to write. */
+        EXCLUSIVE,
+        /** They may read the data. */
+        SHARED,
+        /** etcd may run. */
+        NONE
+    }
+
     private EtcdWalFiles(List<WalFile> files) {
         this.files = files;
     }
@@ -49,13 +59,16 @@ final class EtcdWalFiles implements Closeable {
     }
 
     /** @param paths at least one */
-    static EtcdWalFiles open(List<Path> paths) throws IOException {
+    static EtcdWalFiles open(List<Path> paths, Lock lock) throws IOException {
         EtcdWalFiles opened = new EtcdWalFiles(new ArrayList<>());
         try {
             for (Path path : paths) {
-                opened.add(path);
+                opened.add(path, lock);
             }
-            opened.lockLast();
+            if (lock != Lock.NONE && opened.tryLock(lock == Lock.SHARED) == null) {
+                throw new IOException(
+                        opened.last().path + " is locked: etcd is still running on this data dir; stop it first");
+            }
             return opened;
         } catch (IOException | RuntimeException e) {
             opened.close();
@@ -63,7 +76,7 @@ final class EtcdWalFiles implements Closeable {
         }
     }
 
-    private void add(Path path) throws IOException {
+    private void add(Path path, Lock lock) throws IOException {
         Matcher name = NAME.matcher(String.valueOf(path.getFileName()));
         if (!name.matches()) {
             throw new IllegalArgumentException(path + " is not a file of etcd's write-ahead log");
@@ -73,19 +86,22 @@ final class EtcdWalFiles implements Closeable {
             throw new IOException("the file of the write-ahead log between " + last().path + " and " + path
                     + " is missing; restore the whole data dir from a backup");
         }
-        FileChannel channel = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        FileChannel channel = lock == Lock.EXCLUSIVE
+                ? FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)
+                : FileChannel.open(path);
         files.add(new WalFile(path, number, Long.parseUnsignedLong(name.group(2), 16), channel));
     }
 
-    private void lockLast() throws IOException {
-        if (tryLock(last().channel) == null) {
-            throw new IOException(last().path + " is locked: etcd is still running on this data dir; stop it first");
+    /** Whether etcd runs on these files. Only for {@link Lock#NONE}. */
+    boolean isInUse() throws IOException {
+        try (FileLock lock = tryLock(true)) {
+            return lock == null;
         }
     }
 
-    private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {
+    private @Nullable FileLock tryLock(boolean isShared) throws IOException {
         try {
-            return channel.tryLock();
+            return last().channel.tryLock(0, Long.MAX_VALUE, isShared);
         } catch (OverlappingFileLockException e) {
             return null;
         }

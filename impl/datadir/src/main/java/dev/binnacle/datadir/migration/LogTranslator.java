@@ -10,13 +10,14 @@ import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.HardState;
+import dev.binnacle.raft.Invariant;
 import dev.binnacle.raft.SnapshotMeta;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -25,18 +26,17 @@ import org.jspecify.annotations.Nullable;
  * empty entry. See the description of this package.
  */
 final class LogTranslator {
+    /** The term of the entries with which etcd or its restore begins a log. The first leader has a later one. */
+    static final long FOUNDING_TERM = 1;
+
     private static final byte[] NO_PAYLOAD = {};
 
-    private final SnapshotPosition snapshot;
+    private final Source source;
     private final EtcdLog log;
     private final EtcdMembers members;
     private final V2Keys v2Keys;
-    private final RequestTranslator requests;
-    private final long appliedIndex;
-    private final long startIndex;
-
-    private final List<Entry> entries = new ArrayList<>();
-    private @Nullable SnapshotMeta start;
+    private final LogTail tail;
+    private long commitIndex;
     private @Nullable AppliedState applied;
 
     /**
@@ -44,7 +44,13 @@ final class LogTranslator {
      *
      * @param start the position that {@code entries} follow
      */
-    record TranslatedLog(HardState hardState, SnapshotMeta start, List<Entry> entries, AppliedState applied) {}
+    record TranslatedLog(HardState hardState, SnapshotMeta start, List<Entry> entries, AppliedState applied) {
+        long lastTerm() {
+            return entries.isEmpty()
+                    ? start.term()
+                    : entries.get(entries.size() - 1).term();
+        }
+    }
 
     /**
      * The last entry that the database has.
@@ -55,27 +61,43 @@ final class LogTranslator {
 
     /**
      * @param appliedIndex last entry that the database has
-     * @param startIndex the entries after this index are translated; at most {@code appliedIndex}
+     * @param startIndex the new log has no entry up to this index; at most {@code appliedIndex}
+     * @param heapBytesMax of the new log, unless the entries that are not known to be committed take more
      */
-    LogTranslator(
-            SnapshotPosition snapshot, EtcdLog log, RequestTranslator requests, long appliedIndex, long startIndex) {
-        this.snapshot = snapshot;
-        this.log = log;
-        this.members = snapshot.members();
+    record Source(
+            SnapshotPosition snapshot,
+            EtcdLog log,
+            RequestTranslator requests,
+            long appliedIndex,
+            long startIndex,
+            long heapBytesMax) {}
+
+    LogTranslator(Source source) {
+        SnapshotPosition snapshot = source.snapshot;
+        this.source = source;
+        this.log = source.log;
+        this.members = snapshot.members().copy();
         this.v2Keys = new V2Keys(snapshot.v2Keys());
-        this.requests = requests;
-        this.appliedIndex = appliedIndex;
-        this.startIndex = Math.max(startIndex, snapshot.index());
+        this.tail = new LogTail(
+                new SnapshotMeta(snapshot.index(), snapshot.term(), MembershipCodec.membershipOf(members.list())));
+        // etcd does not write every new commit index, but the database has only committed entries.
+        this.commitIndex = Math.max(log.hardState().getCommit(), source.appliedIndex);
     }
 
-    TranslatedLog translate() throws IOException {
-        reach(snapshot.index(), snapshot.term());
-        for (WalEntry entry : log.entries()) {
-            translate(entry);
-            reach(entry.getIndex(), entry.getTerm());
-        }
-        if (start == null || applied == null) {
-            throw new IOException("the write-ahead log ends at entry " + lastIndex() + ", but the database has entry "
+    /** @param unapplied receives each entry that the database does not have */
+    TranslatedLog translate(EntryConsumer<Entry> unapplied) throws IOException {
+        long appliedIndex = source.appliedIndex;
+        reach(tail.start().index(), tail.start().term());
+        log.entries().forEach(entry -> {
+            Entry translated = translateEntry(entry);
+            keep(translated);
+            if (entry.getIndex() > appliedIndex) {
+                unapplied.accept(translated);
+            }
+        });
+        if (applied == null) {
+            throw new IOException("the write-ahead log ends at entry " + log.lastIndex()
+                    + ", but the database has entry "
                     + appliedIndex + ": the end of the log is lost; remove this member from the cluster and add it"
                     + " again, or restore a snapshot");
         }
@@ -83,32 +105,38 @@ final class LogTranslator {
             throw new IOException("it has keys of the v2 API, which Binnacle does not serve, such as "
                     + v2Keys.paths().iterator().next() + "; copy them to the v3 API and delete them with etcd first");
         }
-        return new TranslatedLog(hardState(start.term()), start, entries, applied);
+        HardState hardState = hardState();
+        List<Entry> entries = tail.entries();
+        Invariant.check(
+                tail.start().index() + entries.size() == log.lastIndex(), "the new log ends where etcd's log ends");
+        Invariant.check(tail.start().index() <= commitIndex, "the new log has every entry that may be uncommitted");
+        return new TranslatedLog(hardState, tail.start(), entries, applied);
+    }
+
+    private void keep(Entry entry) {
+        // A cluster starts with one entry for each member. They are committed, because all members start with the same.
+        if (entry.term() == FOUNDING_TERM && entry.kind() == EntryKind.CONFIGURATION) {
+            commitIndex = Math.max(commitIndex, entry.index());
+        }
+        tail.add(entry);
+        tail.shrinkTo(0, source.startIndex);
+        tail.shrinkTo(source.heapBytesMax, commitIndex);
+        reach(entry.index(), entry.term());
     }
 
     private void reach(long index, long term) {
-        if (index == startIndex) {
-            start = new SnapshotMeta(index, term, MembershipCodec.membershipOf(members.list()));
-        }
-        if (index == appliedIndex) {
+        if (index == source.appliedIndex) {
             applied = new AppliedState(index, term, members.list(), members.removed());
         }
     }
 
-    private long lastIndex() {
-        return snapshot.index() + log.entries().size();
-    }
-
-    private void translate(WalEntry entry) throws IOException {
+    private Entry translateEntry(WalEntry entry) throws IOException {
         try {
-            Entry translated = switch (entry.getType()) {
+            return switch (entry.getType()) {
                 case NORMAL -> translateRequest(entry);
                 case MEMBER_CHANGE -> translateChange(entry);
                 case UNRECOGNIZED -> throw new IOException("its type " + entry.getTypeValue() + " is unknown");
             };
-            if (entry.getIndex() > startIndex) {
-                entries.add(translated);
-            }
         } catch (IOException | RuntimeException e) {
             throw new IOException(
                     "entry " + entry.getIndex() + " of the write-ahead log cannot be translated: " + e.getMessage(), e);
@@ -122,14 +150,24 @@ final class LogTranslator {
         }
         RaftRequest request = RequestTranslator.decode(data);
         v2Keys.apply(request.getV2());
-        return requests.translate(entry.getIndex(), request)
+        // etcd 3.5.1 to 3.5.19 do not store in their database what a member publishes, so the log must tell.
+        boolean mayPublish = request.hasV2() || request.hasMemberAttributesSet();
+        if (entry.getIndex() <= source.startIndex && !mayPublish) {
+            return emptyEntry(entry);
+        }
+        Optional<Command> translated = source.requests.translate(entry.getIndex(), request);
+        if (translated.orElse(null) instanceof Command.PublishMember publish) {
+            members.publish(publish);
+        }
+        return translated
                 .map(command -> new Entry(entry.getIndex(), entry.getTerm(), EntryKind.COMMAND, payload(command)))
                 .orElseGet(() -> emptyEntry(entry));
     }
 
     private Entry translateChange(WalEntry entry) throws IOException {
         return members.apply(MemberChange.parseFrom(entry.getData()))
-                .map(change -> new ConfigurationChange(change.kind(), change.memberId(), payload(change.command())))
+                .map(change -> new ConfigurationChange(
+                        change.kind(), members.serverId(change.memberId()), payload(change.command())))
                 .map(change -> new Entry(entry.getIndex(), entry.getTerm(), EntryKind.CONFIGURATION, change.encode()))
                 .orElseGet(() -> emptyEntry(entry));
     }
@@ -142,30 +180,16 @@ final class LogTranslator {
         return ProposalHeader.prepend(ProposalHeader.NO_PROPOSER, 0, CommandCodec.encode(command));
     }
 
-    /** etcd does not write every new commit index, but the database has only committed entries. */
-    private HardState hardState(long startTerm) throws IOException {
-        long lastTerm =
-                entries.isEmpty() ? startTerm : entries.get(entries.size() - 1).term();
-        long term = Math.max(log.hardState().getTerm(), lastTerm);
-        long vote = term == log.hardState().getTerm() ? log.hardState().getVote() : HardState.NONE;
-        long commitIndex = Math.max(Math.max(log.hardState().getCommit(), appliedIndex), foundingCount());
-        if (commitIndex > lastIndex()) {
-            throw new IOException("the write-ahead log ends at entry " + lastIndex() + ", but entry " + commitIndex
+    private HardState hardState() throws IOException {
+        long term = Math.max(log.hardState().getTerm(), tail.lastTerm());
+        long vote = term == log.hardState().getTerm()
+                ? members.serverId(log.hardState().getVote())
+                : HardState.NONE;
+        if (commitIndex > log.lastIndex()) {
+            throw new IOException("the write-ahead log ends at entry " + log.lastIndex() + ", but entry " + commitIndex
                     + " was committed: the end of the log is lost; remove this member from the cluster and add it"
                     + " again, or restore a snapshot");
         }
         return new HardState(term, vote, commitIndex);
-    }
-
-    /** A cluster starts with one entry for each member. They are committed, because all members start with the same. */
-    private long foundingCount() {
-        long count = 0;
-        for (Entry entry : entries) {
-            if (entry.index() != count + 1 || entry.kind() != EntryKind.CONFIGURATION) {
-                return count;
-            }
-            count++;
-        }
-        return count;
     }
 }

@@ -17,10 +17,10 @@
  * same as one that etcd could have elected: it has every acknowledged write, also those above the commit index that a
  * member had stored. The leader commits them with the first entry of its own term.
  *
- * <p>The state machine starts with the database of etcd, at the index that the database has. The entries after it, up
- * to the commit index, are applied by the usual start of a member. The ones before it are in the log for followers that
- * lag behind. Up to etcd 3.4, the database can be ahead of its index by requests that do not write keys, such as grants
- * of leases; etcd repeats them at its start, and so does Binnacle.
+ * <p>The state machine starts with the database of etcd, at the index that the database has. The new log has
+ * the newest entries, up to a fixed size, and all that may be uncommitted. The move applies the entries in between.
+ * Up to etcd 3.4, the database can be ahead of its index by requests that do not write keys, such as grants of leases;
+ * etcd repeats them at its start, and so does Binnacle.
  *
  * <p>The membership comes from the newest snapshot file and the log after it, not from the database: the database of an
  * old version can lack members or have outdated ones.

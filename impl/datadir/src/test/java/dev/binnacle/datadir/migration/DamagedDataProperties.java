@@ -3,7 +3,6 @@ package dev.binnacle.datadir.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.config.StartException;
-import dev.binnacle.datadir.disk.StoppedMember;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +26,7 @@ class DamagedDataProperties {
             damage(List.of(etcd.database(), etcd.wal(), etcd.snapshot()).get(random.nextInt(3)), random);
             Map<String, Integer> before = etcd.files();
             try {
-                StoppedMember.open(etcd.config()).close();
+                etcd.start().close();
                 Map<String, Integer> after = etcd.files();
                 before.forEach((path, hash) ->
                         assertThat(after).containsEntry(path.replace("/snap/", "/snap-before-move/"), hash));

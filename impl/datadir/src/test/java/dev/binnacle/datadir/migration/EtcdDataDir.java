@@ -3,6 +3,11 @@ package dev.binnacle.datadir.migration;
 import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
+import dev.binnacle.config.StartException;
+import dev.binnacle.datadir.MemberStorage;
+import dev.binnacle.datadir.StorageOpener;
+import dev.binnacle.datadir.disk.DiskFiles;
+import dev.binnacle.datadir.disk.StoppedMember;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -12,6 +17,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -24,7 +30,7 @@ public final class EtcdDataDir {
     private final Path directory;
     private final Properties expected = new Properties();
 
-    private EtcdDataDir(Path directory) {
+    EtcdDataDir(Path directory) {
         this.directory = directory;
     }
 
@@ -54,6 +60,18 @@ public final class EtcdDataDir {
     public MemberConfig config() throws ConfigException {
         return ConfigLoader.load(Map.of("name", "m1", "data-dir", directory.toString()), Map.of())
                 .config();
+    }
+
+    /** Opens the files as the start of a member does. */
+    public MemberStorage open() throws ConfigException, IOException, StartException {
+        return new StorageOpener(config(), new DiskFiles(config()), new SplittableRandom(1))
+                .open()
+                .orElseThrow();
+    }
+
+    /** As {@link #open}, and applies the committed entries. */
+    public StoppedMember start() throws ConfigException, IOException, StartException {
+        return StoppedMember.of(open());
     }
 
     public Path database() {

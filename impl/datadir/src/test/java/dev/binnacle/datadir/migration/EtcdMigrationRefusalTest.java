@@ -40,7 +40,7 @@ class EtcdMigrationRefusalTest {
         Map<String, Integer> before = etcd.files();
 
         assertThatExceptionOfType(StartException.class)
-                .isThrownBy(() -> StoppedMember.open(etcd.config()).close())
+                .isThrownBy(() -> etcd.start().close())
                 .satisfies(e -> assertThat(e.getMessage())
                         .startsWith("cannot take over the data of etcd in " + directory + ": ")
                         .contains(reasons)
@@ -51,7 +51,7 @@ class EtcdMigrationRefusalTest {
     }
 
     private void assertTakenOver() throws Exception {
-        try (StoppedMember member = StoppedMember.open(etcd.config())) {
+        try (StoppedMember member = etcd.start()) {
             assertThat(member.view().revision()).isEqualTo(etcd.expectedNumber("revision"));
             assertThat(member.view().hashKv(0).hash()).isEqualTo((int) etcd.expectedNumber("hash"));
             assertThat(member.view().members()).hasSize(1);
@@ -227,7 +227,7 @@ class EtcdMigrationRefusalTest {
         writeDatabase(etcd.database(), "3.7.0");
 
         assertThatExceptionOfType(StartException.class)
-                .isThrownBy(() -> StoppedMember.open(etcd.config()).close())
+                .isThrownBy(() -> etcd.start().close())
                 .withMessageContaining("etcd has changed " + etcd.database() + " since its data was taken over")
                 .withMessageContaining("delete " + directory.resolve("member/snap"))
                 .withMessageContaining("delete " + directory.resolve("member/kv"));

@@ -3,7 +3,12 @@ package dev.binnacle.datadir.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.binnacle.backend.bolt.BoltReader;
+import dev.binnacle.datadir.DataDirRecord.Origin;
+import dev.binnacle.datadir.Label;
+import dev.binnacle.datadir.MemberStorage;
 import dev.binnacle.datadir.disk.StoppedMember;
+import dev.binnacle.raft.Entry;
 import dev.binnacle.store.AuthUser;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.KeyRange;
@@ -11,12 +16,16 @@ import dev.binnacle.store.Permission;
 import dev.binnacle.store.Principal;
 import dev.binnacle.store.StoreError;
 import dev.binnacle.store.auth.AuthState;
+import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.storage.EtcdRecordCodec;
+import dev.binnacle.wal.format.WalIdentity;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,11 +36,11 @@ class EtcdMigrationTest {
     Path directory = Path.of("set by JUnit");
 
     @ParameterizedTest
-    @ValueSource(strings = {"etcd-3.4", "etcd-3.5", "etcd-3.6", "etcd-3.7"})
+    @ValueSource(strings = {"etcd-3.4", "etcd-3.5.16", "etcd-3.5", "etcd-3.6", "etcd-3.7"})
     void keys_revisions_hashes_and_ids_are_those_of_etcd(String name) throws Exception {
         EtcdDataDir etcd = EtcdDataDir.unpack(name, directory);
 
-        try (StoppedMember member = StoppedMember.open(etcd.config())) {
+        try (StoppedMember member = etcd.start()) {
             View view = member.view();
             assertThat(member.identity().clusterId()).isEqualTo(etcd.expectedNumber("cluster"));
             assertThat(member.identity().memberId()).isEqualTo(etcd.expectedNumber("member"));
@@ -46,11 +55,11 @@ class EtcdMigrationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"etcd-3.4", "etcd-3.5", "etcd-3.6", "etcd-3.7"})
+    @ValueSource(strings = {"etcd-3.4", "etcd-3.5.16", "etcd-3.5", "etcd-3.6", "etcd-3.7"})
     void leases_users_and_permissions_are_those_of_etcd(String name) throws Exception {
         EtcdDataDir etcd = EtcdDataDir.unpack(name, directory);
 
-        try (StoppedMember member = StoppedMember.open(etcd.config())) {
+        try (StoppedMember member = etcd.start()) {
             View view = member.view();
             assertThat(view.leases())
                     .extracting(
@@ -82,12 +91,88 @@ class EtcdMigrationTest {
         Map<String, Integer> before = new TreeMap<>();
         etcd.files().forEach((path, hash) -> before.put(path.replace("/snap/", "/snap-before-move/"), hash));
 
-        StoppedMember.open(etcd.config()).close();
+        etcd.start().close();
 
         assertThat(etcd.files()).containsAllEntriesOf(before);
         assertThat(directory.resolve("member").toFile().list())
                 .containsExactlyInAnyOrderElementsOf(
                         List.of("data-dir", "kv", "migrated-from-etcd", "snap", "snap-before-move", "wal"));
         assertThat(directory.resolve("member/snap")).isRegularFile();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"etcd-3.4", "etcd-3.5.16", "etcd-3.5", "etcd-3.6", "etcd-3.7"})
+    void a_member_that_has_served_has_its_client_urls_and_does_not_count_as_restored(String name) throws Exception {
+        MemberStorage storage = EtcdDataDir.unpack(name, directory).open();
+        List<ClusterMember> members = KeySpace.membersIn(storage.backend());
+        storage.close();
+
+        assertThat(storage.dataDir().origin()).isEqualTo(Origin.EARLIER);
+        assertThat(storage.dataDir().history()).isZero();
+        assertThat(members).singleElement().matches(ClusterMember::hasStarted);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_member_counts_as_restored_until_a_leader_adds_an_entry(boolean hadLeader) throws Exception {
+        Path backup =
+                EtcdDataDir.unpack("etcd-3.7", directory.resolve("backup")).database();
+        EtcdDataDir etcd = new EtcdDataDir(directory.resolve("restored"));
+        try (BoltReader source = new BoltReader(backup, Files.size(backup))) {
+            long index = new EtcdDatabase(source).appliedIndex();
+            var self = new ClusterMember(2, "m1", List.of("http://localhost:2380"), List.of(), false);
+            var writer = new EtcdMemberWriter(new EtcdReturn.RaftState(
+                    new WalIdentity(1, 2), new Label(0, 0), 0, index, 1, List.of(), List.of(self)));
+            writer.writeSnap(source, Files.createDirectories(etcd.database().resolveSibling("")));
+            Files.createDirectories(etcd.wal().resolveSibling(""));
+            writer.writeWal(etcd.wal());
+            try (EtcdWalAppender wal = new EtcdWalAppender(etcd.wal())) {
+                wal.commit(index, 5); // elections, with or without a winner
+                if (hadLeader) {
+                    wal.put(index + 1, 5, 1);
+                }
+            }
+        }
+
+        MemberStorage storage = etcd.open();
+        storage.close();
+
+        assertThat(storage.dataDir().origin()).isEqualTo(hadLeader ? Origin.EARLIER : Origin.RESTORED);
+        assertThat(storage.dataDir().history() == 0).isEqualTo(hadLeader);
+    }
+
+    @Test
+    void a_long_log_is_applied_and_only_its_end_stays_in_memory() throws Exception {
+        EtcdDataDir etcd = EtcdDataDir.unpack("etcd-3.7", directory);
+        try (EtcdWalAppender wal = new EtcdWalAppender(etcd.wal())) {
+            for (int count = 0; count < 24; count++) {
+                wal.put(wal.lastIndex() + 1, 9, 500_000);
+            }
+            wal.commit(wal.lastIndex() - 2, 9);
+        }
+
+        MemberStorage storage = etcd.open();
+
+        try (StoppedMember member = StoppedMember.of(storage)) {
+            assertThat(storage.recovered().entries()).hasSize(16);
+            assertThat(member.view().revision()).isEqualTo(etcd.expectedNumber("revision") + 24);
+        }
+    }
+
+    @Test
+    void entries_that_later_leaders_have_replaced_are_left_out() throws Exception {
+        EtcdDataDir etcd = EtcdDataDir.unpack("etcd-3.7", directory);
+        int[][] offsetsAndTerms = {{1, 5}, {2, 5}, {3, 5}, {4, 5}, {4, 6}, {5, 6}, {2, 7}, {3, 7}, {3, 8}, {4, 8}};
+        try (EtcdWalAppender wal = new EtcdWalAppender(etcd.wal())) {
+            long recorded = wal.lastIndex();
+            for (int[] entry : offsetsAndTerms) {
+                wal.put(recorded + entry[0], entry[1], 1);
+            }
+        }
+
+        MemberStorage storage = etcd.open();
+        storage.close();
+
+        assertThat(storage.recovered().entries()).map(Entry::term).endsWith(2L, 5L, 7L, 8L, 8L);
     }
 }

@@ -69,9 +69,14 @@ class LogTranslatorTest {
 
     private static TranslatedLog translate(List<WalEntry> entries, WalHardState state, long applied, long start)
             throws IOException {
-        EtcdLog log = new EtcdLog(new WalIdentity(CLUSTER, 1), state, entries);
+        EtcdLog log = new EtcdLog(new WalIdentity(CLUSTER, 1), state, entries.size(), consumer -> {
+            for (WalEntry entry : entries) {
+                consumer.accept(entry);
+            }
+        });
         RequestTranslator requests = new RequestTranslator(new RequestTranslator.Settings(2, 4), CLUSTER);
-        return new LogTranslator(SnapshotPosition.none(1), log, requests, applied, start).translate();
+        var source = new LogTranslator.Source(SnapshotPosition.none(1), log, requests, applied, start, Long.MAX_VALUE);
+        return new LogTranslator(source).translate(entry -> {});
     }
 
     private static WalHardState hardState(long term, long vote, long commit) {

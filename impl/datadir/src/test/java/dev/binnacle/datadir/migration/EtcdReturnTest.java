@@ -1,0 +1,192 @@
+package dev.binnacle.datadir.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.binnacle.datadir.DataDir;
+import dev.binnacle.datadir.DataDirRecord;
+import dev.binnacle.datadir.DataDirRecord.Origin;
+import dev.binnacle.datadir.DataDirRecord.Stage;
+import dev.binnacle.datadir.Label;
+import dev.binnacle.datadir.MemberStorage;
+import dev.binnacle.datadir.ProposalHeader;
+import dev.binnacle.datadir.disk.StoppedMember;
+import dev.binnacle.raft.Entry;
+import dev.binnacle.raft.EntryKind;
+import dev.binnacle.raft.ServerIds;
+import dev.binnacle.store.Alarm;
+import dev.binnacle.store.ClusterMember;
+import dev.binnacle.store.KeyRange;
+import dev.binnacle.store.Principal;
+import dev.binnacle.store.command.AuthCommand;
+import dev.binnacle.store.command.Command;
+import dev.binnacle.store.command.CommandCodec;
+import dev.binnacle.store.command.Compare;
+import dev.binnacle.store.command.TxnOp;
+import dev.binnacle.store.mvcc.KeySpace;
+import dev.binnacle.store.mvcc.StoreConfig;
+import dev.binnacle.store.storage.EtcdRecordCodec;
+import dev.binnacle.wal.log.RecoveredLog;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One of two voters returns to etcd, and Binnacle starts on it again. */
+class EtcdReturnTest {
+    private static final long OTHER_ID = 77;
+    private static final long HISTORY = 0x1235;
+
+    @TempDir
+    Path directory = Path.of("set by JUnit");
+
+    private EtcdDataDir etcd;
+    private Label label;
+    private long lastIndex;
+    private long term;
+    private Principal root;
+
+    /** The cluster was once restored, and the other member has healed. */
+    @BeforeEach
+    void moveAndAddVoter() throws Exception {
+        etcd = EtcdDataDir.unpack("etcd-3.7", directory);
+        MemberStorage storage = etcd.open();
+        try (StoppedMember member = StoppedMember.of(storage)) {
+            var other = new ClusterMember(
+                    OTHER_ID,
+                    "m2",
+                    List.of("http://127.0.0.1:1"),
+                    List.of(),
+                    false,
+                    new ClusterMember.Healing(2, false));
+            lastIndex = storage.recovered().lastIndex() + 1;
+            term = storage.recovered().hardState().term();
+            root = new Principal("root", member.view().authState().revision());
+            KeySpace.open(storage.backend(), StoreConfig.DEFAULT).apply(lastIndex, term, new Command.AddMember(other));
+            storage.backend().flush();
+        }
+        label = new Label(storage.dataDir().id(), HISTORY);
+        var record = new DataDirRecord(
+                label.dataDirId(), 0, Origin.RESTORED, HISTORY, Stage.LABELLING, 0, new TreeMap<>(), List.of());
+        Files.write(DataDir.at(directory).record(), record.encode());
+    }
+
+    private void appendUncommitted(Command... commands) throws Exception {
+        MemberStorage storage = etcd.open();
+        for (Command command : commands) {
+            byte[] payload = ProposalHeader.prepend(ProposalHeader.NO_PROPOSER, 0, CommandCodec.encode(command));
+            lastIndex++;
+            storage.wal().append(null, List.of(new Entry(lastIndex, term, EntryKind.COMMAND, payload)));
+        }
+        storage.wal().force();
+        storage.close();
+    }
+
+    private void returnToEtcd() throws Exception {
+        EtcdReturn.RaftState state;
+        try (StoppedMember member = etcd.start()) {
+            state = member.raftStateForEtcd();
+        }
+        new EtcdReturn(DataDir.at(directory)).withLaterWrites(state);
+    }
+
+    private MemberStorage openAndClose() throws Exception {
+        MemberStorage storage = etcd.open();
+        storage.close();
+        return storage;
+    }
+
+    private Command byRoot(Command command) {
+        return new Command.Authenticated(root, command);
+    }
+
+    private static TxnOp.Put put(String key) {
+        return new TxnOp.Put(EtcdRecordCodec.text(key), new byte[] {1}, 5, false, false, false);
+    }
+
+    @Test
+    void members_that_have_not_returned_still_know_its_data_dir_and_its_servers() throws Exception {
+        returnToEtcd();
+
+        MemberStorage storage = openAndClose();
+
+        assertThat(storage.dataDir().label()).isEqualTo(label);
+        assertThat(storage.recovered().snapshot().membership().voters())
+                .containsExactlyInAnyOrder(storage.serverId(), ServerIds.of(OTHER_ID, 2));
+    }
+
+    @Test
+    void after_a_leader_of_etcd_it_has_the_history_of_the_members_that_etcd_may_have_added() throws Exception {
+        returnToEtcd();
+        try (EtcdWalAppender wal = new EtcdWalAppender(etcd.wal())) {
+            wal.put(lastIndex + 1, term + 2, 1);
+        }
+
+        assertThat(openAndClose().dataDir().label()).isEqualTo(new Label(label.dataDirId(), 0));
+    }
+
+    @Test
+    void without_its_later_writes_it_is_another_data_dir() throws Exception {
+        returnToEtcd();
+        openAndClose();
+
+        new EtcdReturn(DataDir.at(directory)).withoutLaterWrites();
+
+        assertThat(openAndClose().dataDir().id()).isNotEqualTo(label.dataDirId());
+    }
+
+    @Test
+    void writes_that_may_be_committed_stay_in_the_log_and_uncommitted() throws Exception {
+        long commitIndex = lastIndex;
+        KeyRange keys = new KeyRange(new byte[] {'x'}, new byte[] {'y'});
+        List<Compare> compares = new ArrayList<>();
+        for (Compare.Target target : Compare.Target.values()) {
+            boolean isValue = target == Compare.Target.VALUE;
+            for (Compare.Relation relation : Compare.Relation.values()) {
+                compares.add(new Compare(keys, target, relation, isValue ? 0 : 9, new byte[isValue ? 3 : 0]));
+            }
+        }
+        var nested = new TxnOp.Txn(List.of(), List.of(put("c")), List.of());
+        List<Command> commands = List.of(
+                put("a"),
+                new TxnOp.Put(new byte[] {'a'}, new byte[0], 0, false, true, true),
+                new TxnOp.DeleteRange(keys, false),
+                new TxnOp.Txn(compares, List.of(put("b"), nested), List.of(new TxnOp.DeleteRange(keys, false))),
+                new Command.Compact(30),
+                new Command.LeaseGrant(5, 60),
+                new Command.LeaseRevoke(5),
+                new Command.AlarmChange(true, new Alarm(OTHER_ID, Alarm.Kind.NOSPACE)));
+        appendUncommitted(commands.stream().map(this::byRoot).toArray(Command[]::new));
+
+        returnToEtcd();
+
+        RecoveredLog log = openAndClose().recovered();
+        assertThat(log.hardState().commitIndex()).isEqualTo(commitIndex);
+        assertThat(log.entries())
+                .map(entry -> CommandCodec.decode(entry.payload(), ProposalHeader.SIZE_BYTES)
+                        .unwrapped())
+                .usingRecursiveComparison()
+                .isEqualTo(commands);
+    }
+
+    @Test
+    void a_write_without_permission_has_no_effect_in_etcd_either() throws Exception {
+        appendUncommitted(new Command.Compact(30));
+
+        returnToEtcd();
+
+        assertThat(openAndClose().recovered().entries()).map(Entry::kind).containsExactly(EntryKind.NOOP);
+    }
+
+    @Test
+    void an_undecided_change_of_users_is_refused() throws Exception {
+        appendUncommitted(byRoot(new AuthCommand.AddRole("late")));
+
+        assertThatThrownBy(this::returnToEtcd).hasMessageContaining("start Binnacle on all members");
+        assertThat(directory.resolve("member/snap")).isRegularFile();
+    }
+}
