@@ -100,17 +100,16 @@
     <!-- Releases from 1.84 to 1.85 have no executable; code made by 1.83 runs on 1.85. -->
     <protoc-gen-grpc-java.version>1.83.1</protoc-gen-grpc-java.version>
 
-    <!-- See the profile "slow". -->
-    <excludedGroups>slow,exhaustive</excludedGroups>
+    <!-- By default, only the tests that need no more than their own JVM run. "slow" is the former name of "processes". -->
+    <excludedGroups>processes,slow,exhaustive</excludedGroups>
 
     <root.dir>${maven.multiModuleProjectDirectory}</root.dir>
     <!-- Lint names that only newer compilers know; set by the profile at the end. -->
     <lint.newer/>
     <jvm.args>"@${root.dir}/.mvn/member.args"</jvm.args>
     <jvm.args.newer/>
-    <!-- Most tests end before the optimizing compiler has saved the time that it takes. They also start sooner if
-         the JVM verifies no bytecode, neither ours nor that of libraries. The slow tests run without these options. -->
-    <jvm.args.compiler>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</jvm.args.compiler>
+    <!-- Most tests end before the optimizing compiler has saved the time that it takes. -->
+    <jvm.args.compiler>-XX:TieredStopAtLevel=1</jvm.args.compiler>
     <!-- A module may add its own, such as -Xmx. -->
     <jvm.args.module/>
     <!-- A module that ./binnacle runs sets this to false and gets its run-time jars in target/lib. -->
@@ -523,15 +522,6 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
-          <configuration>
-            <argLine>${jvm.args} ${jvm.args.newer} ${jvm.args.compiler} -XX:+UseSerialGC ${jvm.args.module}</argLine>
-            <trimStackTrace>false</trimStackTrace>
-          </configuration>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
         </plugin>
@@ -648,6 +638,17 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <!-- For programs that run test classes outside Maven: the shell suites and impl/mutation. -->
+            <id>test-class-path</id>
+            <phase>package</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <outputFile>${project.build.directory}/test-class-path.txt</outputFile>
+            </configuration>
+          </execution>
+          <execution>
             <id>lib</id>
             <phase>package</phase>
             <goals>
@@ -691,7 +692,7 @@
               <target>
                 <resources id="skipped">
                   <fileset dir="${project.build.directory}" erroronmissingdir="false"
-                           includes="surefire-reports/TEST-*.xml,failsafe-reports/TEST-*.xml">
+                           includes="surefire-reports/TEST-*.xml">
                     <contains text="&lt;skipped"/>
                   </fileset>
                 </resources>
@@ -744,10 +745,19 @@
       </build>
     </profile>
     <profile>
-      <!-- Runs the tests tagged "slow" instead of the others; with -Dgroups=exhaustive, the longest ones. -->
+      <!-- Runs the tests that start processes instead of the others; with -Dgroups=exhaustive, the nightly ones. -->
+      <id>processes</id>
+      <properties>
+        <groups>processes,slow</groups>
+        <excludedGroups>none</excludedGroups>
+        <jvm.args.compiler/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The former name of the profile above. -->
       <id>slow</id>
       <properties>
-        <groups>slow</groups>
+        <groups>processes,slow</groups>
         <excludedGroups>none</excludedGroups>
         <jvm.args.compiler/>
       </properties>

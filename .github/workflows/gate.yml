@@ -41,7 +41,7 @@ jobs:
       - uses: actions/setup-java@v4
         with: { distribution: temurin, java-version: '25', cache: maven }
       - run: ./mvnw -B verify -Plint
-      - run: ./mvnw -B verify -Pslow
+      - run: ./mvnw -B verify -Pprocesses
       - uses: actions/upload-artifact@v4
         if: failure()
         with: { name: test-reports-jdk-25, path: '**/target/surefire-reports', if-no-files-found: ignore }

@@ -15,8 +15,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [models, properties, system-calls, mutation-score, mutants, library, packages, etcd, kubernetes, machines, pressure,
-               campaigns, reports]
+        part: [models, new-seeds, exhaustive, lock-free, system-calls, mutation-score, planted-bugs, planted-bugs-in-campaigns,
+               library, packages, etcd, kubernetes, machines, pressure, campaigns, reports]
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -31,13 +31,18 @@ jobs:
         with: { go-version: stable, cache: false }
       - uses: mamba-org/setup-micromamba@v2
       - run: sudo -E env "PATH=$PATH" BINNACLE_RUNS=50 bash .ci/extended ${{ matrix.part }}
+      - name: the seeds and times that found the planted bugs
+        if: ${{ !cancelled() && startsWith(matrix.part, 'planted-bugs') }}
+        run: |
+          sudo chown -R "$USER" target/planted-bugs
+          sed 's/^/    /' target/planted-bugs/*/report.tsv >> "$GITHUB_STEP_SUMMARY"
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
           name: ${{ matrix.part }}
           path: |
             target/campaigns
-            target/mutants
+            target/planted-bugs
             target/mutation-score/*/mutants.tsv
             **/target/surefire-reports
           if-no-files-found: ignore

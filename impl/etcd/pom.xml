@@ -124,23 +124,6 @@
 
   <build>
     <plugins>
-      <!-- The differential test against a real etcd runs where the whole member is: in impl/server. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>tests</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <!-- Modules that use this jar need one even if tests are not compiled. -->
-              <skip>false</skip>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- src/main/proto -> target/generated-sources/protobuf. Not a compilation root: see the compiler below. -->
       <plugin>
         <groupId>io.github.ascopes</groupId>

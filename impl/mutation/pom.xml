@@ -10,13 +10,11 @@
   </parent>
   <artifactId>binnacle-mutation</artifactId>
   <name>Binnacle :: mutation</name>
-  <description>Measures how many generated mutants the simulation and the unit tests detect. Never installed.</description>
+  <description>Runs the checks on code with planted bugs and generated mutants. Never installed.</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- The tests load generated mutants, whose bytecode must be valid. -->
-    <jvm.args.compiler>-XX:TieredStopAtLevel=1</jvm.args.compiler>
   </properties>
 
   <dependencies>
@@ -27,6 +25,10 @@
     <dependency>
       <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-simulation</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-spec</artifactId>
     </dependency>
     <dependency>
       <groupId>org.pitest</groupId>

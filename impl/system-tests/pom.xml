@@ -64,7 +64,7 @@
          Nothing is added to the class path. -->
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-simulation</artifactId>
+      <artifactId>binnacle-mutation</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>

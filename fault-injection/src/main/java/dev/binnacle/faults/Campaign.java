@@ -155,7 +155,7 @@ final class Campaign {
     private SystemUnderTest system() throws IOException {
         return options.system().equals("etcd")
                 ? SystemUnderTest.etcd(options.etcd(), options.memberFlags())
-                : SystemUnderTest.binnacle(checkout, options.memberFlags());
+                : options.patched(SystemUnderTest.binnacle(checkout, options.memberFlags()));
     }
 
     private List<PlannedRun> plan(Map<Capability, String> missing) throws IOException {

@@ -90,6 +90,10 @@ final class CampaignOptions {
     @Option(names = "--no-report", description = "write no report pages")
     private boolean isWithoutReport;
 
+    /** For planted bugs. The Java agent that loads these classes is the file {@code agent.jar} beside the directory. */
+    @Option(names = "--patched-classes", hidden = true)
+    private @Nullable Path patchedClasses;
+
     private String system = "binnacle";
     private Path etcd = SystemUnderTest.DEBIAN_ETCD;
 
@@ -171,6 +175,12 @@ final class CampaignOptions {
     @Nullable
     Path out() {
         return out;
+    }
+
+    SystemUnderTest patched(SystemUnderTest original) {
+        return patchedClasses == null
+                ? original
+                : original.withPatchedClasses(patchedClasses, patchedClasses.resolveSibling("agent.jar"));
     }
 
     boolean hasBackup() {

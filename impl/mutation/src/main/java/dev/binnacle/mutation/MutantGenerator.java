@@ -31,6 +31,9 @@ final class MutantGenerator {
             "impl/raft", "raft.*",
             "impl/store", "store.*",
             "impl/wal", "wal.*",
+            "impl/backend", "backend.*",
+            "impl/datadir", "datadir.*",
+            "impl/transport", "transport.*",
             "impl/node", "node.*",
             "impl/etcd", "etcd\\.(kv|watch|auth|concurrency|maintenance|service)",
             "impl/backup", "backup.*"));

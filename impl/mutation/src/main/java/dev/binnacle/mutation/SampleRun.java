@@ -1,12 +1,8 @@
 package dev.binnacle.mutation;
 
 import dev.binnacle.mutation.worker.CheckOutcome;
-import dev.binnacle.mutation.worker.MutantWorker;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.URISyntaxException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,7 +13,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import org.junit.platform.launcher.Launcher;
 
 /** Runs a sample against the simulation, and the survivors against the unit tests of one module after the other. */
 final class SampleRun {
@@ -26,14 +21,13 @@ final class SampleRun {
             "impl/raft",
             "impl/store",
             "impl/wal",
+            "impl/backend",
+            "impl/transport",
             "impl/node",
             "impl/backup",
             "impl/etcd",
             "impl/datadir",
             "impl/recovery");
-
-    /** Written by {@code dependency:build-classpath}. */
-    static final String CLASS_PATH_FILE = "target/test-class-path.txt";
 
     private static final long BASELINE_CPU_MS_MAX = 300_000;
     private static final long BASELINE_IDLE_MS_MAX = 60_000;
@@ -59,7 +53,7 @@ final class SampleRun {
     }
 
     Map<GeneratedMutant, MutantFate> simulate(int seedCount, int triedCountMax) throws IOException {
-        List<String> options = jvmOptions(System.getProperty("java.class.path"));
+        List<String> options = new ProjectLayout(root).workerOptions(System.getProperty("java.class.path"));
         try (var workers = new WorkerPool(folder, folder, options, List.of("seeds", Integer.toString(seedCount)))) {
             Map<String, CheckOutcome> baseline = baseline("seeds", workers, sample);
             return run("seeds", workers, worker -> new MutantTrial(worker, baseline, triedCountMax, true), sample);
@@ -81,43 +75,12 @@ final class SampleRun {
 
     private Map<GeneratedMutant, MutantFate> test(Path module, List<GeneratedMutant> mutants) throws IOException {
         Path testClasses = module.resolve("target/test-classes");
-        List<String> options = jvmOptions(String.join(
-                File.pathSeparator,
-                testClasses.toString(),
-                module.resolve("target/classes").toString(),
-                Files.readString(module.resolve(CLASS_PATH_FILE)).strip(),
-                locationOf(MutantWorker.class),
-                locationOf(Launcher.class)));
-        options.add("-ea");
+        List<String> options = new ProjectLayout(root).workerOptions(ProjectLayout.testClassPath(module));
         String stage = "tests-of-" + module.getFileName();
         try (var workers = new WorkerPool(folder, module, options, List.of("tests", testClasses.toString()))) {
             Map<String, CheckOutcome> baseline = baseline(stage, workers, mutants);
             return run(
                     stage, workers, worker -> new MutantTrial(worker, baseline, TRIED_TEST_COUNT_MAX, false), mutants);
-        }
-    }
-
-    /** The optimizing compiler would compile much of the code again after each mutant. */
-    private List<String> jvmOptions(String classPath) {
-        return new ArrayList<>(List.of(
-                "@" + root.resolve(".mvn/member.args"),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:ReservedCodeCacheSize=256m",
-                "-Xms1g",
-                "-Xmx2g",
-                "-cp",
-                classPath));
-    }
-
-    private static String locationOf(Class<?> type) {
-        try {
-            return Path.of(type.getProtectionDomain()
-                            .getCodeSource()
-                            .getLocation()
-                            .toURI())
-                    .toString();
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException(e);
         }
     }
 

@@ -20,7 +20,7 @@ import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link MutantWorker}, which starts when it is first needed, and again after a mutant has made it useless. */
-final class WorkerProcess implements CheckExecutor, AutoCloseable {
+public final class WorkerProcess implements CheckExecutor, AutoCloseable {
     static final String ENDED = "ends the JVM";
 
     private final ProcessBuilder builder;
@@ -33,7 +33,8 @@ final class WorkerProcess implements CheckExecutor, AutoCloseable {
      * @param options of the JVM, with the class path
      * @param arguments of {@link MutantWorker#main}
      */
-    WorkerProcess(Path folder, Path workingDirectory, List<String> options, List<String> arguments) throws IOException {
+    public WorkerProcess(Path folder, Path workingDirectory, List<String> options, List<String> arguments)
+            throws IOException {
         Path temporary = Files.createDirectories(folder.resolve("tmp"));
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -83,7 +84,7 @@ final class WorkerProcess implements CheckExecutor, AutoCloseable {
     private void define(Map<String, byte[]> replaced) throws IOException {
         for (String className : defined.keySet()) {
             if (!replaced.containsKey(className)) {
-                define(className, MutantGenerator.original(className));
+                define(className, new byte[0]);
             }
         }
         for (Map.Entry<String, byte[]> entry : replaced.entrySet()) {

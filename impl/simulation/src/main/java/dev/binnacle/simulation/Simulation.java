@@ -15,6 +15,7 @@ import dev.binnacle.simulation.machine.SimulatedNetwork;
 import dev.binnacle.simulation.machine.SimulationContext;
 import dev.binnacle.simulation.machine.Timeline;
 import dev.binnacle.simulation.scenario.ActionType;
+import dev.binnacle.simulation.scenario.RunEnding;
 import dev.binnacle.simulation.scenario.ScenarioAction;
 import dev.binnacle.simulation.scenario.ScenarioFormat;
 import dev.binnacle.simulation.scenario.SimulationRandom;
@@ -42,7 +43,6 @@ public final class Simulation {
     public static final int PROGRESS_MS_MAX = 20_000;
 
     private static final int SEEDS_PER_PROOF_CHECK = 16;
-    private static final int SEEDS_PER_RECOVERY = 8;
     private static final int LAST_CALLS_MS = 10_000;
     private static final Pattern MEMBER_ID = Pattern.compile("-?\\d{12,}");
 
@@ -167,9 +167,9 @@ public final class Simulation {
         awaitAgreement();
         cluster.clients().checkHistory();
         checkBackup();
-        if (scenario.seed() % SEEDS_PER_RECOVERY == 1) {
+        if (scenario.ending() == RunEnding.RECOVERY) {
             recoverFromOneMember();
-        } else if (scenario.seed() % SEEDS_PER_RECOVERY == 3 && !backup.isUsed()) {
+        } else if (scenario.ending() == RunEnding.RESTORE && !backup.isUsed()) {
             restoreInAnyOrder();
         } else {
             rest.awaitEndOfLeases();

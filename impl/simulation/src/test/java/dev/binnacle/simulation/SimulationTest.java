@@ -1,17 +1,11 @@
 package dev.binnacle.simulation;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.simulation.scenario.ScenarioFormat;
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class SimulationTest {
     @Test
@@ -35,18 +29,6 @@ class SimulationTest {
         assertThat(statistics.electionCount()).isPositive();
         assertThat(statistics.chosenCount()).isGreaterThan(20);
         assertThat(statistics.servedReadCount()).isGreaterThan(20);
-    }
-
-    /** Runs that failed before a bug was fixed. */
-    @Tag("slow")
-    @ParameterizedTest
-    @MethodSource("regressions")
-    void fixed_bugs_do_not_return(String line) throws IOException {
-        String name = line.substring(0, line.indexOf(' '));
-
-        SimulationResult result = Simulation.run(read("/regressions/" + name));
-
-        assertThat(result.isOk()).as(result.summary()).isTrue();
     }
 
     /** The follower hears the new leader, but its own connection to it is not there yet, as just after a start. */
@@ -98,18 +80,5 @@ class SimulationTest {
         SimulationResult result = Simulation.run(ScenarioFormat.parse(scenario));
         assertThat(result.isOk()).as(result::summary).isTrue();
         return result.statistics().chosenCount();
-    }
-
-    static List<String> regressions() throws IOException {
-        return read("/regressions.txt")
-                .lines()
-                .filter(line -> !line.startsWith("#"))
-                .toList();
-    }
-
-    private static String read(String resource) throws IOException {
-        try (InputStream in = SimulationTest.class.getResourceAsStream(resource)) {
-            return new String(in.readAllBytes(), UTF_8);
-        }
     }
 }

@@ -14,8 +14,6 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** The proof of the code fails for code that it does not cover, and for planted bugs. */
 class CodeProofTest {
@@ -52,12 +50,6 @@ class CodeProofTest {
         assertThat(report.failures()).containsExactly("VACUOUS: no path of restore-before-crash reaches its end");
     }
 
-    @ParameterizedTest(name = "{1}: {2}")
-    @CsvFileSource(resources = "/planted-bugs.txt", delimiterString = " ## ")
-    void a_planted_bug_has_one_place(String part, String file, String text) throws IOException {
-        assertThat(Files.readString(SOURCES.resolve(file + ".java"))).containsOnlyOnce(text.translateEscapes());
-    }
-
     /** The exercise of the manual. */
     @Tag("slow")
     @Test
@@ -83,17 +75,6 @@ class CodeProofTest {
                 .mapToLong(line -> Long.parseLong(line.substring(prefix.length())))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    @Tag("exhaustive")
-    @ParameterizedTest(name = "{0}: {3}")
-    @CsvFileSource(resources = "/planted-bugs.txt", delimiterString = " ## ")
-    void a_planted_bug_fails_the_proof(
-            String part, String file, String text, String replacement, String failure, @TempDir Path directory)
-            throws IOException {
-        assertThat(failureOf(part, file, text.translateEscapes(), replacement.translateEscapes(), directory))
-                .startsWith("VIOLATED")
-                .contains(failure, ".java:", "node.term = ");
     }
 
     private static String failureOf(String part, String file, String text, String replacement, Path directory)

@@ -1,5 +1,6 @@
 package dev.binnacle.mutation.worker;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,5 +10,5 @@ interface CheckSuite {
     List<String> names();
 
     /** Runs the check, and returns why it has failed; empty if it has passed. */
-    Optional<String> run(String name);
+    Optional<String> run(String name) throws IOException;
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.lang.instrument.ClassDefinition;
@@ -19,13 +20,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>{@code list}: the names of all checks.
- *   <li>{@code define CLASS BASE64}: replaces the code of a class, if it is on the class path.
+ *   <li>{@code define CLASS BASE64}: replaces the code of a class, if it is on the class path. Without code, the
+ *       original returns.
  *   <li>{@code run CHECK CPU_MS_MAX IDLE_MS_MAX}: whether the worker goes on, and a {@link CheckOutcome}.
  * </ul>
  */
 public final class MutantWorker {
     /** Libraries and the JVM may write other lines. */
     public static final String ANSWER = "answer\t";
+
+    /** Begins the failure of a test that was named as {@code Class#method}. */
+    public static final String TEST_FAILED = "fails: ";
 
     private static @Nullable Instrumentation instrumentation;
 
@@ -70,10 +75,11 @@ public final class MutantWorker {
     }
 
     /** The class is initialized first, so that no mutant leaves a wrong constant behind. */
-    private static String define(String className, byte[] code) throws UnmodifiableClassException {
-        try {
+    private static String define(String className, byte[] code) throws IOException, UnmodifiableClassException {
+        try (InputStream original = ClassLoader.getSystemResourceAsStream(className.replace('.', '/') + ".class")) {
             Objects.requireNonNull(instrumentation)
-                    .redefineClasses(new ClassDefinition(Class.forName(className), code));
+                    .redefineClasses(new ClassDefinition(
+                            Class.forName(className), code.length > 0 ? code : original.readAllBytes()));
             return "defined";
         } catch (ClassNotFoundException e) {
             return "absent";

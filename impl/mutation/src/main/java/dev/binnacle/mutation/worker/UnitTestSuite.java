@@ -5,10 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.discovery.ClassNameFilter;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TagFilter;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
@@ -45,15 +47,31 @@ final class UnitTestSuite implements CheckSuite {
     @Override
     public Optional<String> run(String name) {
         var listener = new SummaryGeneratingListener();
-        launcher.execute(
-                request().selectors(DiscoverySelectors.selectUniqueId(name)).build(), listener);
+        boolean isUniqueId = name.startsWith("[");
+        var selection = isUniqueId ? request().selectors(DiscoverySelectors.selectUniqueId(name)) : method(name);
+        launcher.execute(selection.build(), listener);
         if (listener.getSummary().getTotalFailureCount() == 0
                 && listener.getSummary().getTestsSucceededCount() == 0) {
             return Optional.of("no test has run");
         }
         return listener.getSummary().getFailures().stream()
-                .map(failure -> failure.getException().getClass().getSimpleName())
+                .map(failure -> isUniqueId
+                        ? failure.getException().getClass().getSimpleName()
+                        : describe(failure.getException()))
                 .findFirst();
+    }
+
+    /** Selects {@code Class#method}, whatever its parameters and tags. */
+    private static LauncherDiscoveryRequestBuilder method(String name) {
+        String[] parts = name.split("#", 2);
+        PostDiscoveryFilter filter =
+                test -> FilterResult.includedIf(test.getSource().orElse(null) instanceof MethodSource source
+                        && source.getMethodName().equals(parts[1]));
+        return request().selectors(DiscoverySelectors.selectClass(parts[0])).filters(filter);
+    }
+
+    private static String describe(Throwable failure) {
+        return (failure instanceof LinkageError ? "cannot run: " : MutantWorker.TEST_FAILED) + failure;
     }
 
     private static LauncherDiscoveryRequestBuilder request() {

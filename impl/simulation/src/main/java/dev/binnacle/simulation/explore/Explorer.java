@@ -55,10 +55,7 @@ public final class Explorer {
         return new Explorer(bounds, stateCountMax, progress).explore();
     }
 
-    /**
-     * Returns the violated property, or an empty text. The signature has only JDK types, so that it can be called
-     * across class loaders.
-     */
+    /** Returns the violated property, or an empty text. */
     public static String explore(String bounds, int stateCountMax) {
         return explore(ExplorationBounds.parse(bounds), stateCountMax, line -> {})
                 .violatedProperty();

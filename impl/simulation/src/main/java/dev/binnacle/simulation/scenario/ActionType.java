@@ -91,7 +91,7 @@ public enum ActionType {
     COMPACT(Kind.REQUEST, "compact", "member", "back"),
     WATCH(Kind.REQUEST, "watch", "member", "key", "back"),
     /**
-     * Calls whose responses a model predicts. {@code step} is the ordinal of a {@link ConformanceStep}, and {@code
+     * Calls whose responses a model predicts. {@code step} names a {@link ConformanceStep}, and {@code
      * shape} decides the requests. These actions run one after the other, whatever their times. A scenario
      * that has them may have no others but {@link #BACK_UP}.
      */

@@ -1,6 +1,6 @@
 package dev.binnacle.simulation.scenario;
 
-/** What the action {@link ActionType#CONFORM} tries. The ordinal is its argument {@code step}. */
+/** What the action {@link ActionType#CONFORM} tries. Older files have the ordinal, so add new steps at the end. */
 public enum ConformanceStep {
     KEYS(200),
     LEASES(40),

@@ -10,6 +10,7 @@ public record ScenarioAction(long atMs, ActionType type, List<Long> arguments) {
     public static final long LEADER = 0;
 
     private static final String MEMBER = "member";
+    private static final String STEP = "step";
     private static final String LEADER_NAME = "leader";
 
     public ScenarioAction {
@@ -42,8 +43,7 @@ public record ScenarioAction(long atMs, ActionType type, List<Long> arguments) {
         StringBuilder line = new StringBuilder(type.word());
         for (int i = 0; i < arguments.size(); i++) {
             String name = type.argumentNames().get(i);
-            boolean isLeader = name.equals(MEMBER) && argument(i) == LEADER;
-            line.append(' ').append(name).append('=').append(isLeader ? LEADER_NAME : arguments.get(i));
+            line.append(' ').append(name).append('=').append(format(name, argument(i)));
         }
         return line.toString();
     }
@@ -58,11 +58,25 @@ public record ScenarioAction(long atMs, ActionType type, List<Long> arguments) {
         Map<String, String> fields = ScenarioFields.parse(words.length == 4 ? words[3] : "");
         List<Long> arguments = new ArrayList<>();
         for (String name : type.argumentNames()) {
-            String value = ScenarioFields.required(fields, name);
-            boolean isLeader = name.equals(MEMBER) && value.equals(LEADER_NAME);
-            arguments.add(isLeader ? LEADER : ScenarioFields.number(name, value));
+            arguments.add(parseArgument(name, ScenarioFields.required(fields, name)));
         }
         ScenarioFields.requireEmpty(fields);
         return new ScenarioAction(ScenarioFields.number("at", words[1]), type, arguments);
+    }
+
+    private static String format(String name, long argument) {
+        if (name.equals(STEP)) {
+            ConformanceStep[] steps = ConformanceStep.values();
+            return ScenarioFields.wordOf(steps[Math.floorMod(argument, steps.length)]);
+        }
+        return name.equals(MEMBER) && argument == LEADER ? LEADER_NAME : Long.toString(argument);
+    }
+
+    private static long parseArgument(String name, String value) {
+        if (name.equals(STEP) && !value.matches("[-+]?\\d+")) {
+            return ScenarioFields.constant(name, value, ConformanceStep.values())
+                    .ordinal();
+        }
+        return name.equals(MEMBER) && value.equals(LEADER_NAME) ? LEADER : ScenarioFields.number(name, value);
     }
 }

@@ -1,6 +1,9 @@
 package dev.binnacle.simulation.scenario;
 
+import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** {@code name=value} pairs of a scenario file. */
@@ -62,5 +65,18 @@ public final class ScenarioFields {
             throw new IllegalArgumentException(
                     "unknown field " + fields.keySet().iterator().next());
         }
+    }
+
+    static String wordOf(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    static <T extends Enum<T>> T constant(String name, String word, T[] constants) {
+        List<String> words =
+                Arrays.stream(constants).map(ScenarioFields::wordOf).toList();
+        if (!words.contains(word)) {
+            throw new IllegalArgumentException(name + " is one of " + words + ", not " + word);
+        }
+        return constants[words.indexOf(word)];
     }
 }

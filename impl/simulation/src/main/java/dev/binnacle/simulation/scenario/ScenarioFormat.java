@@ -24,6 +24,7 @@ public final class ScenarioFormat {
         StringBuilder text = new StringBuilder(FIRST_LINE).append('\n');
         text.append("run seed=").append(scenario.seed());
         text.append(" faults-ms=").append(scenario.faultsMs());
+        text.append(" ending=").append(ScenarioFields.wordOf(scenario.ending()));
         text.append(" varied-flags=").append(yesOrNo(scenario.config().variesFlags()));
         text.append("\nmembers voters=").append(members.voterCount());
         text.append(" heartbeat-ticks=").append(members.timing().heartbeatTicks());
@@ -86,8 +87,11 @@ public final class ScenarioFormat {
                 disk(section(sections, "disk")),
                 run.containsKey("varied-flags") && ScenarioFields.yesOrNo(run, "varied-flags"));
         long seed = ScenarioFields.number("seed", ScenarioFields.required(run, "seed"));
+        RunEnding ending = run.containsKey("ending")
+                ? ScenarioFields.constant("ending", ScenarioFields.required(run, "ending"), RunEnding.values())
+                : RunEnding.ofSeed(seed);
         SimulationScenario scenario =
-                new SimulationScenario(seed, config, ScenarioFields.integer(run, "faults-ms"), actions);
+                new SimulationScenario(seed, config, ScenarioFields.integer(run, "faults-ms"), actions, ending);
         ScenarioFields.requireEmpty(run);
         if (!sections.isEmpty()) {
             throw new IllegalArgumentException(

@@ -9,7 +9,8 @@ import java.util.List;
  * @param faultsMs when the faults end
  * @param actions in the order of time
  */
-public record SimulationScenario(long seed, SimulationConfig config, int faultsMs, List<ScenarioAction> actions) {
+public record SimulationScenario(
+        long seed, SimulationConfig config, int faultsMs, List<ScenarioAction> actions, RunEnding ending) {
     /** Duration of the phase with faults, in virtual time. */
     static final int FAULTS_MS = 10_000;
 
@@ -32,6 +33,10 @@ public record SimulationScenario(long seed, SimulationConfig config, int faultsM
         }
     }
 
+    public SimulationScenario(long seed, SimulationConfig config, int faultsMs, List<ScenarioAction> actions) {
+        this(seed, config, faultsMs, actions, RunEnding.ofSeed(seed));
+    }
+
     /** Generates the scenario of a seed. */
     public static SimulationScenario generate(long seed) {
         if (seed % SEEDS_PER_CONFORMANCE_RUN == SEEDS_PER_CONFORMANCE_RUN - 2) {
@@ -52,15 +57,15 @@ public record SimulationScenario(long seed, SimulationConfig config, int faultsM
     }
 
     public SimulationScenario withActions(List<ScenarioAction> others) {
-        return new SimulationScenario(seed, config, faultsMs, others);
+        return new SimulationScenario(seed, config, faultsMs, others, ending);
     }
 
     public SimulationScenario withConfig(SimulationConfig other) {
-        return new SimulationScenario(seed, other, faultsMs, actions);
+        return new SimulationScenario(seed, other, faultsMs, actions, ending);
     }
 
     public SimulationScenario withFaultsMs(int otherMs) {
-        return new SimulationScenario(seed, config, otherMs, actions);
+        return new SimulationScenario(seed, config, otherMs, actions, ending);
     }
 
     public boolean has(ActionType verb) {

@@ -34,6 +34,17 @@ class ScenarioFormatTest {
     }
 
     @Test
+    void steps_and_endings_are_words_and_their_older_forms_are_still_read() {
+        SimulationScenario older = parse(CONFIG.replace("seed=4", "seed=9") + "at 0 conform step=12 shape=1");
+
+        assertThat(ScenarioFormat.format(older)).contains("ending=recovery", "step=auto-compaction");
+        assertThat(parse(CONFIG.replace("seed=4", "seed=9 ending=rest")).ending())
+                .isEqualTo(RunEnding.REST);
+        assertThatThrownBy(() -> parse(CONFIG.replace("seed=4", "seed=4 ending=1")))
+                .hasMessage("ending is one of [rest, recovery, restore], not 1");
+    }
+
+    @Test
     void an_invalid_action_is_reported_with_its_line() {
         assertThatThrownBy(() -> parse(CONFIG + "at 700 crush member=1")).hasMessage("line 6: unknown action crush");
         assertThatThrownBy(() -> parse(CONFIG + "at 700 crash member=1")).hasMessage("line 6: down-ms is missing");

@@ -70,7 +70,7 @@ enum Layer {
                         HISTORY,
                         CHECKER,
                         SPEC);
-            case MUTATION -> List.of(CLI, SIMULATION);
+            case MUTATION -> List.of(CLI, SIMULATION, SPEC);
             case FAULTS -> List.of(CLI, LOCAL, STORE, BACKUP, SIMULATION, HISTORY, CHECKER, REPORTS);
             case TESTING ->
                 List.of(CLI, HISTORY, CHECKER, TLS, TRANSPORT, ETCD, LOCAL, CONFIG, DATADIR, NODE, SERVER, RECOVERY);

@@ -180,8 +180,6 @@ class LayersTest {
                 .resideOutsideOfPackage(REAL_PROCESSES)
                 .and()
                 .haveSimpleNameNotEndingWith("Benchmark")
-                .and()
-                .doNotHaveSimpleName("ProcessMutantSearch")
                 .should()
                 .accessTargetWhere(DeterminismRules.readsClock())
                 .check(TESTS);

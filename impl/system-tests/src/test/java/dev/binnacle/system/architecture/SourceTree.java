@@ -55,11 +55,11 @@ final class SourceTree {
 
     /** Main classes of the modules that are built up to this one. Later ones only package them. */
     static JavaClasses mainClasses() {
-        return importClasses("target/classes");
+        return importClasses("src/main/java", "target/classes");
     }
 
     static JavaClasses testClasses() {
-        return importClasses("target/test-classes");
+        return importClasses("src/test/java", "target/test-classes");
     }
 
     /** The path relative to the root, with slashes. */
@@ -75,13 +75,20 @@ final class SourceTree {
         }
     }
 
-    private static JavaClasses importClasses(String folder) {
-        return new ClassFileImporter()
-                .importPaths(modules().stream()
-                        .limit(modules().indexOf(THIS_MODULE) + 1L)
-                        .map(module -> ROOT.resolve(module).resolve(folder))
-                        .filter(Files::exists)
-                        .toList());
+    private static JavaClasses importClasses(String sources, String classes) {
+        List<Path> folders = modules().stream()
+                .limit(modules().indexOf(THIS_MODULE) + 1L)
+                .map(ROOT::resolve)
+                .filter(module -> Files.exists(module.resolve(sources)))
+                .map(module -> module.resolve(classes))
+                .toList();
+        for (Path folder : folders) {
+            if (!Files.exists(folder)) {
+                throw new IllegalStateException(nameOf(folder) + " is not built, so no rule could check it; "
+                        + THIS_MODULE + " must depend on that module");
+            }
+        }
+        return new ClassFileImporter().importPaths(folders);
     }
 
     private static Stream<Path> filesBelow(Path folder) {

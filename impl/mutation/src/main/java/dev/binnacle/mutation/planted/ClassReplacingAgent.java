@@ -1,4 +1,4 @@
-package dev.binnacle.faults;
+package dev.binnacle.mutation.planted;
 
 import java.io.IOException;
 import java.io.InputStream;

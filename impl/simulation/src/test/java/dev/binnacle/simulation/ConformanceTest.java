@@ -1,13 +1,10 @@
-package dev.binnacle.simulation.mutant;
+package dev.binnacle.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.binnacle.simulation.Simulation;
-import dev.binnacle.simulation.SimulationResult;
 import dev.binnacle.simulation.scenario.ConformanceStep;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The runs in which a model predicts every response, and the deadlines at the end of the other runs. */
@@ -40,17 +37,5 @@ class ConformanceTest {
         String scenario = CLUSTER + lineOf(ConformanceStep.KEYS) + "at 5 power-cut down-ms=1";
 
         assertThatThrownBy(() -> Simulation.run(scenario)).hasMessageContaining("needs the cluster for itself");
-    }
-
-    @Tag("slow")
-    @Test
-    void both_kinds_of_runs_detect_leases_that_never_expire() throws ClassNotFoundException {
-        MutantSearch search = new MutantSearch(List.of(new SourceChange(
-                "node/leases/Leases", "store.timers().every(LeaderLeases.SCAN_INTERVAL, leases::scan);", "")));
-
-        assertThat(search.violationInScenario(CLUSTER + lineOf(ConformanceStep.EXPIRY)))
-                .contains("ConformsToModel");
-        assertThat(search.violationInScenario(CLUSTER + "at 2500 grant member=leader ttl-s=2"))
-                .contains("Progress");
     }
 }

@@ -1,21 +1,19 @@
 package dev.binnacle.checker;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.binnacle.checker.search.Reduction;
 import dev.binnacle.checker.search.Reductions;
 import dev.binnacle.history.History;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 
-/** Loaded once per mutant; finds a history for which the mutant returns a wrong verdict. */
-final class DisagreementSearch {
-    private DisagreementSearch() {}
-
-    /**
-     * The index of the first history whose verdict is wrong, or missing because its witness does not replay; -1 if
-     * there is none.
-     */
-    static int firstDisagreement(List<History> histories, boolean[] isLinearizable) {
+/** Each setting turns off the reductions that would decide a history before a later search sees it. */
+class ReductionSettingsTest {
+    @Test
+    void each_search_agrees_with_the_exhaustive_one() {
         List<Reductions> settings = List.of(
                 Reductions.all(),
                 without(Reduction.GREEDY_PASS),
@@ -37,15 +35,15 @@ final class DisagreementSearch {
                         Reduction.RANDOMIZED_BACKTRACKING,
                         Reduction.DEPTH_FIRST,
                         Reduction.DOMINANCE));
-        for (int index = 0; index < isLinearizable.length; index++) {
-            Verdict expected = isLinearizable[index] ? Verdict.LINEARIZABLE : Verdict.VIOLATION;
+        for (int seed = 0; seed < 10_000; seed++) {
+            History history = SearchProperties.randomHistory(seed);
+            Verdict expected = SearchProperties.exhaustiveVerdict(history);
             for (Reductions reductions : settings) {
-                if (SearchProperties.verdict(histories.get(index), reductions) != expected) {
-                    return index;
-                }
+                assertThat(SearchProperties.verdict(history, reductions))
+                        .as("wrong verdict for seed %d with setting %d", seed, settings.indexOf(reductions))
+                        .isEqualTo(expected);
             }
         }
-        return -1;
     }
 
     private static Reductions without(Reduction... off) {

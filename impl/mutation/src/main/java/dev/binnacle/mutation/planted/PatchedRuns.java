@@ -1,0 +1,142 @@
+package dev.binnacle.mutation.planted;
+
+import dev.binnacle.cli.ExitCodes;
+import dev.binnacle.mutation.ProjectLayout;
+import dev.binnacle.mutation.WorkerProcess;
+import dev.binnacle.mutation.planted.PatchCompiler.Patch;
+import dev.binnacle.spec.bytecode.Program;
+import dev.binnacle.spec.refinement.CodeProof;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Runs each kind of check on patched classes. The checks do not know of the patch. */
+final class PatchedRuns implements AutoCloseable {
+    private static final long CPU_MS_MAX = 120_000;
+    private static final long IDLE_MS_MAX = 300_000;
+    private static final long CAMPAIGN_MINUTES_MAX = 15;
+    private static final int WORKER_COUNT_MAX = 2;
+    private static final CodeProof.Bounds PROOF_BOUNDS = new CodeProof.Bounds(3, 1);
+    private static final Pattern INVALID_CHECK = Pattern.compile("(?m)^  INVALID ([\\w-]+):");
+
+    private final ProjectLayout layout;
+    private final Path folder;
+    private final String backend;
+    /** Many entries have the same control run. */
+    private final Map<List<Object>, String> failures = new HashMap<>();
+    /** By their class paths, from the least recently used. */
+    private final Map<String, WorkerProcess> workers = new LinkedHashMap<>();
+
+    PatchedRuns(ProjectLayout layout, Path folder, String backend) {
+        this.layout = layout;
+        this.folder = folder;
+        this.backend = backend;
+    }
+
+    /** Empty if the check passes. */
+    String failureOf(BugCheck check, int seed, Patch patch) throws IOException {
+        List<Object> key = List.of(check.kind(), check.subject(), seed, patch.folder());
+        String failure = failures.get(key);
+        if (failure == null) {
+            failure = run(check, seed, patch);
+            failures.put(key, failure);
+        }
+        return failure;
+    }
+
+    private String run(BugCheck check, int seed, Patch patch) throws IOException {
+        return switch (check.kind()) {
+            case PROOF -> prove(check.subject(), patch);
+            case CAMPAIGN -> runCampaign(check.subject(), seed, patch);
+            case TEST -> {
+                Path module = layout.moduleOf("test", check.testType());
+                String test = "dev.binnacle." + check.subject().replace('/', '.');
+                yield runInWorker(module, ProjectLayout.testClassPath(module), List.of("tests", "."), test, patch);
+            }
+            case SCENARIO -> simulate(seed + " scenario " + layout.regressionScenario(check.subject()), patch);
+            default -> simulate(seed + " " + check.kind() + " " + check.subject(), patch);
+        };
+    }
+
+    private String simulate(String run, Patch patch) throws IOException {
+        return runInWorker(folder, System.getProperty("java.class.path"), List.of("seeds", "0"), run, patch);
+    }
+
+    private String runInWorker(Path directory, String classPath, List<String> suite, String name, Patch patch)
+            throws IOException {
+        String path = patch.needsNewJvm() ? patch.folder() + File.pathSeparator + classPath : classPath;
+        WorkerProcess worker = workers.remove(path);
+        if (worker == null) {
+            Path own = Files.createTempDirectory(folder, "worker");
+            worker = new WorkerProcess(own, directory, layout.workerOptions(path), suite);
+        }
+        workers.put(path, worker);
+        if (workers.size() > WORKER_COUNT_MAX) {
+            Objects.requireNonNull(workers.remove(workers.keySet().iterator().next()))
+                    .close();
+        }
+        return worker.run(name, patch.needsNewJvm() ? Map.of() : patch.classes(), CPU_MS_MAX, IDLE_MS_MAX)
+                .failure();
+    }
+
+    /** The proof only reads the classes, so it needs no JVM of its own. */
+    private static String prove(String part, Patch patch) {
+        var proof = new CodeProof(
+                name -> Objects.requireNonNullElseGet(
+                        patch.classes().get(name.replace('/', '.')), () -> Program.fromClassPath(name)),
+                PROOF_BOUNDS);
+        if (!proof.partNames().contains(part)) {
+            throw new IllegalArgumentException("the proof has no part " + part);
+        }
+        CodeProof.Report report = proof.prove(List.of(part), (name, script) -> {});
+        return report.isProved() ? "" : report.failures().stream().findFirst().orElse(report.summary());
+    }
+
+    /** Returns the checks whose verdict is INVALID. */
+    private String runCampaign(String lines, int seed, Patch patch) throws IOException {
+        Path run = Files.createTempDirectory(patch.folder().getParent(), "campaign");
+        Path scenario = Files.writeString(run.resolve("scenario.txt"), lines.replace("; ", "\n"));
+        Path output = run.resolve("output.txt");
+        ClassReplacingAgent.writeJar(patch.folder().resolveSibling("agent.jar"));
+        Process campaign = new ProcessBuilder(
+                        layout.root().resolve("binnacle").toString(),
+                        "campaign",
+                        "--scenario=" + scenario,
+                        "--seed=" + seed,
+                        "--duration=16s",
+                        "--backend=" + backend,
+                        "--patched-classes=" + patch.folder(),
+                        "--out=" + run,
+                        "--no-report")
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        campaign.onExit()
+                .completeOnTimeout(campaign, CAMPAIGN_MINUTES_MAX, TimeUnit.MINUTES)
+                .join()
+                .destroy();
+        if (!campaign.isAlive() && campaign.exitValue() == ExitCodes.SUCCESS) {
+            return "";
+        }
+        String invalid = INVALID_CHECK
+                .matcher(Files.readString(output))
+                .results()
+                .map(line -> line.group(1))
+                .collect(Collectors.joining(", "));
+        return invalid.isEmpty() ? "no verdict; see " + output : invalid;
+    }
+
+    @Override
+    public void close() {
+        workers.values().forEach(WorkerProcess::close);
+    }
+}

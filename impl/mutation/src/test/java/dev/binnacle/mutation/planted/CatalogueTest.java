@@ -1,0 +1,95 @@
+package dev.binnacle.mutation.planted;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.binnacle.mutation.ProjectLayout;
+import dev.binnacle.mutation.planted.BugCheck.CheckKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CatalogueTest {
+    static final ProjectLayout LAYOUT =
+            new ProjectLayout(Path.of("../..").toAbsolutePath().normalize());
+
+    private static final String ENTRY = """
+            # A comment.
+            mutant example
+                why        a call is missing
+                in         raft/Example
+                replace    first(a,
+                           b);
+                by
+                simulation 20 seeds: LogKept | Progress
+            """;
+
+    static List<PlantedBug> bugs() throws IOException {
+        return Catalogue.read(LAYOUT.root().resolve(Catalogue.FOLDER));
+    }
+
+    @Test
+    void every_entry_matches_the_sources() throws IOException {
+        List<String> outdated = new ArrayList<>();
+        for (PlantedBug bug : bugs()) {
+            try {
+                PatchCompiler.changedSources(LAYOUT, bug.edits());
+                for (BugCheck check : bug.checks()) {
+                    requireSubject(check);
+                }
+            } catch (IllegalArgumentException e) {
+                outdated.add(bug.file() + ", mutant " + bug.name() + ": " + e.getMessage());
+            }
+        }
+
+        assertThat(outdated).as("entries to adapt in " + Catalogue.FOLDER).isEmpty();
+    }
+
+    private static void requireSubject(BugCheck check) throws IOException {
+        boolean exists = switch (check.kind()) {
+            case SCENARIO -> Files.exists(LAYOUT.regressionScenario(check.subject()));
+            case TEST ->
+                LAYOUT.sourceOf("test", check.testType())
+                        .contains(check.subject().replaceFirst(".*#", " ") + "(");
+            default -> true;
+        };
+        if (!exists) {
+            throw new IllegalArgumentException("there is no " + check.kind() + " " + check.subject());
+        }
+    }
+
+    @Test
+    void no_two_entries_make_the_same_change() throws IOException {
+        assertThat(bugs()).isNotEmpty().extracting(PlantedBug::edits).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void an_entry_changes_its_one_place_whatever_the_white_space() {
+        PlantedBug bug = Catalogue.parse("raft.txt", ENTRY).get(0);
+        SourceEdit edit = bug.edits().get(0);
+
+        assertThat(bug.checks())
+                .containsExactly(new BugCheck(CheckKind.SIMULATION, "", 20, List.of("LogKept", "Progress")));
+        assertThat(edit.applyTo("{first(\n  a,b);second();}")).isEqualTo("{second();}");
+        assertThatThrownBy(() -> edit.applyTo("first(a, c);")).hasMessageContaining("0 times");
+        assertThatThrownBy(() -> edit.applyTo("first(a, b); first(a, b);")).hasMessageContaining("2 times");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '"', textBlock = """
+            : LogKept | Progress ; ""     ; expected: simulation N seeds: PROPERTY
+            20 seeds             ; seed 7 ; expected: simulation N seeds: PROPERTY
+            simulation           ; sim    ; unknown word 'sim'
+            simulation           ; #      ; expected a change and a check
+            by                   ; ""     ; expected a line 'by'
+            """)
+    void a_malformed_entry_is_refused(String text, String mistake, String message) {
+        assertThatThrownBy(() -> Catalogue.parse("raft.txt", ENTRY.replace(text, mistake)))
+                .hasMessageStartingWith("raft.txt, mutant example: " + message);
+    }
+}

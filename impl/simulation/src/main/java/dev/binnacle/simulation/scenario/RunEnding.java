@@ -1,0 +1,20 @@
+package dev.binnacle.simulation.scenario;
+
+/** What happens to a cluster after it has recovered from the faults of a run. */
+public enum RunEnding {
+    /** The leases expire, and the idle cluster is checked. */
+    REST,
+    /** All members but one are lost, and a new cluster starts from that one's data. */
+    RECOVERY,
+    /** The members are restored from a snapshot in any order. A run with a continuous backup rests instead. */
+    RESTORE;
+
+    /** For generated scenarios, and for files that name no ending. */
+    static RunEnding ofSeed(long seed) {
+        return switch ((int) (seed % 8)) {
+            case 1 -> RECOVERY;
+            case 3 -> RESTORE;
+            default -> REST;
+        };
+    }
+}
