@@ -72,9 +72,17 @@ final class Campaign {
     }
 
     private int run() throws IOException {
+        if (options.runs() < 1) {
+            throw new IllegalArgumentException("--runs must be at least 1");
+        }
         removeLeftovers();
         String backend = backend();
         if (backend.equals(TestEnvironment.SIMULATION)) {
+            if (!options.system().equals("binnacle") || options.scenario() != null) {
+                throw new IllegalArgumentException(
+                        "the backend simulation runs only Binnacle, and no scenario files; use --backend"
+                                + " proxy or netns");
+            }
             return new SimulatedCampaign(out).run(options.seedOrElse(1), options.runs());
         }
         TestEnvironment environment = new TestEnvironment(system(), backend, checkout);
@@ -195,6 +203,9 @@ final class Campaign {
     }
 
     private static CampaignScenario read(Path file, CampaignScenario defaults) throws IOException {
+        if (!Files.isReadable(file)) {
+            throw new IOException("the scenario " + file + " does not exist or cannot be read");
+        }
         try {
             CampaignScenario scenario = ScenarioParser.parse(Files.readString(file), defaults);
             return scenario.workloads().isEmpty()
@@ -241,7 +252,7 @@ final class Campaign {
         for (ValidatorResult each : result.validatorResults()) {
             if (each.verdict().compareTo(RunVerdict.VALID) > 0) {
                 out.println("  " + each.verdict() + " " + each.name() + ": " + each.summary());
-                each.evidence().stream().limit(4).forEach(evidence -> out.println("    " + evidence.text()));
+                each.details().stream().limit(4).forEach(detail -> out.println("    " + detail));
             }
         }
     }

@@ -61,7 +61,7 @@ final class CampaignRun {
     private final String title;
     private final CampaignScenario scenario;
     private final Path directory;
-    private final OperationStatistics statistics = new OperationStatistics();
+    private final OperationStatistics statistics;
     private final List<Workload> workloads = new ArrayList<>();
     private final ServiceProbe probe = new ServiceProbe();
     private final List<String> harnessErrors = new ArrayList<>();
@@ -76,6 +76,8 @@ final class CampaignRun {
         this.scenario = plannedRun.scenario();
         this.directory = directory;
         scenario.workloads().forEach(name -> workloads.add(Workloads.of(name)));
+        this.statistics =
+                new OperationStatistics(workloads.stream().map(Workload::name).toArray(String[]::new));
         workloads.add(new HistoryWatcher());
         if (environment.system().promisesHealing()
                 && workloads.stream().noneMatch(Workload::locksOutOtherClients)
@@ -181,6 +183,7 @@ final class CampaignRun {
             long durationMs = TimeUnit.NANOSECONDS.toMillis(runClock.nowNs());
             List<FaultRecord> faultRecords = Objects.requireNonNull(nemesis).faultRecords();
             results.addAll(0, checkHistory());
+            results.replaceAll(result -> RunChecks.requireEvidence(result, statistics.coverage()));
             if (backupUrl.isPresent()) {
                 results.add(
                         new BackupCheck(readHistory().history()).check(backupUrl.get(), new Random(scenario.seed())));
@@ -268,12 +271,14 @@ final class CampaignRun {
             long okCount = statistics.total().ok();
             long minimum = (long) (okRequestsPerSecondMin(scenario) * seconds);
             double cpuPressureSeconds = HostCapabilities.cpuPressureSeconds() - cpuPressureBeforeSeconds;
-            results.add(RunChecks.load(okCount, minimum, seconds, cpuPressureSeconds));
+            results.add(RunChecks.unlessGaps(
+                    RunChecks.load(okCount, minimum, seconds, cpuPressureSeconds),
+                    statistics.coverage().gaps()));
             checkMinorityFaults(firstMembers, activeNemesis)
                     .forEach(timed -> results.add(RunChecks.unlessBusy(timed, seconds, cpuPressureSeconds)));
             results.add(RunChecks.coverage(
                     activeNemesis.faultRecords(), scenario.faults().size()));
-            results.add(RunChecks.faultRequests(scenario.faults().size(), activeNemesis.failedRequests()));
+            results.add(RunChecks.faultRequests(activeNemesis.judgedFaultCount(), activeNemesis.failedRequests()));
             harnessErrors.addAll(activeNemesis.healingErrors());
             runner.cleanUp(workloads, members);
             if (runner.failure() != null) {
@@ -311,6 +316,7 @@ final class CampaignRun {
             throws IOException {
         recovery.restartStoppedMembers(selfHealingMembers(), harnessErrors);
         recovery.awaitLinearizableReads();
+        recovery.awaitWrites();
         recovery.watchHistoryOnAllMembers(recorder.firstRevisionWithEvents());
         results.add(recovery.availability());
         for (Workload workload : workloads) {
@@ -319,16 +325,17 @@ final class CampaignRun {
                 Files.write(
                         directory.resolve("leases.jsonl"),
                         events.stream().map(LeaseEvent::json).toList());
-                results.add(LeaseCheck.check(events, recovery.awaitLeaseExpiry()));
-            } else if (workload.checkCount() > 0 || workload.locksOutOtherClients()) {
+                results.add(recovery.checkLeases(unexpired -> LeaseCheck.check(events, unexpired)));
+            } else if (workload.hasOwnCheck()) {
                 results.add(
                         RunChecks.workloadViolations(workload.name(), workload.checkCount(), workload.violations()));
             }
         }
-        boolean hasGrants =
-                scenario.faults().stream().anyMatch(fault -> fault.words().contains(FaultParser.KILL_DURING_GRANTS));
-        if (hasGrants && workloads.stream().noneMatch(LeaseWorkload.class::isInstance)) {
-            results.add(LeaseCheck.check(List.of(), recovery.awaitLeaseExpiry()));
+        long grantingCount = Objects.requireNonNull(nemesis).faultRecords().stream()
+                .filter(fault -> fault.affected().fault().equals(FaultParser.KILL_DURING_GRANTS) && fault.isInjected())
+                .count();
+        if (grantingCount > 0 && workloads.stream().noneMatch(LeaseWorkload.class::isInstance)) {
+            results.add(recovery.checkLeases(unexpired -> LeaseCheck.checkExpiry(grantingCount, unexpired)));
         }
         results.add(recovery.compareReplicas());
     }

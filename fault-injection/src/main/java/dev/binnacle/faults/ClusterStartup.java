@@ -2,11 +2,9 @@ package dev.binnacle.faults;
 
 import dev.binnacle.faults.api.RangeRequest;
 import dev.binnacle.faults.cluster.CampaignCluster;
+import dev.binnacle.local.ManagedProcess;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -27,7 +25,7 @@ final class ClusterStartup {
                 if (isTimedOut || !cluster.isRunning(member)) {
                     throw new IOException(member
                             + (isTimedOut ? " did not serve requests within 90 s" : " ended during its start")
-                            + "; end of its log:\n" + logTail(cluster, member));
+                            + "; end of its log:\n" + ManagedProcess.endOfLog(cluster.log(member)));
                 }
                 LockSupport.parkNanos(POLL_INTERVAL_NS);
             }
@@ -46,12 +44,5 @@ final class ClusterStartup {
             cluster.client(member).resetConnectBackoff();
             return false;
         }
-    }
-
-    private static String logTail(CampaignCluster cluster, String member) throws IOException {
-        List<String> lines = new String(Files.readAllBytes(cluster.log(member)), StandardCharsets.UTF_8)
-                .lines()
-                .toList();
-        return String.join("\n", lines.subList(Math.max(0, lines.size() - 10), lines.size()));
     }
 }

@@ -12,7 +12,9 @@ import dev.binnacle.faults.cluster.CampaignCluster;
 import dev.binnacle.faults.injection.MembershipClient;
 import dev.binnacle.faults.recording.HistoryRecorder;
 import dev.binnacle.faults.recording.RecordedClient;
+import dev.binnacle.faults.recording.RequestCoverage;
 import dev.binnacle.faults.recording.RunClock;
+import dev.binnacle.faults.workload.KubernetesWorkload;
 import dev.binnacle.faults.workload.WatchWorkload;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
@@ -25,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * The phase after the faults: all members are restarted and must serve requests; then every member is read, the history
@@ -41,6 +44,7 @@ final class RecoveryPhase {
     private static final long STARTUP_GRACE_MS = 2_000; // a process that cannot run has ended after this time
     private static final long CALL_TIMEOUT_MS = 3_000;
     private static final long POLL_INTERVAL_MS = 100;
+    private static final int REFUSALS_MAX = 50;
     private static final String ALL_KEYS = "\0";
 
     private final CampaignCluster cluster;
@@ -52,7 +56,9 @@ final class RecoveryPhase {
     private boolean hasCheckedHistory;
     private boolean isStoppedEarly;
     private final Map<String, String> notServing = new TreeMap<>(); // by member: the last error
+    private final Map<String, String> refusingWrites = new TreeMap<>(); // likewise
     private long recoveredNs;
+    private int leaseListCount;
     private long lastRevision;
 
     /** @param isViolationFound checks the history recorded so far; called at most once */
@@ -166,6 +172,38 @@ final class RecoveryPhase {
         recoveredNs = clock.nowNs();
     }
 
+    /** Writes through every member that answers reads: a store may have refused all writes since its first fault. */
+    void awaitWrites() {
+        List<String> names = cluster.members();
+        for (int memberIndex = 0; memberIndex < names.size(); memberIndex++) {
+            if (!notServing.containsKey(names.get(memberIndex))) {
+                try (RecordedClient client = new RecordedClient(recorder, members, "final", memberIndex, memberIndex)) {
+                    awaitWrite(client, names.get(memberIndex));
+                }
+            }
+        }
+        recoveredNs = clock.nowNs();
+    }
+
+    private void awaitWrite(RecordedClient client, String member) {
+        int refusalCount = 0;
+        while (true) {
+            String name = member + "-" + clock.nowNs();
+            CallResult result = KubernetesWorkload.create(client, "/registry/final/" + name, name);
+            if (result.isOk() && result.response() != null) {
+                lastRevision = Math.max(lastRevision, result.response().revision());
+                return;
+            }
+            boolean isOutage = RequestCoverage.isOutage(result.error());
+            refusalCount += isOutage ? 0 : 1;
+            if (refusalCount == REFUSALS_MAX || isWaitingOver()) {
+                (isOutage ? notServing : refusingWrites).put(member, result.error());
+                return;
+            }
+            clock.waitMs(POLL_INTERVAL_MS);
+        }
+    }
+
     private static CallResult readAll(RecordedClient client) {
         return client.call(new EtcdRequest.Range(ALL_KEYS, ALL_KEYS, 0, 0, false));
     }
@@ -191,28 +229,38 @@ final class RecoveryPhase {
         }
     }
 
-    /** Whether every member served reads and watches in time. */
+    /** Whether every member served reads, writes and watches in time. */
     ValidatorResult availability() {
         if (isStoppedEarly && !notServing.isEmpty()) {
             return RunChecks.availabilityUnknown(notServing.keySet());
+        }
+        if (notServing.isEmpty() && !refusingWrites.isEmpty()) {
+            // A refusal may be correct, as after an exceeded quota.
+            return ValidatorResult.of(
+                    "availability",
+                    RunVerdict.UNKNOWN,
+                    "After all faults were healed, members still refused writes: " + refusingWrites,
+                    0);
         }
         long tookMs = TimeUnit.NANOSECONDS.toMillis(recoveredNs - healedNs);
         return RunChecks.availability(notServing.isEmpty() ? tookMs : -1, RECOVERY_MS_MAX, notServing);
     }
 
-    /** Waits until all leases have expired. Returns a violation for each that did not. */
-    List<String> awaitLeaseExpiry() {
+    /** Waits until all leases have expired, and gives the check a violation for each that did not. */
+    ValidatorResult checkLeases(Function<List<String>, ValidatorResult> check) {
         long endNs = clock.nowNs() + TimeUnit.MILLISECONDS.toNanos(LEASE_EXPIRY_MS_MAX);
         List<String> remaining = remainingLeases();
-        while (!remaining.isEmpty() && clock.nowNs() < endNs) {
+        while ((!remaining.isEmpty() || leaseListCount == 0) && clock.nowNs() < endNs) {
             clock.waitMs(POLL_INTERVAL_MS * 3);
             remaining = remainingLeases();
         }
-        return remaining;
+        return check.apply(remaining)
+                .unlessNothingJudged(leaseListCount, "No member listed its leases, so some may never expire.");
     }
 
     private List<String> remainingLeases() {
         List<String> remaining = new ArrayList<>();
+        leaseListCount = 0;
         for (String member : cluster.members()) {
             try {
                 cluster.client(member)
@@ -221,6 +269,7 @@ final class RecoveryPhase {
                         .getLeasesList()
                         .forEach(lease -> remaining.add("Lease " + Long.toHexString(lease.getID()) + " still exists on "
                                 + member + " long after its expiry."));
+                leaseListCount++;
                 return remaining;
             } catch (StatusRuntimeException e) {
                 cluster.client(member).resetConnectBackoff();
@@ -231,6 +280,9 @@ final class RecoveryPhase {
 
     /** Compares the hashes of all members at the last revision that was read. */
     ValidatorResult compareReplicas() {
+        if (cluster.members().size() == 1) {
+            return ValidatorResult.of("replica-agreement", RunVerdict.NOT_APPLICABLE, "The cluster has one member.", 0);
+        }
         ValidatorResult result = compareReplicasOnce();
         // A follower may still apply entries. A member that does not serve gets no further time.
         for (int tries = notServing.isEmpty() ? 30 : 0; tries > 0 && result.verdict() == RunVerdict.UNKNOWN; tries--) {

@@ -73,6 +73,7 @@ class CampaignCommandTest {
             --system zookeeper | 'zookeeper' is not one of binnacle, etcd
             --workloads queue  | unknown workload 'queue'
             --duration 30      | '30' is not a duration
+            --runs 0           | --runs must be at least 1
             doktor             | unknown task 'doktor'
             """)
     void an_invalid_argument_is_reported_with_exit_code_3(String arguments, String message) {

@@ -65,6 +65,9 @@ final class Bench {
                 runRound(experiments, clusters, round);
                 Collections.reverse(clusters);
             }
+            for (BenchCluster cluster : clusters) {
+                cluster.requireWorking();
+            }
         } finally {
             for (BenchCluster cluster : clusters) {
                 cluster.close();

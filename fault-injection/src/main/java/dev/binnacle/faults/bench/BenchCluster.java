@@ -5,8 +5,10 @@ import dev.binnacle.faults.api.CompactionRequest;
 import dev.binnacle.faults.api.MemberAddRequest;
 import dev.binnacle.faults.api.PutRequest;
 import dev.binnacle.faults.api.StatusResponse;
+import dev.binnacle.faults.recording.RequestCoverage;
 import dev.binnacle.local.Directories;
 import dev.binnacle.local.FreePort;
+import dev.binnacle.local.ManagedProcess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -30,6 +33,7 @@ final class BenchCluster implements AutoCloseable {
     private static final long JOIN_TIMEOUT_NS = TimeUnit.HOURS.toNanos(1);
     private static final long RETRY_INTERVAL_MS = 5;
     private static final long CALL_TIMEOUT_MS = 2_000;
+    private static final int REFUSALS_MAX = 3_000; // at least 15 s of attempts
     private static final PutRequest WRITE =
             BenchRequests.put("first", BenchRequests.value(5)).getRequestPut();
 
@@ -43,7 +47,7 @@ final class BenchCluster implements AutoCloseable {
         this.directory = directory;
     }
 
-    /** Starts the members concurrently and returns after the first successful write. */
+    /** Starts the members concurrently and returns when they work as one store. */
     static BenchCluster start(BenchSystem system, int memberCount, boolean usesTls, Path directory) throws IOException {
         Files.createDirectories(directory);
         BenchCluster cluster = new BenchCluster(system, directory);
@@ -55,6 +59,7 @@ final class BenchCluster implements AutoCloseable {
                 cluster.members.add(BenchMember.start(system, address, addresses, directory));
             }
             cluster.startMs = (cluster.firstWriteNs(cluster.members) - startedNs) / 1e6;
+            cluster.requireWorking();
             return cluster;
         } catch (IOException | RuntimeException e) {
             cluster.close();
@@ -70,6 +75,15 @@ final class BenchCluster implements AutoCloseable {
                     new BenchMember.MemberAddress(name.charAt(0) + "" + number, FreePort.next(), FreePort.next(), tls));
         }
         return addresses;
+    }
+
+    /** Waits until every member serves, and then runs the {@link ReplicationCheck}. */
+    void requireWorking() throws IOException {
+        for (BenchMember member : members) {
+            firstWriteNs(List.of(member));
+        }
+        ReplicationCheck.run(
+                system.name(), members.stream().map(BenchMember::channel).toList(), true);
     }
 
     BenchSystem system() {
@@ -181,6 +195,13 @@ final class BenchCluster implements AutoCloseable {
      */
     private long firstWriteNs(Collection<BenchMember> targets) throws IOException {
         CompletableFuture<Long> firstResponseNs = new CompletableFuture<>();
+        AtomicInteger refusalCount = new AtomicInteger();
+        Consumer<Throwable> onFailure = failure -> {
+            if (!RequestCoverage.isOutage(String.valueOf(failure.getMessage()))
+                    && refusalCount.incrementAndGet() > REFUSALS_MAX) {
+                firstResponseNs.completeExceptionally(failure);
+            }
+        };
         long endNs = System.nanoTime() + TIMEOUT_NS;
         for (BenchMember member : targets) {
             // Failing gRPC calls would take a core from the members that start.
@@ -195,12 +216,15 @@ final class BenchCluster implements AutoCloseable {
                         .put(
                                 WRITE,
                                 ClientLoad.observer(
-                                        response -> firstResponseNs.complete(System.nanoTime()), failure -> {}));
+                                        response -> firstResponseNs.complete(System.nanoTime()), onFailure));
                 try {
                     return firstResponseNs.get(RETRY_INTERVAL_MS, TimeUnit.MILLISECONDS);
                 } catch (TimeoutException e) {
                     // The next member is tried as well.
-                } catch (ExecutionException | InterruptedException e) {
+                } catch (ExecutionException e) {
+                    throw new IOException(system.name() + " refuses all writes: " + e.getMessage(), e);
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
                     throw new IOException("interrupted", e);
                 }
             }
@@ -210,8 +234,8 @@ final class BenchCluster implements AutoCloseable {
 
     private void requireAlive(BenchMember member) throws IOException {
         if (!member.isAlive()) {
-            throw new IOException(system.name() + " " + member.address().name() + " ended; see "
-                    + directory.resolve(member.address().name() + ".log"));
+            throw new IOException(system.name() + " " + member.address().name() + " ended; end of its log:\n"
+                    + ManagedProcess.endOfLog(directory.resolve(member.address().name() + ".log")));
         }
     }
 

@@ -217,7 +217,7 @@ public final class BenchCommand extends Subcommand {
         RunDirectory currentRun =
                 new RunDirectory(runDirectory, measured, List.of(), List.of(), List.of(), measurements);
         List<ValidatorResult> validators = new ArrayList<>(measured.validators());
-        validators.add(BenchComparison.compare(acceptedRun, currentRun, "binnacle", margin));
+        validators.addAll(BenchComparison.compareAll(acceptedRun, currentRun, margin));
         return new RunSummary(
                 measured.identity(), measured.environment(), measured.timing(), validators, measured.activity());
     }

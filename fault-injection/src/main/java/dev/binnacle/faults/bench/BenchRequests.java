@@ -6,6 +6,7 @@ import dev.binnacle.faults.api.PutRequest;
 import dev.binnacle.faults.api.RangeRequest;
 import dev.binnacle.faults.api.RangeResponse;
 import dev.binnacle.faults.api.RequestOp;
+import dev.binnacle.faults.api.TxnRequest;
 
 /** Parts of the requests that experiments send. */
 final class BenchRequests {
@@ -38,6 +39,18 @@ final class BenchRequests {
                 .setKey(ByteString.copyFromUtf8(key))
                 .setTarget(Compare.CompareTarget.MOD)
                 .setModRevision(read.getKvsCount() == 0 ? 0 : read.getKvs(0).getModRevision())
+                .build();
+    }
+
+    /** Kubernetes' update of a key that has this revision; 0 creates the key. */
+    static TxnRequest swap(String key, long revision, ByteString value) {
+        return TxnRequest.newBuilder()
+                .addCompare(Compare.newBuilder()
+                        .setKey(ByteString.copyFromUtf8(key))
+                        .setTarget(Compare.CompareTarget.MOD)
+                        .setModRevision(revision))
+                .addSuccess(put(key, value))
+                .addFailure(RequestOp.newBuilder().setRequestRange(get(key)))
                 .build();
     }
 }

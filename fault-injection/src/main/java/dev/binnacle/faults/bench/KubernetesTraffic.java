@@ -1,11 +1,8 @@
 package dev.binnacle.faults.bench;
 
-import com.google.protobuf.ByteString;
 import dev.binnacle.faults.api.CompactionRequest;
-import dev.binnacle.faults.api.Compare;
 import dev.binnacle.faults.api.KVGrpc;
 import dev.binnacle.faults.api.RangeRequest;
-import dev.binnacle.faults.api.RequestOp;
 import dev.binnacle.faults.api.TxnRequest;
 import dev.binnacle.faults.api.WatchCreateRequest;
 import dev.binnacle.faults.api.WatchGrpc;
@@ -149,14 +146,7 @@ final class KubernetesTraffic {
     private CompletableFuture<?> update(int writer, long number) {
         int object = writer * OBJECTS_PER_WRITER + (int) (updateCounts.getAndIncrement(writer) % OBJECTS_PER_WRITER);
         String key = KubernetesObjects.key(object);
-        TxnRequest swap = TxnRequest.newBuilder()
-                .addCompare(Compare.newBuilder()
-                        .setKey(ByteString.copyFromUtf8(key))
-                        .setTarget(Compare.CompareTarget.MOD)
-                        .setModRevision(revisions.get(object)))
-                .addSuccess(BenchRequests.put(key, objects.value(number)))
-                .addFailure(RequestOp.newBuilder().setRequestRange(BenchRequests.get(key)))
-                .build();
+        TxnRequest swap = BenchRequests.swap(key, revisions.get(object), objects.value(number));
         KVGrpc.KVStub keys = KVGrpc.newStub(members.get(writer % members.size()).channel());
         return ClientLoad.call(keys::txn, swap).thenAccept(response -> {
             if (!response.getSucceeded()) {

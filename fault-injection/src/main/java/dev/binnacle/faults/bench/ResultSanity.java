@@ -38,15 +38,16 @@ final class ResultSanity {
                 .orElse(0);
         String disturbance = String.format(Locale.ENGLISH, " Other processes used %.2f cores on average.", otherCores);
         return new ValidatorResult(
-                "load",
-                invalidMeasurements.isEmpty() ? RunVerdict.VALID : RunVerdict.UNKNOWN,
-                (invalidMeasurements.isEmpty()
-                                ? "Every case was measured."
-                                : invalidMeasurements.size() + " measurements are inconclusive.")
-                        + disturbance,
-                (long) measurements.size(),
-                null,
-                invalidMeasurements);
+                        "load",
+                        invalidMeasurements.isEmpty() ? RunVerdict.VALID : RunVerdict.UNKNOWN,
+                        (invalidMeasurements.isEmpty()
+                                        ? "Every case was measured."
+                                        : invalidMeasurements.size() + " measurements are inconclusive.")
+                                + disturbance,
+                        (long) measurements.size(),
+                        null,
+                        invalidMeasurements)
+                .unlessNothingJudged(measurements.size(), "Nothing was measured.");
     }
 
     /** An open loop above the capacity of the system fails by delay; that is a valid result. */

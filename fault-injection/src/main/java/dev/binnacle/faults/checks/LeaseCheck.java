@@ -6,6 +6,7 @@ import dev.binnacle.reports.run.ValidatorResult;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -34,16 +35,25 @@ public final class LeaseCheck {
                 boolean isRevoked = revokedNs.getOrDefault(event.lease(), Long.MAX_VALUE) <= event.returnNs();
                 long guaranteedUntilNs = guaranteedNs.getOrDefault(event.lease(), Long.MIN_VALUE);
                 if (!isRevoked && event.returnNs() < guaranteedUntilNs) {
-                    violations.add(
-                            "The key of lease " + Long.toHexString(event.lease()) + " was absent at " + event.returnNs()
-                                    + " ns, although the lease was valid until at least " + guaranteedUntilNs + " ns.");
+                    violations.add("The key of lease " + Long.toHexString(event.lease()) + " was absent at "
+                            + seconds(event.returnNs()) + ", although the lease was valid until at least "
+                            + seconds(guaranteedUntilNs) + ".");
                 }
             }
         }
-        if (events.isEmpty() && violations.isEmpty()) {
-            return ValidatorResult.of(
-                    "leases", RunVerdict.NOT_APPLICABLE, "No lease was observed, and none is left.", 0);
+        if (checked == 0 && violations.isEmpty()) {
+            return ValidatorResult.of("leases", RunVerdict.UNKNOWN, "No client saw a lease end.", 0);
         }
         return ValidatorResult.ofViolations("leases", "All leases expired, and none too early.", checked, violations);
+    }
+
+    /** For leases that faults have granted, and that no client observes. */
+    public static ValidatorResult checkExpiry(long faultCount, List<String> unexpiredLeases) {
+        return ValidatorResult.ofViolations(
+                "leases", "All leases that faults had granted expired.", faultCount, unexpiredLeases);
+    }
+
+    private static String seconds(long ns) {
+        return String.format(Locale.ROOT, "%.3f s", ns / 1e9);
     }
 }

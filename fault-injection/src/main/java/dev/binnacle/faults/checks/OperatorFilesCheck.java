@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.binnacle.faults.cluster.CampaignCluster;
 import dev.binnacle.faults.nemesis.FaultRecord;
+import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +46,14 @@ public final class OperatorFilesCheck {
                 violations.add(member + " has moved or deleted " + file + ", which it had not created.");
             }
         });
+        long judgedCount = memberByFile.values().stream()
+                .filter(member -> !wiped.contains(member))
+                .count();
+        if (judgedCount == 0) {
+            return ValidatorResult.of(
+                    "operator-files", RunVerdict.NOT_APPLICABLE, "Faults have wiped every member.", 0);
+        }
         return ValidatorResult.ofViolations(
-                "operator-files", "No member touched a file of the operator.", memberByFile.size(), violations);
+                "operator-files", "No member touched a file of the operator.", judgedCount, violations);
     }
 }

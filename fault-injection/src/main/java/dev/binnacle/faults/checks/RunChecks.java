@@ -1,6 +1,7 @@
 package dev.binnacle.faults.checks;
 
 import dev.binnacle.faults.nemesis.FaultRecord;
+import dev.binnacle.faults.recording.RequestCoverage;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
 import dev.binnacle.reports.run.ValidatorResult.Evidence;
@@ -27,6 +28,33 @@ public final class RunChecks {
                 + (isBusy(seconds, cpuPressureSeconds) ? "The machine was busy. " : "")
                 + "Processes waited for a processor " + percentOf(seconds, cpuPressureSeconds) + " % of the time.";
         return ValidatorResult.of("load", okCount >= minimum ? RunVerdict.VALID : RunVerdict.UNKNOWN, summary, okCount);
+    }
+
+    /** However many requests succeeded, the load is UNKNOWN if it has {@link RequestCoverage#gaps}. */
+    public static ValidatorResult unlessGaps(ValidatorResult load, List<String> gaps) {
+        return gaps.isEmpty()
+                ? load
+                : new ValidatorResult(
+                        load.name(),
+                        RunVerdict.UNKNOWN,
+                        gaps.get(0),
+                        load.checked(),
+                        null,
+                        gaps.stream().map(Evidence::of).toList());
+    }
+
+    /** A store without values, or a watch without events, contradicts nothing and so proves nothing. */
+    public static ValidatorResult requireEvidence(ValidatorResult result, RequestCoverage coverage) {
+        return switch (result.name()) {
+            case "linearizability", "replica-agreement" ->
+                result.unlessNothingJudged(
+                        coverage.writeCount(), "No workload wrote a value, so there is nothing to judge.");
+            case "watch" ->
+                coverage.eventCount() == 0 && result.verdict() != RunVerdict.INVALID
+                        ? ValidatorResult.of("watch", RunVerdict.UNKNOWN, "No watch received an event.", 0)
+                        : result;
+            default -> result;
+        };
     }
 
     /** A limit on time says nothing about members that had to wait for a processor: its violation is then UNKNOWN. */
@@ -74,7 +102,7 @@ public final class RunChecks {
         String summary = injectedCount + " of " + plannedCount + " faults were injected"
                 + (isVerified ? ", and their injection and healing were verified" : "")
                 + (isComplete ? "." : "; the run ended before the others.");
-        return ValidatorResult.of("fault-coverage", verdict, summary, plannedCount)
+        return ValidatorResult.of("fault-coverage", verdict, summary, injectedCount)
                 .withEvidence(evidence);
     }
 
@@ -110,6 +138,10 @@ public final class RunChecks {
 
     /** @param failures backups and writes of the faults themselves that failed while no other fault was active */
     public static ValidatorResult faultRequests(int faultCount, List<String> failures) {
+        if (faultCount == 0) {
+            return ValidatorResult.of(
+                    "fault-requests", RunVerdict.NOT_APPLICABLE, "No fault sent requests that had to succeed.", 0);
+        }
         return ValidatorResult.ofViolations(
                 "fault-requests", "No backup or write failed that had to succeed.", faultCount, failures);
     }

@@ -27,6 +27,7 @@ public final class NetnsBackend implements AddressPerMemberBackend {
     public NetnsBackend(ClusterReservation reservation) throws IOException {
         this.reservation = reservation;
         this.network = new NetnsNetwork(new NamedNamespaces());
+        reservation.claimNamespaces();
         String hubNamespace = reservation.namespace("hub");
         String veth = "binn" + reservation.number();
         Shell.script("""

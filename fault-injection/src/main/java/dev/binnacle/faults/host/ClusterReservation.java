@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterReservation implements AutoCloseable {
     private static final int RESERVATIONS_MAX = 60;
+
+    /** Without this file, namespaces with the same number belong to a campaign of another user. */
+    private static final String NAMESPACES_MARK = "has-namespaces";
 
     private final int number;
     private final Path directory;
@@ -88,12 +92,28 @@ public final class ClusterReservation implements AutoCloseable {
         return baseDirectory().resolve("slot-" + number + ".lock");
     }
 
+    /** Each user has a folder of their own. Only root creates resources outside it. */
     private static Path baseDirectory() {
-        return Path.of(System.getProperty("java.io.tmpdir"), "binnacle-campaigns");
+        String suffix = HostCapabilities.isRoot() ? "" : "-" + HostCapabilities.userId();
+        return Path.of(System.getProperty("java.io.tmpdir"), "binnacle-campaigns" + suffix)
+                .toAbsolutePath();
+    }
+
+    private static void createBaseDirectory() throws IOException {
+        String remedy = "; choose another temporary folder with BINNACLE_JAVA_OPTS=-Djava.io.tmpdir=FOLDER";
+        try {
+            Files.createDirectories(baseDirectory());
+        } catch (IOException e) {
+            throw new IOException("cannot create " + baseDirectory() + remedy, e);
+        }
+        if (!Files.getAttribute(baseDirectory(), "unix:uid", LinkOption.NOFOLLOW_LINKS)
+                .equals(HostCapabilities.userId())) {
+            throw new IOException(baseDirectory() + " belongs to another user" + remedy);
+        }
     }
 
     private static @Nullable ClusterReservation tryAcquire(int number) throws IOException {
-        Files.createDirectories(baseDirectory());
+        createBaseDirectory();
         FileChannel file = FileChannel.open(lockFile(number), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock;
         try {
@@ -118,6 +138,12 @@ public final class ClusterReservation implements AutoCloseable {
         return directory;
     }
 
+    /** Frees the names of {@link #namespace}, and lets {@link #clean} remove the namespaces that get them. */
+    public void claimNamespaces() throws IOException {
+        Files.writeString(directory.resolve(NAMESPACES_MARK), "");
+        deleteNamespaces(new ArrayList<>());
+    }
+
     /** The name of a network namespace of this reservation. */
     public String namespace(String part) {
         return "binnacle" + number + "-" + part;
@@ -132,7 +158,9 @@ public final class ClusterReservation implements AutoCloseable {
     public List<String> clean() throws IOException {
         List<String> removed = new ArrayList<>(backendCleaner.clean(this));
         killProcesses(removed);
-        deleteNamespaces(removed);
+        if (Files.exists(directory.resolve(NAMESPACES_MARK))) {
+            deleteNamespaces(removed);
+        }
         unmount(removed);
         if (Files.exists(directory)) {
             removed.add(directory.toString());

@@ -1,6 +1,8 @@
 package dev.binnacle.faults.host;
 
+import dev.binnacle.local.Shell;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -30,6 +32,15 @@ public final class HostCapabilities {
 
     public static boolean isRoot() {
         return "root".equals(System.getProperty("user.name"));
+    }
+
+    /** The user of a container often has no name. */
+    static int userId() {
+        try {
+            return (Integer) Files.getAttribute(Path.of("/proc/self"), "unix:uid");
+        } catch (IOException e) {
+            throw new UncheckedIOException("campaigns need Linux with a mounted /proc", e);
+        }
     }
 
     /** The capabilities that this machine lacks for any process, with the reasons. */
@@ -76,9 +87,29 @@ public final class HostCapabilities {
         if (!isRoot() || !hasTool("perl")) {
             return Optional.of("needs root and perl");
         }
-        return Files.exists(Path.of("/proc/net/netfilter/nfnetlink_queue"))
-                ? Optional.empty()
-                : Optional.of("the kernel does not support NFQUEUE");
+        return PacketQueueProbe.FAILURE;
+    }
+
+    /** Binds a queue once, in a namespace of its own. That also makes the kernel load nfnetlink_queue as a module. */
+    private static final class PacketQueueProbe {
+        /** Sends NFQNL_CFG_CMD_BIND for queue 0, and reads the acknowledgement. */
+        private static final String BIND = """
+                socket(my $kernel, 16, 3, 12) or die "$!\\n";
+                send($kernel, pack('LSSLL CCn SS CCn', 28, 0x302, 5, 0, 0, 0, 0, 0, 8, 1, 1, 0, 2), 0) or die "$!\\n";
+                recv($kernel, my $response, 4096, 0) // die "$!\\n";
+                die "$!\\n" if $! = -unpack('x16 l', $response);
+                """;
+
+        static final Optional<String> FAILURE = bind();
+
+        private static Optional<String> bind() {
+            try {
+                Shell.run(List.of("unshare", "--net", "perl"), BIND);
+                return Optional.empty();
+            } catch (IOException e) {
+                return Optional.of("the kernel does not provide NFQUEUE: " + e.getMessage());
+            }
+        }
     }
 
     /** Why clock faults are unavailable, if they are. */

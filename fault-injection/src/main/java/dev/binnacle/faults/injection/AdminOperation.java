@@ -3,7 +3,9 @@ package dev.binnacle.faults.injection;
 import dev.binnacle.faults.host.Capability;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** An administrative operation. It is complete when it returns and needs no healing. */
 final class AdminOperation implements Fault {
@@ -12,10 +14,11 @@ final class AdminOperation implements Fault {
         CompletedAction execute(FaultContext context) throws IOException;
     }
 
-    /** @param failedRequests see {@link Fault#failedRequests} */
-    record CompletedAction(List<String> members, String evidence, List<String> failedRequests) {
+    /** @param failedRequests see {@link Fault#failedRequests}; null if no request had to succeed */
+    record CompletedAction(
+            List<String> members, String evidence, @Nullable List<String> failedRequests) {
         CompletedAction(List<String> members, String evidence) {
-            this(members, evidence, List.of());
+            this(members, evidence, null);
         }
     }
 
@@ -65,6 +68,11 @@ final class AdminOperation implements Fault {
 
     @Override
     public List<String> failedRequests() {
-        return completed.failedRequests();
+        return Objects.requireNonNullElse(completed.failedRequests(), List.of());
+    }
+
+    @Override
+    public boolean hasRequiredRequests() {
+        return completed.failedRequests() != null;
     }
 }

@@ -86,6 +86,7 @@ final class AdminOperations {
             List<String> completion = new ArrayList<>();
             List<String> failures = new ArrayList<>();
             List<String> members = new ArrayList<>(context.cluster().members());
+            boolean mustServe = context.cluster().system().stopsWithoutFailedWrites() && members.size() > 2;
             Collections.rotate(
                     members, -members.indexOf(context.cluster().leader().orElse(members.get(0))));
             for (String member : members) {
@@ -97,11 +98,12 @@ final class AdminOperations {
                         awaitServing(context.cluster(), member, RESTART_SECONDS_MAX);
                     } catch (IOException e) {
                         return new AdminOperation.CompletedAction(
-                                completion, "ended early: " + e.getMessage(), failures);
+                                completion, "ended early: " + e.getMessage(), mustServe ? failures : null);
                     }
                 }
             }
-            return new AdminOperation.CompletedAction(completion, "every restarted member has a leader", failures);
+            return new AdminOperation.CompletedAction(
+                    completion, "every restarted member has a leader", mustServe ? failures : null);
         });
     }
 

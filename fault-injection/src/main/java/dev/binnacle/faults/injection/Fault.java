@@ -32,6 +32,11 @@ public interface Fault {
     /** Checks that the fault has ended completely. */
     Verification verifyHealed(FaultContext context) throws IOException;
 
+    /** Whether the fault has sent requests that a cluster without other faults must serve. */
+    default boolean hasRequiredRequests() {
+        return false;
+    }
+
     /** The requests of the fault itself that failed, although a cluster without other faults must serve them. */
     default List<String> failedRequests() {
         return List.of();

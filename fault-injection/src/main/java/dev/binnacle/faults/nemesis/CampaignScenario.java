@@ -66,7 +66,9 @@ public record CampaignScenario(
         text.append("nodes ").append(memberCount).append('\n');
         text.append("run ").append(ScenarioDuration.format(durationNs)).append('\n');
         text.append("rate ").append(stepsPerSecond).append('\n');
-        text.append("workloads ").append(String.join(" ", workloads)).append('\n');
+        if (!workloads.isEmpty()) {
+            text.append("workloads ").append(String.join(" ", workloads)).append('\n');
+        }
         if (!memberFlags.isEmpty()) {
             text.append("flags ").append(String.join(" ", memberFlags)).append('\n');
         }

@@ -68,6 +68,7 @@ public final class Nemesis {
     private final List<String> failedRequests = new ArrayList<>();
     private long startNs; // of the schedule, which stands still while the nemesis waits for a whole cluster
     private long recoveredNs;
+    private int judgedFaultCount;
     private volatile String description = "";
 
     /** @param missing unavailable capabilities with the reasons */
@@ -128,7 +129,8 @@ public final class Nemesis {
             skip(scheduled, fault, String.valueOf(e.getMessage()));
             return;
         }
-        if (areMembersUndisturbed() && injectedNs >= recoveredNs) {
+        if (areMembersUndisturbed() && injectedNs >= recoveredNs && fault.hasRequiredRequests()) {
+            judgedFaultCount++;
             fault.failedRequests().forEach(failure -> failedRequests.add(scheduled + ": " + failure));
         }
         FaultRecord.AffectedTargets affected = new FaultRecord.AffectedTargets(fault.name(), targets, roles(targets));
@@ -254,5 +256,10 @@ public final class Nemesis {
     /** The {@link Fault#failedRequests} that no other fault explains. Only for the thread of {@link #run}. */
     public List<String> failedRequests() {
         return List.copyOf(failedRequests);
+    }
+
+    /** The number of faults whose own requests count for {@link #failedRequests}. */
+    public int judgedFaultCount() {
+        return judgedFaultCount;
     }
 }

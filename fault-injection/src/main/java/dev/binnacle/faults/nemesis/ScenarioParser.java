@@ -52,6 +52,10 @@ public final class ScenarioParser {
      * @throws IllegalArgumentException with the malformed line and the reason
      */
     public static CampaignScenario parse(String text, CampaignScenario defaults) {
+        if (text.replaceAll("#.*", "").isBlank()) {
+            throw new IllegalArgumentException(
+                    "the scenario is empty; add a line such as 'workloads register' or 'at 5s kill one for 2s'");
+        }
         ScenarioParser parser = new ScenarioParser(defaults);
         int number = 0;
         for (String line : text.lines().toList()) {
@@ -81,13 +85,16 @@ public final class ScenarioParser {
             case "run" -> durationNs = ScenarioDuration.parseNs(singleWord(arguments));
             case "rate" -> stepsPerSecond = (int) number(arguments);
             case "workloads" -> {
+                requireWords(arguments, "the names of workloads");
                 arguments.forEach(Workloads::of);
                 workloads = arguments;
             }
             case "flags" -> arguments.forEach(this::addFlag);
-            case "at" ->
+            case "at" -> {
+                requireWords(arguments, "a time and a fault");
                 faults.add(scheduledFault(
                         ScenarioDuration.parseNs(arguments.get(0)), arguments.subList(1, arguments.size())));
+            }
             case "every" -> addRepeatedLine(arguments);
             case "restore" -> restored = new TargetSelector(singleWord(arguments)).expression();
             default ->
@@ -95,6 +102,12 @@ public final class ScenarioParser {
                         + "'; expected seed, nodes, run, rate, workloads, flags, at, every or restore");
         }
         scenario(); // reports values out of range with their line
+    }
+
+    private static void requireWords(List<String> words, String expected) {
+        if (words.isEmpty()) {
+            throw new IllegalArgumentException("expected " + expected);
+        }
     }
 
     private void addFlag(String flag) {

@@ -74,6 +74,7 @@ public final class HistoryRecorder implements AutoCloseable {
             line.number("term", result.term());
         }
         write(line.toString());
+        statistics.coverage().add(call.workload(), request, result);
         statistics.count(call, requestKind(request), result.outcome());
     }
 
@@ -85,6 +86,7 @@ public final class HistoryRecorder implements AutoCloseable {
                 .text("outcome", "ok");
         HistoryJson.addWatch(line, watch);
         write(line.toString());
+        statistics.coverage().add(call.workload(), watch);
         statistics.count(call, "watch", CallResult.OutcomeKind.OK);
     }
 

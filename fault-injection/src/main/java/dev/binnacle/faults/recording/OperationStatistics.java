@@ -37,6 +37,17 @@ public final class OperationStatistics {
     private final List<Long> okWriteTimesNs = new ArrayList<>();
     private final List<Long> failedWriteTimesNs = new ArrayList<>();
 
+    private final RequestCoverage coverage;
+
+    /** @param workloads the names of those that must succeed; see {@link RequestCoverage} */
+    public OperationStatistics(String... workloads) {
+        this.coverage = new RequestCoverage(List.of(workloads));
+    }
+
+    public RequestCoverage coverage() {
+        return coverage;
+    }
+
     synchronized void count(HistoryRecorder.RecordedCall call, String kind, OutcomeKind outcome) {
         long second = call.returnNs() / SECOND_NS;
         counts.merge(new SecondAndName(second, call.workload()), one(outcome), OutcomeCounts::plus);

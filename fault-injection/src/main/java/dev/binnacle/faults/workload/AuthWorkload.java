@@ -97,6 +97,11 @@ final class AuthWorkload implements Workload {
     }
 
     @Override
+    public boolean hasOwnCheck() {
+        return true;
+    }
+
+    @Override
     public long checkCount() {
         return forbiddenWriteCount.get();
     }

@@ -28,6 +28,11 @@ final class BankWorkload implements Workload {
     }
 
     @Override
+    public boolean hasOwnCheck() {
+        return true;
+    }
+
+    @Override
     public long checkCount() {
         return checkCount.get();
     }

@@ -74,6 +74,11 @@ final class FutureWatchWorkload implements Workload {
     }
 
     @Override
+    public boolean hasOwnCheck() {
+        return true;
+    }
+
+    @Override
     public long checkCount() {
         return watchCount.get();
     }

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * unchanged, reads the current object if that fails, and lists objects in pages at one revision. {@link WatchWorkload}
  * watches the same keys.
  */
-final class KubernetesWorkload implements Workload {
+public final class KubernetesWorkload implements Workload {
     static final String PREFIX = "/registry/pods/";
     private static final int OBJECT_COUNT = 12;
     private static final int PAGE_SIZE = 5;
@@ -71,5 +71,11 @@ final class KubernetesWorkload implements Workload {
             page = client.call(
                     new EtcdRequest.Range(last + "\0", EtcdRequests.end(PREFIX), revision, PAGE_SIZE, false));
         }
+    }
+
+    /** Creates an object with a request that every store of Kubernetes supports. */
+    public static CallResult create(RecordedClient client, String key, String value) {
+        return client.call(new EtcdRequest.Txn(
+                List.of(EtcdRequests.modRevisionEquals(key, 0)), List.of(EtcdRequests.putStep(key, value)), List.of()));
     }
 }

@@ -48,6 +48,11 @@ final class LockWorkload implements Workload {
     }
 
     @Override
+    public boolean hasOwnCheck() {
+        return true;
+    }
+
+    @Override
     public long checkCount() {
         return holderByCount.size();
     }

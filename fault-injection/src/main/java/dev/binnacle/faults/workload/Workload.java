@@ -34,6 +34,11 @@ public interface Workload {
     /** Undoes what would keep the checks from reading the members. Called once, after all steps and faults. */
     default void cleanUp(RecordedClient client) {}
 
+    /** Whether the workload has a check of its own, which then must judge something. */
+    default boolean hasOwnCheck() {
+        return false;
+    }
+
     /** The number of checks that the workload itself has made; 0 if it makes none. */
     default long checkCount() {
         return 0;

@@ -57,13 +57,15 @@ class LeaseCheckTest {
     }
 
     @Test
-    void without_leases_the_check_does_not_apply() {
-        assertThat(verdict()).isEqualTo(RunVerdict.NOT_APPLICABLE);
+    void without_a_lease_that_ended_the_check_is_unknown() {
+        assertThat(verdict()).isEqualTo(RunVerdict.UNKNOWN);
+        assertThat(verdict(event(Kind.RENEWED, 0, 0.1), event(Kind.PRESENT, 1, 1.1)))
+                .isEqualTo(RunVerdict.UNKNOWN);
     }
 
     @Test
     void a_lease_that_no_workload_observed_must_expire_too() {
-        assertThat(LeaseCheck.check(List.of(), List.of("Lease 7 still exists.")).verdict())
+        assertThat(LeaseCheck.checkExpiry(1, List.of("Lease 7 still exists.")).verdict())
                 .isEqualTo(RunVerdict.INVALID);
     }
 }

@@ -116,4 +116,10 @@ class RunChecksTest {
                 .isEqualTo(RunVerdict.VALID);
         assertThat(RunVerdict.worst(List.of(RunVerdict.NOT_APPLICABLE))).isEqualTo(RunVerdict.UNKNOWN);
     }
+
+    @Test
+    void no_check_is_valid_with_a_count_of_zero() {
+        assertThat(ValidatorResult.ofViolations("any", "", 0, List.of()).verdict())
+                .isEqualTo(RunVerdict.UNKNOWN);
+    }
 }

@@ -51,7 +51,7 @@ class ScenarioParserTest {
 
     @Test
     void missing_lines_take_the_defaults() {
-        assertThat(ScenarioParser.parse("", DEFAULTS)).isEqualTo(DEFAULTS);
+        assertThat(ScenarioParser.parse("seed " + DEFAULTS.seed(), DEFAULTS)).isEqualTo(DEFAULTS);
     }
 
     @Test
@@ -88,5 +88,15 @@ class ScenarioParserTest {
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("line 2")
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void an_empty_scenario_is_refused() {
+        CampaignScenario defaults = new CampaignScenario(1, 3, 1, 1, List.of(), List.of());
+
+        assertThatThrownBy(() -> ScenarioParser.parse("# nothing\n\n", defaults))
+                .hasMessageContaining("is empty");
+        assertThatThrownBy(() -> ScenarioParser.parse("workloads", defaults))
+                .hasMessageContaining("names of workloads");
     }
 }

@@ -78,6 +78,14 @@ public final class ManagedProcess {
         }
     }
 
+    /** The last ten lines of a log, for the message of a failure. */
+    public static String endOfLog(Path log) throws IOException {
+        List<String> lines = new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
+                .lines()
+                .toList();
+        return String.join("\n", lines.subList(Math.max(0, lines.size() - 10), lines.size()));
+    }
+
     public long pid() {
         return process.pid();
     }

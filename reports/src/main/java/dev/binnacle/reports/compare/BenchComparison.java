@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a system is slower than in an accepted run.
@@ -49,6 +50,7 @@ public final class BenchComparison {
     private final String system;
     private final double margin;
     private final Optional<String> reference;
+    private final boolean isSubject;
 
     /** A case and a metric with the costs of both runs; lower is better. */
     private record MetricComparison(
@@ -63,7 +65,11 @@ public final class BenchComparison {
         this.current = current;
         this.system = system;
         this.margin = margin;
-        this.reference = reference(accepted.run(), current.run(), system);
+        String subject = current.run().environment().systems().get(0).name();
+        this.isSubject = subject.equals(system);
+        this.reference = isSubject
+                ? reference(accepted.run(), current.run(), system)
+                : Optional.of(subject).filter(name -> hasMeasured(accepted, name));
     }
 
     /**
@@ -81,6 +87,21 @@ public final class BenchComparison {
         return new BenchComparison(accepted, current, system, margin).result();
     }
 
+    /**
+     * Compares every system of the current run. The first is its subject. Another one is slower only if it is so both
+     * in absolute values and relative to the subject: either alone may come from the machine, or from a faster subject.
+     */
+    public static List<ValidatorResult> compareAll(RunDirectory accepted, RunDirectory current, double margin) {
+        return current.run().environment().systems().stream()
+                .map(system -> compare(accepted, current, system.name(), margin))
+                .toList();
+    }
+
+    private static boolean hasMeasured(RunDirectory run, String system) {
+        return run.run().environment().systems().stream()
+                .anyMatch(each -> each.name().equals(system));
+    }
+
     private static Optional<String> reference(RunSummary accepted, RunSummary current, String system) {
         return current.environment().systems().stream()
                 .filter(each -> !each.name().equals(system))
@@ -94,6 +115,12 @@ public final class BenchComparison {
     }
 
     private ValidatorResult result() {
+        String name = (isSubject ? "" : system + "-") + "no-slower-than-"
+                + accepted.run().identity().id();
+        if (!isSubject && !hasMeasured(accepted, system)) {
+            return ValidatorResult.of(
+                    name, RunVerdict.NOT_APPLICABLE, "The accepted run did not measure " + system + ".", 0);
+        }
         List<MetricComparison> comparisons = comparisons();
         comparisons.sort(Comparator.comparingDouble(MetricComparison::pValue));
         List<Evidence> slower = new ArrayList<>();
@@ -111,7 +138,7 @@ public final class BenchComparison {
                 ? RunVerdict.INVALID
                 : comparisons.isEmpty() || tooFewRoundsCount > 0 ? RunVerdict.UNKNOWN : RunVerdict.VALID;
         return new ValidatorResult(
-                "no-slower-than-" + accepted.run().identity().id(),
+                name,
                 verdict,
                 summary(verdict, comparisons.size(), slower.size(), tooFewRoundsCount),
                 (long) comparisons.size(),
@@ -124,28 +151,32 @@ public final class BenchComparison {
         for (BenchCase benchCase : current.run().activity().cases()) {
             if (accepted.run().activity().cases().contains(benchCase)) {
                 for (Metric metric : COMPARED_METRICS) {
-                    double[] currentCosts = costs(current, benchCase, metric);
-                    double[] acceptedCosts = costs(accepted, benchCase, metric);
-                    if (currentCosts.length > 0 && acceptedCosts.length > 0) {
-                        double[] allowedCosts = Arrays.stream(acceptedCosts)
-                                .map(cost -> cost * (1 + margin))
-                                .toArray();
-                        comparisons.add(new MetricComparison(
-                                benchCase.name(),
-                                metric,
-                                currentCosts,
-                                acceptedCosts,
-                                MannWhitney.pValue(currentCosts, allowedCosts)));
-                    }
+                    Optional<MetricComparison> absolute =
+                            isSubject ? Optional.empty() : comparison(benchCase, metric, Optional.empty());
+                    Stream.concat(comparison(benchCase, metric, reference).stream(), absolute.stream())
+                            .max(Comparator.comparingDouble(MetricComparison::pValue))
+                            .ifPresent(comparisons::add);
                 }
             }
         }
         return comparisons;
     }
 
-    private double[] costs(RunDirectory run, BenchCase benchCase, Metric metric) {
+    private Optional<MetricComparison> comparison(BenchCase benchCase, Metric metric, Optional<String> relativeTo) {
+        double[] currentCosts = costs(current, benchCase, metric, relativeTo);
+        double[] acceptedCosts = costs(accepted, benchCase, metric, relativeTo);
+        if (currentCosts.length == 0 || acceptedCosts.length == 0) {
+            return Optional.empty();
+        }
+        double[] allowedCosts =
+                Arrays.stream(acceptedCosts).map(cost -> cost * (1 + margin)).toArray();
+        return Optional.of(new MetricComparison(
+                benchCase.name(), metric, currentCosts, acceptedCosts, MannWhitney.pValue(currentCosts, allowedCosts)));
+    }
+
+    private double[] costs(RunDirectory run, BenchCase benchCase, Metric metric, Optional<String> relativeTo) {
         MeasurementTable measurements = MeasurementTable.of(run);
-        double[] values = reference
+        double[] values = relativeTo
                 .map(referenceSystem ->
                         measurements.roundsRelativeTo(system, referenceSystem, benchCase.name(), metric))
                 .orElseGet(() -> measurements.rounds(system, benchCase.name(), metric));

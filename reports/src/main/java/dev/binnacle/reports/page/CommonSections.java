@@ -7,9 +7,11 @@ import dev.binnacle.reports.run.TestedSystem;
 import dev.binnacle.reports.run.ValidatorResult;
 import dev.binnacle.reports.run.ValidatorResult.Evidence;
 import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -70,24 +72,32 @@ final class CommonSections {
     }
 
     private static String row(ValidatorResult validator) {
-        String evidence = validator.evidence().stream()
-                .filter(each -> !each.equals(Evidence.of(validator.summary())))
-                .map(each -> "<li>" + evidence(each) + "</li>")
-                .collect(Collectors.joining());
+        // Several sentences about one violation have the same links, which are shown once.
+        Set<String> shownLinks = new HashSet<>();
+        StringBuilder summary = new StringBuilder(Html.text(validator.summary()));
+        StringBuilder evidence = new StringBuilder();
+        for (Evidence each : validator.evidence()) {
+            String links = shownLinks.add(links(each)) ? links(each) : "";
+            if (each.text().equals(validator.summary())) {
+                summary.append(links);
+            } else {
+                evidence.append("<li>")
+                        .append(Html.text(each.text()))
+                        .append(links)
+                        .append("</li>");
+            }
+        }
         Long checked = validator.checked();
         Long tookMs = validator.tookMs();
         return "<tr>" + Html.cell("", "", Html.verdict(validator.verdict()))
                 + Html.cell("name", "", Html.text(validator.name()))
-                + Html.cell(
-                        "wide",
-                        "",
-                        Html.text(validator.summary()) + (evidence.isEmpty() ? "" : "<ul>" + evidence + "</ul>"))
+                + Html.cell("wide", "", summary + (evidence.isEmpty() ? "" : "<ul>" + evidence + "</ul>"))
                 + Html.cell("number", "checked", checked == null ? "" : Html.number(checked))
                 + Html.cell("number", "took", tookMs == null ? "" : Html.number(tookMs) + " ms") + "</tr>";
     }
 
-    private static String evidence(Evidence evidence) {
-        StringBuilder html = new StringBuilder(Html.text(evidence.text()));
+    private static String links(Evidence evidence) {
+        StringBuilder html = new StringBuilder();
         Long atNs = evidence.atNs();
         if (atNs != null) {
             html.append(" <button class=\"at\" data-at=\"").append(atNs / 1e9).append("\">at ");

@@ -109,8 +109,7 @@ final class MachineReadableReport {
         Long tookMs = validator.tookMs();
         String head = "  <testcase classname=\"" + run.identity().kind() + "\" name=\"" + xml(validator.name())
                 + "\" time=\"" + timeS(tookMs == null ? 0 : tookMs) + "\"";
-        String evidence =
-                validator.evidence().stream().map(each -> "\n" + each.text()).collect(Collectors.joining());
+        String evidence = validator.details().stream().map(each -> "\n" + each).collect(Collectors.joining());
         return switch (validator.verdict()) {
             case VALID -> head + "/>\n";
             case NOT_APPLICABLE -> head + "><skipped message=\"" + xml(validator.summary()) + "\"/></testcase>\n";

@@ -58,8 +58,25 @@ public record ValidatorResult(
         evidence = List.copyOf(evidence);
     }
 
+    /** A validator that has judged nothing is UNKNOWN instead of VALID. */
     public static ValidatorResult of(String name, RunVerdict verdict, String summary, long checked) {
-        return new ValidatorResult(name, verdict, summary, checked, null, List.of());
+        return new ValidatorResult(name, verdict, summary, checked, null, List.of())
+                .unlessNothingJudged(checked, "The run has nothing that this check could judge.");
+    }
+
+    /** Turns VALID into UNKNOWN with this reason, if the count of what the verdict rests on is 0. */
+    public ValidatorResult unlessNothingJudged(long count, String reason) {
+        return verdict == RunVerdict.VALID && count == 0
+                ? new ValidatorResult(name, RunVerdict.UNKNOWN, reason, 0L, tookMs, List.of())
+                : this;
+    }
+
+    /** The texts of the evidence that do not repeat the summary. */
+    public List<String> details() {
+        return evidence.stream()
+                .map(Evidence::text)
+                .filter(text -> !text.equals(summary))
+                .toList();
     }
 
     /** VALID with this summary if there are no violations; otherwise INVALID with the first 20 of them as evidence. */

@@ -98,6 +98,33 @@ class BenchComparisonTest {
                 .hasMessageContaining("is a campaign");
     }
 
+    @Test
+    void a_second_system_that_became_slower_is_invalid() throws Exception {
+        RunDirectory same = bench(2, 1);
+        RunDirectory slow = changed(same, Metric.P50_US::equals, value -> value * 3);
+        List<Measurement> mixed = new ArrayList<>(same.measurements());
+        mixed.removeIf(each -> each.system().equals("etcd"));
+        slow.measurements().stream()
+                .filter(each -> each.system().equals("etcd"))
+                .forEach(mixed::add);
+
+        assertThat(BenchComparison.compareAll(bench(1, 1), with(same, mixed), MARGIN))
+                .extracting(ValidatorResult::verdict)
+                .containsExactly(RunVerdict.VALID, RunVerdict.INVALID);
+    }
+
+    @Test
+    void neither_a_faster_subject_nor_a_slower_machine_counts_against_the_second_system() throws Exception {
+        RunDirectory accepted = bench(1, 1);
+
+        for (RunDirectory current : List.of(bench(2, 0.5), changed(bench(3, 1), metric -> true, value -> value * 3))) {
+            assertThat(BenchComparison.compareAll(accepted, current, MARGIN)
+                            .get(1)
+                            .verdict())
+                    .isEqualTo(RunVerdict.VALID);
+        }
+    }
+
     private RunDirectory bench(long seed, double slowdown) throws Exception {
         return RunDirectory.read(BenchFixture.write(directory.resolve("bench-" + seed), seed, slowdown, 0));
     }
