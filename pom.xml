@@ -28,6 +28,7 @@
     <module>impl/tls</module>
     <module>impl/transport</module>
     <module>impl/etcd</module>
+    <module>impl/translation</module>
     <module>impl/inspect</module>
     <module>spec</module>
     <module>impl/config</module>
@@ -221,6 +222,11 @@
       <dependency>
         <groupId>dev.binnacle</groupId>
         <artifactId>binnacle-reports</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.binnacle</groupId>
+        <artifactId>binnacle-translation</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -14,8 +14,6 @@
 
   <properties>
     <lib.skip>false</lib.skip>
-    <proto.dir>${project.build.directory}/proto</proto.dir>
-    <generated.dir>${project.build.directory}/generated-sources/protobuf</generated.dir>
   </properties>
 
   <dependencies>
@@ -29,7 +27,7 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-linearizability-checker</artifactId>
+      <artifactId>binnacle-translation</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
@@ -93,82 +91,4 @@
       <artifactId>netty-handler</artifactId>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <!-- Compiles etcd's API into a package of its own: the client shares no code with the system under test. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>own-protos</id>
-            <phase>initialize</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <copy todir="${proto.dir}">
-                  <fileset dir="${root.dir}/impl/etcd/src/main/proto" includes="*.proto" excludes="datadir.proto"/>
-                  <filterchain>
-                    <replacestring from="dev.binnacle.etcd.api" to="dev.binnacle.faults.api"/>
-                  </filterchain>
-                </copy>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>io.github.ascopes</groupId>
-        <artifactId>protobuf-maven-plugin</artifactId>
-        <configuration>
-          <protoc>${protobuf.version}</protoc>
-          <sourceDirectories>
-            <sourceDirectory>${proto.dir}</sourceDirectory>
-          </sourceDirectories>
-          <plugins>
-            <plugin kind="binary-maven">
-              <groupId>io.grpc</groupId>
-              <artifactId>protoc-gen-grpc-java</artifactId>
-              <version>${protoc-gen-grpc-java.version}</version>
-              <options>@generated=omit</options>
-            </plugin>
-          </plugins>
-          <outputDirectory>${generated.dir}</outputDirectory>
-          <registerAsCompilationRoot>false</registerAsCompilationRoot>
-        </configuration>
-        <executions>
-          <execution>
-            <id>protoc</id>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <!-- Compiles generated code separately without lint, since the other sources are compiled with -Werror. -->
-          <execution>
-            <id>compile-generated</id>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>compile</goal>
-            </goals>
-            <configuration combine.self="override">
-              <compileSourceRoots>
-                <compileSourceRoot>${generated.dir}</compileSourceRoot>
-              </compileSourceRoots>
-              <proc>none</proc>
-              <showWarnings>false</showWarnings>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

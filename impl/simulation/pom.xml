@@ -27,7 +27,7 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-linearizability-checker</artifactId>
+      <artifactId>binnacle-translation</artifactId>
     </dependency>
     <!-- The invariant of the proof. Checking it needs neither the solver nor TLC. -->
     <dependency>

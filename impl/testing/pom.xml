@@ -63,6 +63,17 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-translation</artifactId>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-local-cluster</artifactId>
       <optional>true</optional>
     </dependency>

@@ -1,6 +1,6 @@
 package dev.binnacle.faults;
 
-import dev.binnacle.faults.api.RangeRequest;
+import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.faults.cluster.CampaignCluster;
 import dev.binnacle.local.ManagedProcess;
 import io.grpc.StatusRuntimeException;

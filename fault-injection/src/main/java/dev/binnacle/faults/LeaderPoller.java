@@ -1,6 +1,6 @@
 package dev.binnacle.faults;
 
-import dev.binnacle.faults.api.StatusResponse;
+import dev.binnacle.etcd.api.StatusResponse;
 import dev.binnacle.faults.cluster.CampaignCluster;
 import dev.binnacle.faults.recording.RunClock;
 import dev.binnacle.reports.run.TimelineSample;

@@ -1,9 +1,9 @@
 package dev.binnacle.faults;
 
 import dev.binnacle.checker.etcd.EtcdRequest;
-import dev.binnacle.faults.api.HashKVRequest;
-import dev.binnacle.faults.api.HashKVResponse;
-import dev.binnacle.faults.api.LeaseLeasesRequest;
+import dev.binnacle.etcd.api.HashKVRequest;
+import dev.binnacle.etcd.api.HashKVResponse;
+import dev.binnacle.etcd.api.LeaseLeasesRequest;
 import dev.binnacle.faults.checks.ReplicaCheck;
 import dev.binnacle.faults.checks.RunChecks;
 import dev.binnacle.faults.client.CallResult;

@@ -1,12 +1,12 @@
 package dev.binnacle.faults;
 
 import com.google.protobuf.ByteString;
-import dev.binnacle.faults.api.HashKVRequest;
-import dev.binnacle.faults.api.HashKVResponse;
-import dev.binnacle.faults.api.PutRequest;
-import dev.binnacle.faults.api.RangeRequest;
-import dev.binnacle.faults.api.SnapshotRequest;
-import dev.binnacle.faults.api.SnapshotResponse;
+import dev.binnacle.etcd.api.HashKVRequest;
+import dev.binnacle.etcd.api.HashKVResponse;
+import dev.binnacle.etcd.api.PutRequest;
+import dev.binnacle.etcd.api.RangeRequest;
+import dev.binnacle.etcd.api.SnapshotRequest;
+import dev.binnacle.etcd.api.SnapshotResponse;
 import dev.binnacle.faults.client.ErrorClassifier;
 import dev.binnacle.faults.cluster.CampaignCluster;
 import dev.binnacle.faults.injection.TargetSelector;

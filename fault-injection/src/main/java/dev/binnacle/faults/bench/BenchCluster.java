@@ -1,10 +1,10 @@
 package dev.binnacle.faults.bench;
 
-import dev.binnacle.faults.api.ClusterGrpc;
-import dev.binnacle.faults.api.CompactionRequest;
-import dev.binnacle.faults.api.MemberAddRequest;
-import dev.binnacle.faults.api.PutRequest;
-import dev.binnacle.faults.api.StatusResponse;
+import dev.binnacle.etcd.api.ClusterGrpc;
+import dev.binnacle.etcd.api.CompactionRequest;
+import dev.binnacle.etcd.api.MemberAddRequest;
+import dev.binnacle.etcd.api.PutRequest;
+import dev.binnacle.etcd.api.StatusResponse;
 import dev.binnacle.faults.recording.RequestCoverage;
 import dev.binnacle.local.Directories;
 import dev.binnacle.local.FreePort;

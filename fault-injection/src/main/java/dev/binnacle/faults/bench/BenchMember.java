@@ -1,9 +1,9 @@
 package dev.binnacle.faults.bench;
 
-import dev.binnacle.faults.api.KVGrpc;
-import dev.binnacle.faults.api.MaintenanceGrpc;
-import dev.binnacle.faults.api.StatusRequest;
-import dev.binnacle.faults.api.StatusResponse;
+import dev.binnacle.etcd.api.KVGrpc;
+import dev.binnacle.etcd.api.MaintenanceGrpc;
+import dev.binnacle.etcd.api.StatusRequest;
+import dev.binnacle.etcd.api.StatusResponse;
 import dev.binnacle.local.ManagedProcess;
 import dev.binnacle.local.MemberSpec;
 import io.grpc.ManagedChannel;

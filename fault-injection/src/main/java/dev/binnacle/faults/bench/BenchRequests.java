@@ -1,12 +1,12 @@
 package dev.binnacle.faults.bench;
 
 import com.google.protobuf.ByteString;
-import dev.binnacle.faults.api.Compare;
-import dev.binnacle.faults.api.PutRequest;
-import dev.binnacle.faults.api.RangeRequest;
-import dev.binnacle.faults.api.RangeResponse;
-import dev.binnacle.faults.api.RequestOp;
-import dev.binnacle.faults.api.TxnRequest;
+import dev.binnacle.etcd.api.Compare;
+import dev.binnacle.etcd.api.PutRequest;
+import dev.binnacle.etcd.api.RangeRequest;
+import dev.binnacle.etcd.api.RangeResponse;
+import dev.binnacle.etcd.api.RequestOp;
+import dev.binnacle.etcd.api.TxnRequest;
 
 /** Parts of the requests that experiments send. */
 final class BenchRequests {

@@ -1,13 +1,13 @@
 package dev.binnacle.faults.bench;
 
-import dev.binnacle.faults.api.CompactionRequest;
-import dev.binnacle.faults.api.KVGrpc;
-import dev.binnacle.faults.api.RangeRequest;
-import dev.binnacle.faults.api.TxnRequest;
-import dev.binnacle.faults.api.WatchCreateRequest;
-import dev.binnacle.faults.api.WatchGrpc;
-import dev.binnacle.faults.api.WatchRequest;
-import dev.binnacle.faults.api.WatchResponse;
+import dev.binnacle.etcd.api.CompactionRequest;
+import dev.binnacle.etcd.api.KVGrpc;
+import dev.binnacle.etcd.api.RangeRequest;
+import dev.binnacle.etcd.api.TxnRequest;
+import dev.binnacle.etcd.api.WatchCreateRequest;
+import dev.binnacle.etcd.api.WatchGrpc;
+import dev.binnacle.etcd.api.WatchRequest;
+import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.reports.run.BenchCase;
 import java.io.IOException;
 import java.util.List;

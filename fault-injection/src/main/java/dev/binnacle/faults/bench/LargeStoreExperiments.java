@@ -1,7 +1,7 @@
 package dev.binnacle.faults.bench;
 
-import dev.binnacle.faults.api.KVGrpc;
-import dev.binnacle.faults.api.TxnRequest;
+import dev.binnacle.etcd.api.KVGrpc;
+import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.reports.run.BenchCase;
 import dev.binnacle.reports.run.Metric;
 import java.io.IOException;

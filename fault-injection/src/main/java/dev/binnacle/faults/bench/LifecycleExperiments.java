@@ -1,7 +1,7 @@
 package dev.binnacle.faults.bench;
 
 import com.google.protobuf.ByteString;
-import dev.binnacle.faults.api.KVGrpc;
+import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.reports.run.BenchCase;
 import dev.binnacle.reports.run.Metric;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.binnacle.faults.bench;
 
 import com.google.protobuf.ByteString;
-import dev.binnacle.faults.api.RangeRequest;
-import dev.binnacle.faults.api.TxnRequest;
+import dev.binnacle.etcd.api.RangeRequest;
+import dev.binnacle.etcd.api.TxnRequest;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;

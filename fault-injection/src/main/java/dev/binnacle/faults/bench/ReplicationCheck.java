@@ -1,8 +1,8 @@
 package dev.binnacle.faults.bench;
 
 import com.google.protobuf.ByteString;
-import dev.binnacle.faults.api.KVGrpc;
-import dev.binnacle.faults.api.RangeResponse;
+import dev.binnacle.etcd.api.KVGrpc;
+import dev.binnacle.etcd.api.RangeResponse;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.binnacle.faults.bench;
 
 import com.google.protobuf.ByteString;
-import dev.binnacle.faults.api.KVGrpc;
-import dev.binnacle.faults.api.LeaseGrantRequest;
-import dev.binnacle.faults.api.LeaseGrpc;
-import dev.binnacle.faults.api.LeaseKeepAliveRequest;
-import dev.binnacle.faults.api.LeaseKeepAliveResponse;
-import dev.binnacle.faults.api.TxnRequest;
+import dev.binnacle.etcd.api.KVGrpc;
+import dev.binnacle.etcd.api.LeaseGrantRequest;
+import dev.binnacle.etcd.api.LeaseGrpc;
+import dev.binnacle.etcd.api.LeaseKeepAliveRequest;
+import dev.binnacle.etcd.api.LeaseKeepAliveResponse;
+import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.reports.run.BenchCase;
 import dev.binnacle.reports.run.BenchCase.ClosedLoop;
 import dev.binnacle.reports.run.BenchCase.OpenLoop;

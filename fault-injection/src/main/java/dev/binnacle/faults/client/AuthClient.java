@@ -1,15 +1,15 @@
 package dev.binnacle.faults.client;
 
 import com.google.protobuf.ByteString;
-import dev.binnacle.faults.api.AuthDisableRequest;
-import dev.binnacle.faults.api.AuthEnableRequest;
-import dev.binnacle.faults.api.AuthGrpc;
-import dev.binnacle.faults.api.AuthRoleAddRequest;
-import dev.binnacle.faults.api.AuthRoleGrantPermissionRequest;
-import dev.binnacle.faults.api.AuthUserAddRequest;
-import dev.binnacle.faults.api.AuthUserGrantRoleRequest;
-import dev.binnacle.faults.api.AuthenticateRequest;
-import dev.binnacle.faults.api.Permission;
+import dev.binnacle.etcd.api.AuthDisableRequest;
+import dev.binnacle.etcd.api.AuthEnableRequest;
+import dev.binnacle.etcd.api.AuthGrpc;
+import dev.binnacle.etcd.api.AuthRoleAddRequest;
+import dev.binnacle.etcd.api.AuthRoleGrantPermissionRequest;
+import dev.binnacle.etcd.api.AuthUserAddRequest;
+import dev.binnacle.etcd.api.AuthUserGrantRoleRequest;
+import dev.binnacle.etcd.api.AuthenticateRequest;
+import dev.binnacle.etcd.api.Permission;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 

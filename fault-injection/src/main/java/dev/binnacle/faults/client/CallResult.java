@@ -16,7 +16,7 @@ public record CallResult(OutcomeKind outcome, @Nullable EtcdResponse response, l
     /** The outcomes of an operation, named as in Jepsen. */
     public enum OutcomeKind {
         /**
-         * The member responded. An error that reveals the state of the store (compacted or future revision) counts as a
+         * The member responded. An error that reveals the state of the store, such as a missing lease, counts as a
          * response.
          */
         OK,
@@ -32,7 +32,7 @@ public record CallResult(OutcomeKind outcome, @Nullable EtcdResponse response, l
     }
 
     static CallResult ok(EtcdResponse response, long term) {
-        return new CallResult(OutcomeKind.OK, response, term, "");
+        return new CallResult(OutcomeKind.OK, response, term, response.error());
     }
 
     static CallResult withoutResponse(OutcomeKind kind, String error) {

@@ -10,10 +10,6 @@ import org.jspecify.annotations.Nullable;
  * CallResult.OutcomeKind#INFO}. A wrong {@code FAIL} would make a correct member look faulty, or hide a violation.
  */
 public final class ErrorClassifier {
-    /** Errors that reveal the state of the store; the history records them as responses. */
-    static final String COMPACTED = "compacted";
-
-    static final String FUTURE = "future";
 
     /**
      * A rule.
@@ -86,17 +82,6 @@ public final class ErrorClassifier {
     /** Returns code and message in one line, without the local cause. */
     public static String describe(Status status) {
         return status.getCode() + (status.getDescription() == null ? "" : ": " + status.getDescription());
-    }
-
-    /**
-     * Returns the name of the error in the history, or an empty string if it does not reveal the state of the store.
-     */
-    static String readRejection(Status status) {
-        String message = status.getDescription() == null ? "" : status.getDescription();
-        if (status.getCode() != Status.Code.OUT_OF_RANGE) {
-            return "";
-        }
-        return message.contains("compacted") ? COMPACTED : message.contains("future") ? FUTURE : "";
     }
 
     /** Whether the connection was refused, so that nothing was sent. */

@@ -2,20 +2,22 @@ package dev.binnacle.faults.client;
 
 import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.checker.etcd.EtcdResponse;
-import dev.binnacle.faults.api.AuthGrpc;
-import dev.binnacle.faults.api.ClusterGrpc;
-import dev.binnacle.faults.api.CompactionRequest;
-import dev.binnacle.faults.api.CompactionResponse;
-import dev.binnacle.faults.api.KVGrpc;
-import dev.binnacle.faults.api.LeaseGrantRequest;
-import dev.binnacle.faults.api.LeaseGrantResponse;
-import dev.binnacle.faults.api.LeaseGrpc;
-import dev.binnacle.faults.api.LeaseRevokeRequest;
-import dev.binnacle.faults.api.LeaseRevokeResponse;
-import dev.binnacle.faults.api.MaintenanceGrpc;
-import dev.binnacle.faults.api.ResponseHeader;
-import dev.binnacle.faults.api.TxnRequest;
-import dev.binnacle.faults.api.WatchGrpc;
+import dev.binnacle.etcd.api.AuthGrpc;
+import dev.binnacle.etcd.api.ClusterGrpc;
+import dev.binnacle.etcd.api.CompactionRequest;
+import dev.binnacle.etcd.api.CompactionResponse;
+import dev.binnacle.etcd.api.KVGrpc;
+import dev.binnacle.etcd.api.LeaseGrantRequest;
+import dev.binnacle.etcd.api.LeaseGrantResponse;
+import dev.binnacle.etcd.api.LeaseGrpc;
+import dev.binnacle.etcd.api.LeaseRevokeRequest;
+import dev.binnacle.etcd.api.LeaseRevokeResponse;
+import dev.binnacle.etcd.api.MaintenanceGrpc;
+import dev.binnacle.etcd.api.ResponseHeader;
+import dev.binnacle.etcd.api.TxnRequest;
+import dev.binnacle.etcd.api.WatchGrpc;
+import dev.binnacle.translation.ProtoReader;
+import dev.binnacle.translation.ProtoWriter;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -27,7 +29,9 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +41,9 @@ import java.util.concurrent.TimeUnit;
  * unknown outcome would look certain. Thread-safe; a recorded client has a connection of its own.
  */
 public final class MemberClient implements AutoCloseable {
+    static final ProtoReader READER = new ProtoReader(StandardCharsets.UTF_8, PaddedValue::fromBytes);
+    private static final ProtoWriter WRITER = new ProtoWriter(PaddedValue::toBytes);
+
     /** Adds the token of a user to each call. */
     private static final class TokenHeader implements ClientInterceptor {
         private static final Metadata.Key<String> KEY = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
@@ -96,8 +103,8 @@ public final class MemberClient implements AutoCloseable {
 
     private CallResult send(EtcdRequest request, long timeoutMs) {
         if (request instanceof EtcdRequest.Range range) {
-            var response = keyValueStub(timeoutMs).range(ProtoMapper.range(range));
-            return okResult(response.getHeader(), ProtoMapper.response(response));
+            var response = keyValueStub(timeoutMs).range(WRITER.range(range));
+            return okResult(response.getHeader(), READER.response(response));
         }
         if (request instanceof EtcdRequest.Txn txn) {
             return send(txn, timeoutMs);
@@ -110,13 +117,13 @@ public final class MemberClient implements AutoCloseable {
                     .leaseRevoke(LeaseRevokeRequest.newBuilder()
                             .setID(revoke.lease())
                             .build());
-            return okResult(response.getHeader(), List.of());
+            return okResult(response.getHeader());
         }
         EtcdRequest.Compact compact = (EtcdRequest.Compact) request;
         CompactionResponse response = keyValueStub(timeoutMs)
                 .compact(
                         CompactionRequest.newBuilder().setRevision(compact.at()).build());
-        return okResult(response.getHeader(), List.of());
+        return okResult(response.getHeader());
     }
 
     /** A transaction with one operation and no condition is sent as a plain put or delete. */
@@ -125,15 +132,15 @@ public final class MemberClient implements AutoCloseable {
                 && txn.success().size() == 1
                 && txn.failure().isEmpty();
         if (isPlain && txn.success().get(0) instanceof EtcdRequest.Put put) {
-            var response = keyValueStub(timeoutMs).put(ProtoMapper.put(put, true));
-            return okResult(response.getHeader(), ProtoMapper.response(response));
+            var response = keyValueStub(timeoutMs).put(WRITER.put(put));
+            return okResult(response.getHeader(), READER.response(response));
         }
         if (isPlain && txn.success().get(0) instanceof EtcdRequest.Delete delete) {
-            var response = keyValueStub(timeoutMs).deleteRange(ProtoMapper.delete(delete));
-            return okResult(response.getHeader(), ProtoMapper.response(response));
+            var response = keyValueStub(timeoutMs).deleteRange(WRITER.delete(delete));
+            return okResult(response.getHeader(), READER.response(response));
         }
-        var response = keyValueStub(timeoutMs).txn(ProtoMapper.txn(txn));
-        return okResult(response.getHeader(), ProtoMapper.response(response));
+        var response = keyValueStub(timeoutMs).txn(WRITER.txn(txn));
+        return okResult(response.getHeader(), READER.response(response));
     }
 
     /** Grants a lease with the given id. */
@@ -144,7 +151,7 @@ public final class MemberClient implements AutoCloseable {
                             .setID(lease)
                             .setTTL(ttlSeconds)
                             .build());
-            return okResult(response.getHeader(), List.of());
+            return okResult(response.getHeader(), READER.response(response, lease));
         } catch (StatusRuntimeException e) {
             return errorResult(new EtcdRequest.Grant(lease), e.getStatus());
         }
@@ -155,14 +162,15 @@ public final class MemberClient implements AutoCloseable {
      */
     public CallResult call(TxnRequest request, long timeoutMs) {
         try {
-            return okResult(keyValueStub(timeoutMs).txn(request).getHeader(), List.of());
+            return okResult(keyValueStub(timeoutMs).txn(request).getHeader());
         } catch (StatusRuntimeException e) {
-            return errorResult(new EtcdRequest.Txn(List.of(), List.of(), List.of()), e.getStatus());
+            return CallResult.withoutResponse(
+                    ErrorClassifier.classify(e.getStatus()), ErrorClassifier.describe(e.getStatus()));
         }
     }
 
-    private static CallResult okResult(ResponseHeader header, List<EtcdResponse.Result> results) {
-        return okResult(header, new EtcdResponse(header.getRevision(), true, results, ""));
+    private static CallResult okResult(ResponseHeader header) {
+        return okResult(header, READER.response(header));
     }
 
     private static CallResult okResult(ResponseHeader header, EtcdResponse response) {
@@ -171,19 +179,14 @@ public final class MemberClient implements AutoCloseable {
 
     private static CallResult errorResult(EtcdRequest request, Status status) {
         String error = ErrorClassifier.describe(status);
-        if (request instanceof EtcdRequest.Range range) {
-            String rejection = ErrorClassifier.readRejection(status);
-            if (!rejection.isEmpty() && range.at() > 0) {
-                return new CallResult(
-                        CallResult.OutcomeKind.OK,
-                        new EtcdResponse(dev.binnacle.checker.etcd.KeyValue.UNSEEN, false, List.of(), rejection),
-                        0,
-                        error);
-            }
-            return CallResult.withoutResponse(
-                    CallResult.OutcomeKind.FAIL, error); // a failed read has no effect and returns no information
+        Optional<EtcdResponse> refusal = ProtoReader.refusal(request, status);
+        if (refusal.isPresent()) {
+            return new CallResult(CallResult.OutcomeKind.OK, refusal.get(), 0, error);
         }
-        return CallResult.withoutResponse(ErrorClassifier.classify(status), error);
+        // A failed read has no effect.
+        return CallResult.withoutResponse(
+                request instanceof EtcdRequest.Range ? CallResult.OutcomeKind.FAIL : ErrorClassifier.classify(status),
+                error);
     }
 
     public KVGrpc.KVBlockingStub keyValueStub(long timeoutMs) {

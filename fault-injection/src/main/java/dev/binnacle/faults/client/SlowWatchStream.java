@@ -1,9 +1,9 @@
 package dev.binnacle.faults.client;
 
 import dev.binnacle.checker.etcd.Watch;
-import dev.binnacle.faults.api.WatchCreateRequest;
-import dev.binnacle.faults.api.WatchRequest;
-import dev.binnacle.faults.api.WatchResponse;
+import dev.binnacle.etcd.api.WatchCreateRequest;
+import dev.binnacle.etcd.api.WatchRequest;
+import dev.binnacle.etcd.api.WatchResponse;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.util.List;

@@ -1,13 +1,11 @@
 package dev.binnacle.faults.client;
 
 import com.google.protobuf.ByteString;
-import dev.binnacle.checker.etcd.KeyValue;
 import dev.binnacle.checker.etcd.Watch;
-import dev.binnacle.faults.api.Event;
-import dev.binnacle.faults.api.WatchCreateRequest;
-import dev.binnacle.faults.api.WatchProgressRequest;
-import dev.binnacle.faults.api.WatchRequest;
-import dev.binnacle.faults.api.WatchResponse;
+import dev.binnacle.etcd.api.WatchCreateRequest;
+import dev.binnacle.etcd.api.WatchProgressRequest;
+import dev.binnacle.etcd.api.WatchRequest;
+import dev.binnacle.etcd.api.WatchResponse;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.util.ArrayList;
@@ -47,44 +45,20 @@ public final class WatchRecorder implements ClientResponseObserver<WatchRequest,
 
     @Override
     public synchronized void onNext(WatchResponse response) {
-        long revision = response.getHeader().getRevision();
-        if (response.getCanceled()) {
-            if (response.getCompactRevision() > 0) {
-                responses.add(new Watch.Response(revision, List.of(), false, response.getCompactRevision()));
-            }
-            isEnded = true;
-        } else if (!response.getCreated()) {
-            List<Watch.Event> events =
-                    response.getEventsList().stream().map(WatchRecorder::event).toList();
-            responses.add(new Watch.Response(revision, events, events.isEmpty(), 0));
-            // The header contains the revision of the store, which is ahead of the events while a watch catches up.
-            long keyValueOrRevision = events.isEmpty()
-                    ? revision
-                    : events.get(events.size() - 1).keyValue().mod();
-            receivedRevision = Math.max(receivedRevision, keyValueOrRevision);
-        }
+        MemberClient.READER.response(response).ifPresent(this::add);
+        isEnded |= response.getCanceled();
         notifyAll();
     }
 
-    private static Watch.Event event(Event event) {
-        boolean isPut = event.getType() == Event.EventType.PUT;
-        var keyValueOrRevision = event.getKv();
-        KeyValue keyValue = isPut
-                ? ProtoMapper.keyValue(keyValueOrRevision)
-                : new KeyValue(
-                        keyValueOrRevision.getKey().toStringUtf8(),
-                        "",
-                        KeyValue.UNSEEN,
-                        keyValueOrRevision.getModRevision(),
-                        KeyValue.UNSEEN,
-                        KeyValue.UNSEEN);
-        return new Watch.Event(
-                isPut,
-                keyValue,
-                isPut
-                        ? (Boolean) (keyValueOrRevision.getCreateRevision() == keyValueOrRevision.getModRevision())
-                        : null,
-                event.hasPrevKv() ? ProtoMapper.keyValue(event.getPrevKv()) : null);
+    /** The header contains the revision of the store, which is ahead of the events while a watch catches up. */
+    private void add(Watch.Response response) {
+        responses.add(response);
+        if (response.isProgress()) {
+            receivedRevision = Math.max(receivedRevision, response.revision());
+        }
+        for (Watch.Event event : response.events()) {
+            receivedRevision = Math.max(receivedRevision, event.keyValue().mod());
+        }
     }
 
     @Override

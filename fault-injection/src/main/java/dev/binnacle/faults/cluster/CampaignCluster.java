@@ -1,7 +1,7 @@
 package dev.binnacle.faults.cluster;
 
-import dev.binnacle.faults.api.StatusRequest;
-import dev.binnacle.faults.api.StatusResponse;
+import dev.binnacle.etcd.api.StatusRequest;
+import dev.binnacle.etcd.api.StatusResponse;
 import dev.binnacle.faults.client.MemberClient;
 import dev.binnacle.faults.host.HostCapabilities;
 import dev.binnacle.faults.network.Link;

@@ -1,9 +1,9 @@
 package dev.binnacle.faults.injection;
 
 import dev.binnacle.checker.etcd.EtcdRequest;
-import dev.binnacle.faults.api.DefragmentRequest;
-import dev.binnacle.faults.api.MoveLeaderRequest;
-import dev.binnacle.faults.api.StatusResponse;
+import dev.binnacle.etcd.api.DefragmentRequest;
+import dev.binnacle.etcd.api.MoveLeaderRequest;
+import dev.binnacle.etcd.api.StatusResponse;
 import dev.binnacle.faults.client.CallResult;
 import dev.binnacle.faults.client.ErrorClassifier;
 import dev.binnacle.faults.cluster.CampaignCluster;

@@ -1,7 +1,7 @@
 package dev.binnacle.faults.injection;
 
-import dev.binnacle.faults.api.SnapshotRequest;
-import dev.binnacle.faults.api.SnapshotResponse;
+import dev.binnacle.etcd.api.SnapshotRequest;
+import dev.binnacle.etcd.api.SnapshotResponse;
 import dev.binnacle.faults.client.ErrorClassifier;
 import dev.binnacle.faults.client.MemberClient;
 import io.grpc.StatusRuntimeException;

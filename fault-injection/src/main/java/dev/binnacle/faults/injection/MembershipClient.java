@@ -1,10 +1,10 @@
 package dev.binnacle.faults.injection;
 
-import dev.binnacle.faults.api.Member;
-import dev.binnacle.faults.api.MemberAddRequest;
-import dev.binnacle.faults.api.MemberListRequest;
-import dev.binnacle.faults.api.MemberPromoteRequest;
-import dev.binnacle.faults.api.MemberRemoveRequest;
+import dev.binnacle.etcd.api.Member;
+import dev.binnacle.etcd.api.MemberAddRequest;
+import dev.binnacle.etcd.api.MemberListRequest;
+import dev.binnacle.etcd.api.MemberPromoteRequest;
+import dev.binnacle.etcd.api.MemberRemoveRequest;
 import dev.binnacle.faults.client.ErrorClassifier;
 import dev.binnacle.faults.cluster.CampaignCluster;
 import io.grpc.Status;

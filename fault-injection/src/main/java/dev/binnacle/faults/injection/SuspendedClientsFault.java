@@ -1,11 +1,11 @@
 package dev.binnacle.faults.injection;
 
 import com.google.protobuf.ByteString;
-import dev.binnacle.faults.api.MaintenanceGrpc;
-import dev.binnacle.faults.api.SnapshotRequest;
-import dev.binnacle.faults.api.WatchCreateRequest;
-import dev.binnacle.faults.api.WatchGrpc;
-import dev.binnacle.faults.api.WatchRequest;
+import dev.binnacle.etcd.api.MaintenanceGrpc;
+import dev.binnacle.etcd.api.SnapshotRequest;
+import dev.binnacle.etcd.api.WatchCreateRequest;
+import dev.binnacle.etcd.api.WatchGrpc;
+import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.faults.client.MemberClient;
 import dev.binnacle.faults.host.Capability;
 import io.grpc.MethodDescriptor;

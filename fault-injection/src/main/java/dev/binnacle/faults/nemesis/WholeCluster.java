@@ -1,7 +1,7 @@
 package dev.binnacle.faults.nemesis;
 
-import dev.binnacle.faults.api.MemberListRequest;
-import dev.binnacle.faults.api.MemberListResponse;
+import dev.binnacle.etcd.api.MemberListRequest;
+import dev.binnacle.etcd.api.MemberListResponse;
 import dev.binnacle.faults.client.ErrorClassifier;
 import dev.binnacle.faults.cluster.CampaignCluster;
 import dev.binnacle.faults.recording.RunClock;

@@ -2,6 +2,7 @@ package dev.binnacle.faults.recording;
 
 import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.checker.etcd.EtcdResponse;
+import dev.binnacle.checker.etcd.InitialState;
 import dev.binnacle.checker.etcd.KeyValue;
 import dev.binnacle.checker.etcd.Watch;
 import java.util.List;
@@ -14,11 +15,23 @@ final class HistoryJson {
 
     private HistoryJson() {}
 
+    /** Returns the first line of the history of a store that starts in this state. */
+    static String header(InitialState initial) {
+        if (initial.equals(InitialState.EMPTY)) {
+            return HEADER;
+        }
+        JsonObjectBuilder state = new JsonObjectBuilder()
+                .number("revision", initial.revision())
+                .list("kvs", initial.keys().stream().map(HistoryJson::keyValue).toList())
+                .list("leases", initial.leases().stream().sorted().toList());
+        return HEADER.substring(0, HEADER.length() - 1) + ",\"initial\":" + state + "}";
+    }
+
     static void addRequest(JsonObjectBuilder line, EtcdRequest request) {
         if (request instanceof EtcdRequest.Range range) {
             line.text("f", "range").text("key", range.key()).text("end", range.end());
-            addIfPositive(line, "at", range.at());
-            addIfPositive(line, "limit", range.limit());
+            addUnlessZero(line, "at", range.at());
+            addUnlessZero(line, "limit", range.limit());
             line.flag("serializable", range.isSerializable());
         } else if (request instanceof EtcdRequest.Txn txn && isSingle(txn)) {
             step(line, txn.success().get(0));
@@ -59,8 +72,8 @@ final class HistoryJson {
             return;
         }
         if (request instanceof EtcdRequest.Txn txn && !isSingle(txn)) {
-            line.flag("succeeded", response.succeeded());
-            line.list(
+            line.value("succeeded", response.succeeded());
+            line.value(
                     "results",
                     response.results().stream().map(HistoryJson::result).toList());
         } else if (!response.results().isEmpty()) {
@@ -87,12 +100,16 @@ final class HistoryJson {
     private static void step(JsonObjectBuilder line, EtcdRequest.Step step) {
         if (step instanceof EtcdRequest.Put put) {
             line.text("f", "put").text("key", put.key()).value("value", put.value());
-            addIfPositive(line, "lease", put.lease());
+            addUnlessZero(line, "lease", put.lease());
+            line.flag("prevKv", put.wantsPrevious());
         } else if (step instanceof EtcdRequest.Delete delete) {
-            line.text("f", "delete").text("key", delete.key()).text("end", delete.end());
+            line.text("f", "delete")
+                    .text("key", delete.key())
+                    .text("end", delete.end())
+                    .flag("prevKv", delete.wantsPrevious());
         } else if (step instanceof EtcdRequest.Get get) {
             line.text("f", "range").text("key", get.key()).text("end", get.end());
-            addIfPositive(line, "limit", get.limit());
+            addUnlessZero(line, "limit", get.limit());
         }
     }
 
@@ -107,7 +124,10 @@ final class HistoryJson {
         if (result.count() != KeyValue.UNSEEN) {
             line.number("count", result.count());
         }
-        addIfPositive(line, "deleted", result.deleted());
+        if (result.more() != null) {
+            line.value("more", result.more());
+        }
+        addUnlessZero(line, "deleted", result.deleted());
         if (result.previous() != null) {
             line.value("prev", keyValue(result.previous()));
         }
@@ -125,14 +145,14 @@ final class HistoryJson {
 
     static void addWatch(JsonObjectBuilder line, Watch watch) {
         line.text("f", "watch").text("key", watch.key()).text("end", watch.end());
-        addIfPositive(line, "at", watch.start());
+        addUnlessZero(line, "at", watch.start());
         line.flag("prevKv", watch.wantsPrevious());
         List<Map<String, Object>> responses = watch.responses().stream()
                 .map(response -> {
                     JsonObjectBuilder json = new JsonObjectBuilder()
                             .number("revision", response.revision())
                             .flag("progress", response.isProgress());
-                    addIfPositive(json, "compact", response.compacted());
+                    addUnlessZero(json, "compact", response.compacted());
                     return json.list(
                                     "events",
                                     response.events().stream()
@@ -157,8 +177,8 @@ final class HistoryJson {
         return json.build();
     }
 
-    private static void addIfPositive(JsonObjectBuilder json, String name, long value) {
-        if (value > 0) {
+    private static void addUnlessZero(JsonObjectBuilder json, String name, long value) {
+        if (value != 0) {
             json.number(name, value);
         }
     }

@@ -57,7 +57,8 @@ public final class HistoryRecorder implements AutoCloseable {
             int client, String member, String workload, long intendedNs, long callNs, long returnNs) {}
 
     void add(RecordedCall call, EtcdRequest request, CallResult result) {
-        if (request instanceof EtcdRequest.Compact compact && result.outcome() != CallResult.OutcomeKind.FAIL) {
+        if (request instanceof EtcdRequest.Compact compact
+                && (result.isOk() || result.outcome() == CallResult.OutcomeKind.INFO)) {
             compactedRevisionMax.accumulateAndGet(compact.at(), Math::max);
         }
         JsonObjectBuilder line = commonFields(call).number("call", call.callNs());

@@ -78,7 +78,8 @@ public final class RecordedClient implements AutoCloseable {
 
     /** Sends a request, waits for the result and records both. */
     public CallResult call(EtcdRequest request) {
-        return call(request, member -> member.call(request, TIMEOUT_MS));
+        EtcdRequest sent = EtcdRequest.askingForPrevious(request);
+        return call(sent, member -> member.call(sent, TIMEOUT_MS));
     }
 
     /** Grants a lease. The history does not contain its time to live. */

@@ -2,10 +2,10 @@ package dev.binnacle.faults.workload;
 
 import com.google.protobuf.ByteString;
 import dev.binnacle.checker.etcd.EtcdRequest;
-import dev.binnacle.faults.api.PutRequest;
-import dev.binnacle.faults.api.RangeRequest;
-import dev.binnacle.faults.api.RequestOp;
-import dev.binnacle.faults.api.TxnRequest;
+import dev.binnacle.etcd.api.PutRequest;
+import dev.binnacle.etcd.api.RangeRequest;
+import dev.binnacle.etcd.api.RequestOp;
+import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.faults.recording.RecordedClient;
 import java.util.concurrent.atomic.AtomicLong;
 

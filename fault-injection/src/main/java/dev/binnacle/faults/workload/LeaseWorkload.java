@@ -1,8 +1,8 @@
 package dev.binnacle.faults.workload;
 
 import dev.binnacle.checker.etcd.EtcdRequest;
-import dev.binnacle.faults.api.LeaseKeepAliveRequest;
-import dev.binnacle.faults.api.LeaseKeepAliveResponse;
+import dev.binnacle.etcd.api.LeaseKeepAliveRequest;
+import dev.binnacle.etcd.api.LeaseKeepAliveResponse;
 import dev.binnacle.faults.client.CallResult;
 import dev.binnacle.faults.client.MemberClient;
 import dev.binnacle.faults.recording.LeaseEvent;

@@ -1,8 +1,8 @@
 package dev.binnacle.faults.workload;
 
 import dev.binnacle.checker.etcd.EtcdRequest;
-import dev.binnacle.faults.api.LeaseKeepAliveRequest;
-import dev.binnacle.faults.api.LeaseKeepAliveResponse;
+import dev.binnacle.etcd.api.LeaseKeepAliveRequest;
+import dev.binnacle.etcd.api.LeaseKeepAliveResponse;
 import dev.binnacle.faults.recording.RecordedClient;
 import dev.binnacle.faults.recording.RunClock;
 import io.grpc.stub.StreamObserver;

@@ -3,11 +3,11 @@ package dev.binnacle.faults.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.binnacle.faults.api.KVGrpc;
-import dev.binnacle.faults.api.PutRequest;
-import dev.binnacle.faults.api.PutResponse;
-import dev.binnacle.faults.api.RangeRequest;
-import dev.binnacle.faults.api.RangeResponse;
+import dev.binnacle.etcd.api.KVGrpc;
+import dev.binnacle.etcd.api.PutRequest;
+import dev.binnacle.etcd.api.PutResponse;
+import dev.binnacle.etcd.api.RangeRequest;
+import dev.binnacle.etcd.api.RangeResponse;
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.checker.etcd.EtcdResponse;
-import dev.binnacle.faults.api.KVGrpc;
-import dev.binnacle.faults.api.PutRequest;
-import dev.binnacle.faults.api.PutResponse;
-import dev.binnacle.faults.api.RangeRequest;
-import dev.binnacle.faults.api.RangeResponse;
-import dev.binnacle.faults.api.ResponseHeader;
+import dev.binnacle.etcd.api.KVGrpc;
+import dev.binnacle.etcd.api.PutRequest;
+import dev.binnacle.etcd.api.PutResponse;
+import dev.binnacle.etcd.api.RangeRequest;
+import dev.binnacle.etcd.api.RangeResponse;
+import dev.binnacle.etcd.api.ResponseHeader;
 import dev.binnacle.local.FreePort;
 import io.grpc.Server;
 import io.grpc.Status;

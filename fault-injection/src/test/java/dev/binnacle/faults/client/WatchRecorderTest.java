@@ -2,10 +2,10 @@ package dev.binnacle.faults.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.faults.api.Event;
-import dev.binnacle.faults.api.KeyValue;
-import dev.binnacle.faults.api.ResponseHeader;
-import dev.binnacle.faults.api.WatchResponse;
+import dev.binnacle.etcd.api.Event;
+import dev.binnacle.etcd.api.KeyValue;
+import dev.binnacle.etcd.api.ResponseHeader;
+import dev.binnacle.etcd.api.WatchResponse;
 import org.junit.jupiter.api.Test;
 
 class WatchRecorderTest {

@@ -2,12 +2,12 @@ package dev.binnacle.faults.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.faults.api.ClusterGrpc;
-import dev.binnacle.faults.api.Member;
-import dev.binnacle.faults.api.MemberListRequest;
-import dev.binnacle.faults.api.MemberListResponse;
-import dev.binnacle.faults.api.MemberPromoteRequest;
-import dev.binnacle.faults.api.MemberPromoteResponse;
+import dev.binnacle.etcd.api.ClusterGrpc;
+import dev.binnacle.etcd.api.Member;
+import dev.binnacle.etcd.api.MemberListRequest;
+import dev.binnacle.etcd.api.MemberListResponse;
+import dev.binnacle.etcd.api.MemberPromoteRequest;
+import dev.binnacle.etcd.api.MemberPromoteResponse;
 import dev.binnacle.faults.injection.MembershipClient;
 import io.grpc.Server;
 import io.grpc.Status;

@@ -256,8 +256,8 @@ public final class MethodChoice {
         return checker.check(budget)
                 .withNotJudged(
                         ignoresSessions
-                                ? List.of(
-                                        "the order within each session, which causal and the models that begin with strong-session require")
+                                ? List.of("the order within each session, which causal and the models that"
+                                        + " begin with strong-session require")
                                 : List.of());
     }
 
@@ -312,7 +312,7 @@ public final class MethodChoice {
                             .count(),
                     0);
         }
-        Report replayed = EtcdReport.of(recorded);
+        Report replayed = EtcdReport.of(recorded, Duration.ofNanos(options.timeLimitNs()));
         if (replayed.verdict() != Verdict.UNDECIDED || !EtcdKeySpace.isExactFor(recorded)) {
             return replayed;
         }
@@ -322,7 +322,7 @@ public final class MethodChoice {
 
     private static boolean isEtcdObservation(Shape shape) {
         if (shape.result() instanceof EtcdResponse response) {
-            return NotJudged.isJudged(response);
+            return response.isJudged();
         }
         return shape.argument() instanceof Watch watch && watch.lastRevision() > 0;
     }

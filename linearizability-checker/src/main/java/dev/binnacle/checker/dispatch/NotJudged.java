@@ -25,7 +25,7 @@ final class NotJudged {
         for (int operation = 0; operation < history.size(); operation++) {
             Shape shape = history.shape(operation);
             unanswered += shape.outcome() == Outcome.UNKNOWN && !(shape.argument() instanceof Watch) ? 1 : 0;
-            errors += shape.result() instanceof EtcdResponse response && !isJudged(response) ? 1 : 0;
+            errors += shape.result() instanceof EtcdResponse response && !response.isJudged() ? 1 : 0;
         }
         if (unanswered > 0) {
             phrases.add(SkippedInput.count(unanswered, "operation")
@@ -37,17 +37,5 @@ final class NotJudged {
         }
         phrases.addAll(history.source().omissions());
         return phrases;
-    }
-
-    /** Whether the response is a success, or a refusal that depends on the state. */
-    static boolean isJudged(EtcdResponse response) {
-        return switch (response.error()) {
-            case "",
-                    EtcdResponse.COMPACTED,
-                    EtcdResponse.FUTURE,
-                    EtcdResponse.LEASE_NOT_FOUND,
-                    EtcdResponse.LEASE_EXISTS -> true;
-            default -> false;
-        };
     }
 }

@@ -62,13 +62,19 @@ public final class OptionRules {
         }
         if (expected.initial() != Nil.NIL) {
             throw new IllegalArgumentException(
-                    "the model etcd starts with an empty store; leave out the initial value");
+                    "the model etcd starts with an empty store, or with the state in the header of the"
+                            + " file; leave out the initial value");
         }
     }
 
-    /** A read of nil says something about a set or a counter. Whether it does about a register is an option. */
+    /**
+     * A read of nil says something about a set or a counter. Whether it does about a linearizable register is an
+     * option. Under sequential consistency it is the usual result of a stale read, so it counts, as it does under
+     * causal.
+     */
     public static History operationsFor(History history, Specification<?> specification, CheckOptions options) {
         boolean counts = options.expectation().countsReadsOfNil()
+                || isSequential(options.expectation())
                 || specification.name().equals("set")
                 || specification.name().equals("counter");
         if (counts) {

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,6 +34,10 @@ import java.util.Set;
  * {@code count}), {@code delete} (key, end; {@code deleted}), {@code txn} (compare, success, failure; {@code
  * succeeded}, {@code results}), {@code grant}, {@code revoke} (lease), {@code compact} (at) and {@code watch} (key,
  * end, at, prevKv, responses). Responses have a {@code revision} or an {@code error}.
+ *
+ * <p>A range may record {@code more}. With {@code prevKv}, a put must return {@code prev} if its key existed, and a
+ * delete the deleted keys as {@code kvs}. The header may have {@code initial}: an object with {@code revision}, {@code
+ * kvs} and {@code leases}.
  */
 public final class EtcdJsonLines {
     /** The results of most writes; shared, because a long history has a million of them. */
@@ -40,8 +45,9 @@ public final class EtcdJsonLines {
 
     private static final Set<String> FIELDS =
             Set.of(("client f call return outcome key end value lease at limit serializable"
-                            + " keysOnly countOnly compare success failure prevKv revision error kvs count deleted prev succeeded"
-                            + " results responses")
+                            + " keysOnly countOnly compare success failure prevKv revision error kvs count"
+                            + " deleted prev succeeded"
+                            + " results responses more")
                     .split(" ", -1));
 
     private static final Set<String> FUNCTIONS_WITH_KEY = Set.of("put", "delete", "range", "get");
@@ -50,7 +56,7 @@ public final class EtcdJsonLines {
             List.of("kvs", "prev", "compare", "success", "failure", "results", "responses", "events", "kv");
     private static final Set<String> FIELDS_OF_PARTS =
             Set.of(("f key end value lease limit keysOnly countOnly target op kvs count deleted prev create mod version"
-                            + " revision events progress compact type kv")
+                            + " revision events progress compact type kv prevKv more")
                     .split(" ", -1));
 
     private EtcdJsonLines() {}
@@ -72,9 +78,10 @@ public final class EtcdJsonLines {
         JsonReader reader = new JsonReader(in);
         HistoryBuilder builder = new HistoryBuilder();
         SkippedInput skipped = new SkippedInput();
+        Object initial;
         try {
             reader.enterArray();
-            reader.next(); // the header
+            initial = initial(EtcdJsonFields.of(reader.next().orElse(Map.of())));
             for (Optional<Object> next = reader.next(); next.isPresent(); next = reader.next()) {
                 EtcdJsonFields fields = EtcdJsonFields.of(next.get());
                 if (fields.has("f")) {
@@ -101,7 +108,24 @@ public final class EtcdJsonLines {
         return builder.build(HistorySource.of(file.toString(), "binnacle-jsonl")
                 .withModel("etcd")
                 .withClock(true)
+                .withInitial(initial)
                 .withOmissions(skipped.describe()));
+    }
+
+    private static Object initial(EtcdJsonFields header) throws IOException {
+        if (!header.has("initial")) {
+            return Nil.NIL;
+        }
+        EtcdJsonFields state = header.object("initial");
+        List<KeyValue> keys = new ArrayList<>();
+        for (Object each : state.list("kvs")) {
+            keys.add(keyValue(EtcdJsonFields.of(each)));
+        }
+        Set<Long> leases = new HashSet<>();
+        for (Object each : state.list("leases")) {
+            leases.add(new EtcdJsonFields(Map.of("lease", each)).number("lease", 0));
+        }
+        return new InitialState(state.number("revision", 0), keys, leases);
     }
 
     private static void add(HistoryBuilder builder, EtcdJsonFields fields, long line) throws IOException {
@@ -211,8 +235,15 @@ public final class EtcdJsonLines {
 
     private static Step step(EtcdJsonFields fields) throws IOException {
         return switch (keyword(fields, "f")) {
-            case "put" -> new Put(fields.text("key"), fields.text("value"), fields.number("lease", 0));
-            case "delete" -> new Delete(fields.text("key"), fields.text("end"));
+            case "put" ->
+                new Put(
+                        fields.text("key"),
+                        fields.text("value"),
+                        fields.number("lease", 0),
+                        fields.flag("prevKv"),
+                        false,
+                        false);
+            case "delete" -> new Delete(fields.text("key"), fields.text("end"), fields.flag("prevKv"));
             case "range", "get" ->
                 new Get(fields.text("key"), fields.text("end"), fields.number("limit", 0), content(fields));
             default ->
@@ -301,14 +332,15 @@ public final class EtcdJsonLines {
         long count = fields.number("count", KeyValue.UNSEEN);
         long deleted = fields.number("deleted", 0);
         KeyValue previous = fields.has("prev") ? keyValue(fields.object("prev")) : null;
-        if (recorded.isEmpty() && count == KeyValue.UNSEEN && deleted == 0 && previous == null) {
+        Boolean more = fields.has("more") ? (Boolean) fields.flag("more") : null;
+        if (recorded.isEmpty() && more == null && count == KeyValue.UNSEEN && deleted == 0 && previous == null) {
             return Result.NOTHING;
         }
         List<KeyValue> keyValues = new ArrayList<>(recorded.size());
         for (Object each : recorded) {
             keyValues.add(keyValue(EtcdJsonFields.of(each)));
         }
-        return new Result(keyValues, count, deleted, previous);
+        return new Result(keyValues, count, deleted, previous, more);
     }
 
     private static KeyValue keyValue(EtcdJsonFields fields) throws IOException {

@@ -27,18 +27,20 @@ public record EtcdKeySpace() implements Specification<EtcdState> {
     private record EtcdAction(EtcdRequest request, @Nullable EtcdResponse observed) implements Action<EtcdState> {
         @Override
         public @Nullable EtcdState apply(EtcdState state) {
-            if (request instanceof Range range) {
-                EtcdResponse expected = new EtcdResponse(state.revision(), true, List.of(state.read(range)), "");
-                return observed != null && expected.matchesObserved(observed) ? state : null;
+            if (request instanceof Range) {
+                boolean fits = observed != null
+                        && (observed.revision() == KeyValue.UNSEEN || observed.revision() == state.revision())
+                        && state.answer(request, observed).matchesObserved(observed);
+                return fits ? state : null;
             }
             EtcdState next = new EtcdState(state);
             EtcdResponse expected = respond(next);
-            return observed == null || expected.matchesObserved(observed) ? next : null;
+            return observed == null || expected.matchesWithPrevious(observed) ? next : null;
         }
 
         private EtcdResponse respond(EtcdState next) {
             if (request instanceof Txn txn) {
-                return next.transact(txn);
+                return next.transact(txn, observed);
             }
             if (request instanceof Grant grant) {
                 next.grant(grant.lease());
@@ -67,7 +69,8 @@ public record EtcdKeySpace() implements Specification<EtcdState> {
      * transactions without leases.
      */
     public static boolean isExactFor(History history) {
-        return history.shapes().stream().allMatch(EtcdKeySpace::isExactFor);
+        return InitialState.of(history).equals(InitialState.EMPTY)
+                && history.shapes().stream().allMatch(EtcdKeySpace::isExactFor);
     }
 
     private static boolean isExactFor(Shape shape) {
@@ -78,6 +81,7 @@ public record EtcdKeySpace() implements Specification<EtcdState> {
         }
         return !isRefused
                 && shape.argument() instanceof Txn txn
+                && !txn.isSerializable()
                 && Stream.concat(txn.success().stream(), txn.failure().stream())
                         .noneMatch(step -> step instanceof EtcdRequest.Put put && put.lease() != 0);
     }

@@ -26,6 +26,14 @@ public record EtcdResponse(long revision, boolean succeeded, List<Result> result
     /** The lease to grant exists. */
     public static final String LEASE_EXISTS = "lease already exists";
 
+    /** A put that keeps the value or the lease of its key found no such key. */
+    public static final String KEY_NOT_FOUND = "key to update not found";
+
+    /** Begins the error that a recorder gives a response which is wrong in every state. The rest says why. */
+    public static final String MALFORMED = "malformed response: ";
+
+    private static final List<String> REFUSALS = List.of(COMPACTED, FUTURE, LEASE_NOT_FOUND, LEASE_EXISTS);
+
     public EtcdResponse {
         results = List.copyOf(results);
     }
@@ -33,24 +41,31 @@ public record EtcdResponse(long revision, boolean succeeded, List<Result> result
     /**
      * The result of one step.
      *
-     * @param keyValues the keys that a read returned
+     * @param keyValues the keys that a read returned, or the deleted keys if they were requested
      * @param count the number of keys in the range; {@link KeyValue#UNSEEN} if not recorded
      * @param deleted the number of deleted keys
      * @param previous the key before a put, {@code null} if not requested or absent
+     * @param more whether the limit of a read has left out keys, {@code null} if not recorded
      */
     public record Result(
             List<KeyValue> keyValues,
             long count,
             long deleted,
-            @Nullable KeyValue previous) {
+            @Nullable KeyValue previous,
+            @Nullable Boolean more) {
         public static final Result NOTHING = new Result(List.of(), KeyValue.UNSEEN, 0, null);
 
         public Result {
             keyValues = List.copyOf(keyValues);
         }
 
+        public Result(List<KeyValue> keyValues, long count, long deleted, @Nullable KeyValue previous) {
+            this(keyValues, count, deleted, previous, null);
+        }
+
         boolean matchesObserved(Result observed) {
-            if (deleted != observed.deleted
+            if ((observed.more != null && !observed.more.equals(more))
+                    || deleted != observed.deleted
                     || keyValues.size() != observed.keyValues.size()
                     || (observed.count != KeyValue.UNSEEN && count != KeyValue.UNSEEN && count != observed.count)) {
                 return false;
@@ -71,6 +86,9 @@ public record EtcdResponse(long revision, boolean succeeded, List<Result> result
             } else if (count > 0) {
                 parts.add("count " + count);
             }
+            if (Boolean.TRUE.equals(more)) {
+                parts.add("more keys follow");
+            }
             if (deleted > 0) {
                 parts.add("deleted " + deleted);
             }
@@ -84,10 +102,27 @@ public record EtcdResponse(long revision, boolean succeeded, List<Result> result
     /** Returns a refusal. A message of etcd becomes the constant that it contains. */
     static EtcdResponse error(long revision, String message) {
         String error = message;
-        for (String known : List.of(COMPACTED, FUTURE, LEASE_NOT_FOUND, LEASE_EXISTS)) {
+        for (String known : REFUSALS) {
             error = message.contains(known) ? known : error;
         }
         return new EtcdResponse(revision, false, List.of(), error);
+    }
+
+    /** Whether it can be wrong. An error that says nothing about the state, such as an overload, cannot. */
+    public boolean isJudged() {
+        return error.isEmpty()
+                || REFUSALS.contains(error)
+                || error.equals(KEY_NOT_FOUND)
+                || error.startsWith(MALFORMED);
+    }
+
+    /** Like {@link #matchesObserved}, but the recorded response must also have every previous key that this one has. */
+    public boolean matchesWithPrevious(EtcdResponse observed) {
+        boolean matches = matchesObserved(observed);
+        for (int index = 0; matches && index < results.size(); index++) {
+            matches = results.get(index).previous == null || observed.results.get(index).previous != null;
+        }
+        return matches;
     }
 
     /** Whether this correct response matches the recorded one. A revision that was not recorded matches any. */

@@ -8,6 +8,7 @@ import dev.binnacle.checker.etcd.EtcdRequest.Step;
 import dev.binnacle.checker.etcd.EtcdRequest.Txn;
 import dev.binnacle.checker.etcd.EtcdResponse.Result;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +40,13 @@ public final class EtcdState {
     public EtcdState() {
         keys = new TreeMap<>();
         leases = new HashSet<>();
+    }
+
+    public EtcdState(InitialState initial) {
+        this();
+        revision = initial.revision();
+        leases.addAll(initial.leases());
+        initial.keys().forEach(each -> set(each.key(), each));
     }
 
     EtcdState(EtcdState other) {
@@ -89,6 +97,25 @@ public final class EtcdState {
 
     /** Applies a transaction and returns the correct response. */
     public EtcdResponse transact(Txn txn) {
+        return transact(txn, null);
+    }
+
+    /** Returns the correct response to a read or a transaction, and leaves the keys as they are. */
+    public EtcdResponse answer(EtcdRequest request, EtcdResponse observed) {
+        if (request instanceof EtcdRequest.Range range) {
+            return new EtcdResponse(observed.revision(), true, List.of(run(range.asStep(), resultAt(observed, 0))), "");
+        }
+        EtcdResponse expected = transact((Txn) request, observed);
+        undo(changes);
+        return expected;
+    }
+
+    private static Result resultAt(EtcdResponse observed, int index) {
+        return index < observed.results().size() ? observed.results().get(index) : Result.NOTHING;
+    }
+
+    /** Applies a transaction. Of the correct responses, returns the one that is closest to the observed one. */
+    public EtcdResponse transact(Txn txn, @Nullable EtcdResponse observed) {
         changes.clear();
         boolean succeeded = succeeds(txn);
         List<Step> steps = succeeded ? txn.success() : txn.failure();
@@ -96,10 +123,13 @@ public final class EtcdState {
             if (step instanceof Put put && put.lease() != 0 && !leases.contains(put.lease())) {
                 return EtcdResponse.error(revision, EtcdResponse.LEASE_NOT_FOUND);
             }
+            if (step instanceof Put put && put.needsKey() && !keys.containsKey(put.key())) {
+                return EtcdResponse.error(revision, EtcdResponse.KEY_NOT_FOUND);
+            }
         }
         List<Result> results = new ArrayList<>(steps.size());
         for (Step step : steps) {
-            results.add(run(step));
+            results.add(run(step, observed == null ? null : resultAt(observed, results.size())));
         }
         revision += changes.isEmpty() ? 0 : 1;
         return new EtcdResponse(revision, succeeded, results, "");
@@ -124,18 +154,21 @@ public final class EtcdState {
         revision += changes.isEmpty() ? 0 : 1;
     }
 
-    private Result run(Step step) {
+    private Result run(Step step, @Nullable Result observed) {
         if (step instanceof Put put) {
-            return new Result(List.of(), KeyValue.UNSEEN, 0, change(put));
+            KeyValue before = change(put);
+            boolean isShown = put.wantsPrevious() || observed == null || observed.previous() != null;
+            return isShown ? new Result(List.of(), KeyValue.UNSEEN, 0, before) : Result.NOTHING;
         }
         if (step instanceof Delete delete) {
             List<KeyValue> deleted =
                     List.copyOf(interval(delete.key(), delete.end()).values());
             deleted.forEach(each -> change(each.key(), null));
-            return new Result(List.of(), KeyValue.UNSEEN, deleted.size(), null);
+            return new Result(delete.wantsPrevious() ? deleted : List.of(), KeyValue.UNSEEN, deleted.size(), null);
         }
         Get get = (Get) step;
-        return withOnly(get.content(), range(get.key(), get.end(), get.limit()));
+        return RangeResults.of(
+                get, interval(get.key(), get.end()).values(), observed == null ? List.of() : observed.keyValues());
     }
 
     /** Returns the key before the put. */
@@ -144,45 +177,19 @@ public final class EtcdState {
         long next = revision + 1;
         long create = before == null ? next : before.create();
         long version = before == null ? 1 : before.version() + 1;
-        change(put.key(), new KeyValue(put.key(), put.value(), create, next, version, put.lease()));
+        String value = put.keepsValue() && before != null ? before.value() : put.value();
+        long lease = put.keepsLease() && before != null ? before.lease() : put.lease();
+        change(put.key(), new KeyValue(put.key(), value, create, next, version, lease));
         return before;
     }
 
     /** Returns the correct result of a read of this state. */
     public Result read(EtcdRequest.Range range) {
-        return withOnly(range.content(), range(range.key(), range.end(), range.limit()));
-    }
-
-    private static Result withOnly(EtcdRequest.Content content, Result whole) {
-        return switch (content) {
-            case KEYS_AND_VALUES -> whole;
-            case KEYS_ONLY ->
-                new Result(
-                        whole.keyValues().stream()
-                                .map(each -> new KeyValue(
-                                        each.key(), "", each.create(), each.mod(), each.version(), each.lease()))
-                                .toList(),
-                        whole.count(),
-                        0,
-                        null);
-            case COUNT_ONLY -> new Result(List.of(), whole.count(), 0, null);
-        };
+        return run(range.asStep(), null);
     }
 
     public Result range(String key, String end, long limit) {
-        if (end.equals(EtcdRequest.SINGLE)) {
-            KeyValue found = keys.get(key);
-            return found == null ? new Result(List.of(), 0, 0, null) : new Result(List.of(found), 1, 0, null);
-        }
-        NavigableMap<String, KeyValue> found = interval(key, end);
-        List<KeyValue> listed = new ArrayList<>();
-        for (KeyValue each : found.values()) {
-            if (limit > 0 && listed.size() == limit) {
-                break;
-            }
-            listed.add(each);
-        }
-        return new Result(listed, found.size(), 0, null);
+        return run(new Get(key, end, limit), null);
     }
 
     private NavigableMap<String, KeyValue> interval(String key, String end) {
@@ -234,7 +241,14 @@ public final class EtcdState {
     }
 
     private boolean holds(Compare compare) {
-        KeyValue found = keys.get(compare.key());
+        if (compare.end().equals(EtcdRequest.SINGLE)) {
+            return holds(compare, keys.get(compare.key()));
+        }
+        Collection<KeyValue> found = interval(compare.key(), compare.end()).values();
+        return found.isEmpty() ? holds(compare, null) : found.stream().allMatch(each -> holds(compare, each));
+    }
+
+    private static boolean holds(Compare compare, @Nullable KeyValue found) {
         if (compare.target() == EtcdRequest.Target.VALUE) {
             // A compare with the value of a missing key is false for every relation.
             return found != null && satisfies(found.value().compareTo(compare.text()), compare.relation());

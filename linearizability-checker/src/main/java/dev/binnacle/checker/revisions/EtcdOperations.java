@@ -7,8 +7,11 @@ import dev.binnacle.checker.etcd.EtcdRequest.Range;
 import dev.binnacle.checker.etcd.EtcdRequest.Step;
 import dev.binnacle.checker.etcd.EtcdRequest.Txn;
 import dev.binnacle.checker.etcd.EtcdResponse;
+import dev.binnacle.checker.etcd.InitialState;
+import dev.binnacle.checker.etcd.KeyValue;
 import dev.binnacle.checker.etcd.Watch;
 import dev.binnacle.checker.explain.EventPlace;
+import dev.binnacle.checker.search.Budget;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
@@ -44,6 +47,8 @@ final class EtcdOperations {
     }
 
     private final History history;
+    private final InitialState initial;
+    private final Budget budget;
     private final @Nullable EtcdRequest[] requests; // by operation, like the following arrays
     private final @Nullable EtcdResponse[] responses;
     private final OperationKind[] kinds;
@@ -56,8 +61,18 @@ final class EtcdOperations {
     private final Set<String> keysWithComparedValue = new HashSet<>();
     private int[] others = new int[16];
     private int otherCount;
+    private boolean comparesAllValues;
+    private boolean hasUnplacedReads;
 
-    EtcdOperations(History history) {
+    EtcdOperations(History history, Budget budget) {
+        this.budget = budget;
+        this.initial = InitialState.of(history);
+        for (KeyValue key : initial.keys()) {
+            if (key.lease() != 0) {
+                leases.add(key.lease());
+                leasedKeys.add(key.key());
+            }
+        }
         this.history = history;
         this.requests = new @Nullable EtcdRequest[history.size()];
         this.responses = new @Nullable EtcdResponse[history.size()];
@@ -69,7 +84,10 @@ final class EtcdOperations {
         for (int operation = 0; operation < history.size(); operation++) {
             Shape shape = history.shape(operation);
             EtcdRequest request = shape.argument() instanceof EtcdRequest each ? each : null;
-            EtcdResponse response = shape.result() instanceof EtcdResponse each ? each : null;
+            EtcdResponse response =
+                    shape.result() instanceof EtcdResponse each && !(request != null && initial.hides(request, each))
+                            ? each
+                            : null;
             requests[operation] = request;
             responses[operation] = response;
             kinds[operation] = kind(request, response);
@@ -77,6 +95,9 @@ final class EtcdOperations {
                     response == null || !response.error().isEmpty() ? 0 : Math.max(0, response.revision());
             stateRevisions[operation] =
                     request instanceof Range range && range.at() > 0 ? range.at() : revisions[operation];
+            hasUnplacedReads |= isUnplaced(operation);
+            comparesAllValues |=
+                    request instanceof Range range && range.selection().sortTarget() == EtcdRequest.Target.VALUE;
             switch (kinds[operation]) {
                 case READ, SERIALIZABLE_READ -> isInformative[operation] = true;
                 case WRITE, NO_OP_WRITE -> {}
@@ -100,7 +121,9 @@ final class EtcdOperations {
             return range.isSerializable() ? OperationKind.SERIALIZABLE_READ : OperationKind.READ;
         }
         if (request instanceof Txn txn) {
-            return madeRevision(txn, response) ? OperationKind.WRITE : OperationKind.NO_OP_WRITE;
+            return madeRevision(txn, response)
+                    ? OperationKind.WRITE
+                    : txn.isSerializable() ? OperationKind.SERIALIZABLE_READ : OperationKind.NO_OP_WRITE;
         }
         return request instanceof EtcdRequest.Revoke ? OperationKind.REVOKE : OperationKind.OTHER;
     }
@@ -116,10 +139,11 @@ final class EtcdOperations {
         for (EtcdRequest.Compare compare : txn.compares()) {
             if (compare.target() == EtcdRequest.Target.VALUE) {
                 keysWithComparedValue.add(compare.key());
+                comparesAllValues |= !compare.end().equals(EtcdRequest.SINGLE);
             }
         }
-        collectLeases(txn.success());
-        collectLeases(txn.failure());
+        indexSteps(txn.success());
+        indexSteps(txn.failure());
         if (response == null || kinds[operation] == OperationKind.ERROR) {
             return;
         }
@@ -133,13 +157,17 @@ final class EtcdOperations {
                 && response.succeeded()
                 && response.results().size() == steps.size();
         for (int index = 0; index < steps.size() && isPlain; index++) {
-            isPlain = response.results().get(index).equals(EtcdResponse.Result.NOTHING);
+            isPlain = response.results().get(index).equals(EtcdResponse.Result.NOTHING)
+                    && !(steps.get(index) instanceof Put put && (put.wantsPrevious() || put.needsKey()));
         }
         isInformative[operation] = !isPlain;
     }
 
-    private void collectLeases(List<Step> steps) {
+    private void indexSteps(List<Step> steps) {
         for (int index = 0; index < steps.size(); index++) {
+            comparesAllValues |= (steps.get(index) instanceof Put put && put.keepsValue())
+                    || (steps.get(index) instanceof EtcdRequest.Get get
+                            && get.selection().sortTarget() == EtcdRequest.Target.VALUE);
             if (steps.get(index) instanceof Put put && put.lease() != 0) {
                 leases.add(put.lease());
                 leasedKeys.add(put.key());
@@ -149,6 +177,27 @@ final class EtcdOperations {
 
     int size() {
         return history.size();
+    }
+
+    InitialState initial() {
+        return initial;
+    }
+
+    Budget budget() {
+        return budget;
+    }
+
+    /**
+     * Whether the operation changed nothing and its revision was not recorded, so that only its keys show its place.
+     */
+    boolean isUnplaced(int operation) {
+        return revisions[operation] == 0
+                && (kinds[operation] == OperationKind.READ || kinds[operation] == OperationKind.NO_OP_WRITE)
+                && Objects.requireNonNull(responses[operation]).revision() == KeyValue.UNSEEN;
+    }
+
+    boolean hasUnplacedReads() {
+        return hasUnplacedReads;
     }
 
     History history() {
@@ -261,9 +310,9 @@ final class EtcdOperations {
         return false;
     }
 
-    /** Whether a transaction compares the value of the key. */
+    /** Whether a response may depend on the value of the key without showing it. */
     boolean isValueCompared(String key) {
-        return keysWithComparedValue.contains(key);
+        return comparesAllValues || keysWithComparedValue.contains(key);
     }
 
     /** Returns the steps that a transaction with a response took; none for all other operations. */

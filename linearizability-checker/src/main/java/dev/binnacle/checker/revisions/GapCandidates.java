@@ -97,7 +97,7 @@ final class GapCandidates {
     }
 
     private int[] unobservedGaps() {
-        return IntStream.rangeClosed(2, claims.last())
+        return IntStream.rangeClosed(claims.first() + 1, claims.last())
                 .filter(revision -> claims.writer(revision) == RevisionClaims.NONE
                         && !evidence.isObserved(revision)
                         && evidence.deletedAt(revision).isEmpty())
@@ -277,6 +277,7 @@ final class GapCandidates {
     }
 
     private void addIfPossible(int gap, EtcdState state, int candidate, List<GapCandidate> found) {
+        operations.budget().requireTime();
         boolean isAvailable =
                 candidate < 0 || (!isUsed[candidate] && operations.callNs(candidate) <= claims.deadlineNs(gap));
         if (!isAvailable) {

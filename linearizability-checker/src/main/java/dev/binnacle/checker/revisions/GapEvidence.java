@@ -38,9 +38,12 @@ final class GapEvidence {
     private final AbsenceObservations absences = new AbsenceObservations();
     private final SortedRevisions rangeDeleteRevisions = new SortedRevisions();
     private final List<Delete> rangeDeletes = new ArrayList<>(); // deletes of several keys, at rangeDeleteRevisions
+    private final RevisionClaims claims;
     private boolean hasUnknownDelete;
 
-    private GapEvidence(int revisions) {
+    private GapEvidence(RevisionClaims claims) {
+        this.claims = claims;
+        int revisions = claims.slot(claims.last()) + 2;
         keyOfVersion = new String[revisions];
         versionAt = new long[revisions];
         createAt = new long[revisions];
@@ -51,69 +54,69 @@ final class GapEvidence {
     }
 
     static GapEvidence collect(EtcdOperations operations, RevisionClaims claims) {
-        GapEvidence evidence = new GapEvidence(claims.last() + 2);
+        GapEvidence evidence = new GapEvidence(claims);
         for (int operation = 0; operation < operations.size(); operation++) {
             if (operations.isInformative(operation)) {
-                evidence.addResponse(operations, operation, claims);
+                evidence.addResponse(operations, operation);
             }
         }
         for (int operation : operations.others()) {
-            evidence.addWatch(operations.watch(operation), claims);
+            evidence.addWatch(operations.watch(operation));
             evidence.hasUnknownDelete |= operations.isUnknown(operation) && mayDelete(operations.request(operation));
         }
         evidence.hasUnknownDelete |= !operations.leasesOfPuts().isEmpty();
-        evidence.collectChanges(operations, claims);
+        evidence.collectChanges(operations);
         evidence.absences.sort();
         return evidence;
     }
 
-    private void addResponse(EtcdOperations operations, int operation, RevisionClaims claims) {
+    private void addResponse(EtcdOperations operations, int operation) {
         EtcdRequest request = operations.request(operation);
         EtcdResponse response = Objects.requireNonNull(operations.response(operation));
         // The response to a write shows the state before it.
         boolean isWrite = operations.kind(operation) == EtcdOperations.OperationKind.WRITE;
         int before = (int) operations.stateRevision(operation) - (isWrite ? 1 : 0);
-        boolean isSingle =
-                request instanceof EtcdRequest.Range range && range.end().equals(EtcdRequest.SINGLE);
+        boolean isSingle = request instanceof EtcdRequest.Range range
+                && range.end().equals(EtcdRequest.SINGLE)
+                && range.selection().equals(EtcdRequest.Selection.ALL);
         for (EtcdResponse.Result result : operations.resultsWithValues(operation)) {
             if (isSingle && result.keyValues().isEmpty() && request instanceof EtcdRequest.Range range) {
                 absences.add(range.key(), before);
             }
             for (KeyValue observed : result.keyValues()) {
-                addKeyValue(observed, claims);
+                addKeyValue(observed);
                 addUnchangedInterval(observed.key(), observed.mod(), isWrite ? 0 : before);
             }
             KeyValue previous = result.previous();
             if (previous != null) {
-                addKeyValue(previous, claims);
+                addKeyValue(previous);
                 addUnchangedInterval(previous.key(), previous.mod(), before);
             }
         }
         if (request instanceof Txn txn) {
-            addTransaction(txn, response.succeeded(), isWrite, before, claims);
+            addTransaction(txn, response.succeeded(), isWrite, before);
         }
     }
 
-    private void addTransaction(Txn txn, boolean succeeded, boolean isWrite, int before, RevisionClaims claims) {
+    private void addTransaction(Txn txn, boolean succeeded, boolean isWrite, int before) {
         for (Step step : succeeded ? txn.success() : txn.failure()) {
             if (!isWrite && step instanceof Delete delete && delete.end().equals(EtcdRequest.SINGLE)) {
                 absences.add(delete.key(), before);
             }
         }
         for (EtcdRequest.Compare compare : succeeded ? txn.compares() : List.<EtcdRequest.Compare>of()) {
-            if (compare.target() == EtcdRequest.Target.MOD && compare.relation() == '=' && compare.number() == 0) {
+            if (compare.requiresMod() && compare.number() == 0) {
                 absences.add(compare.key(), before);
-            } else if (compare.target() == EtcdRequest.Target.MOD && compare.relation() == '=') {
+            } else if (compare.requiresMod()) {
                 addUnchangedInterval(compare.key(), compare.number(), before);
-                addPut(compare.key(), compare.number(), claims);
+                addPut(compare.key(), compare.number());
             }
         }
     }
 
     /** A successful compare and a create revision show that the key was put at that revision, but not its value. */
-    private void addPut(String key, long revision, RevisionClaims claims) {
-        boolean isGap =
-                revision >= 2 && revision <= claims.last() && claims.writer((int) revision) == RevisionClaims.NONE;
+    private void addPut(String key, long revision) {
+        boolean isGap = claims.isNew(revision) && claims.writer((int) revision) == RevisionClaims.NONE;
         if (isGap) {
             putAtGap.put((int) revision, key);
         }
@@ -121,15 +124,14 @@ final class GapEvidence {
 
     /** Records that the key changed at {@code mod} and not again up to {@code until}. */
     private void addUnchangedInterval(String key, long mod, int until) {
-        if (mod >= 2
-                && mod < unchangedUntil.length
-                && (unchangedKey[(int) mod].isEmpty() || unchangedKey[(int) mod].equals(key))) {
-            unchangedKey[(int) mod] = key;
-            unchangedUntil[(int) mod] = Math.max(unchangedUntil[(int) mod], until);
+        if (claims.isNew(mod)
+                && (unchangedKey[claims.slot(mod)].isEmpty() || unchangedKey[claims.slot(mod)].equals(key))) {
+            unchangedKey[claims.slot(mod)] = key;
+            unchangedUntil[claims.slot(mod)] = Math.max(unchangedUntil[claims.slot(mod)], until);
         }
     }
 
-    private void addWatch(@Nullable Watch watch, RevisionClaims claims) {
+    private void addWatch(@Nullable Watch watch) {
         if (watch == null) {
             return;
         }
@@ -137,20 +139,20 @@ final class GapEvidence {
             for (Watch.Event event : response.events()) {
                 KeyValue previous = event.previous();
                 if (previous != null) {
-                    addKeyValue(previous, claims);
+                    addKeyValue(previous);
                     addUnchangedInterval(
                             previous.key(),
                             previous.mod(),
                             (int) event.keyValue().mod() - 1);
                 }
-                int revision = gapRevision(event.keyValue(), claims);
+                int revision = gapRevision(event.keyValue());
                 if (revision > 0 && watch.coversAllKeys()) {
                     allChangedKeysAtGap
                             .computeIfAbsent(revision, each -> new HashSet<>())
                             .add(event.keyValue().key());
                 }
                 if (event.isPut()) {
-                    addKeyValue(event.keyValue(), claims);
+                    addKeyValue(event.keyValue());
                 } else if (revision > 0) {
                     deletedAtGap
                             .computeIfAbsent(revision, each -> new ArrayList<>())
@@ -160,21 +162,21 @@ final class GapEvidence {
         }
     }
 
-    private void addKeyValue(KeyValue observed, RevisionClaims claims) {
+    private void addKeyValue(KeyValue observed) {
         if (observed.mod() == KeyValue.UNSEEN) {
             gapsOfValue.putIfAbsent(observed.key() + "\0" + observed.value(), new HashSet<>());
         }
-        if (observed.mod() < 2 || observed.mod() > claims.last()) {
+        if (!claims.isNew(observed.mod())) {
             return;
         }
         if (observed.version() != KeyValue.UNSEEN) {
             addVersion(observed.key(), observed.mod(), observed.version(), observed.create());
-            if (observed.create() >= 2 && observed.create() < observed.mod()) {
+            if (claims.isNew(observed.create()) && observed.create() < observed.mod()) {
                 addVersion(observed.key(), observed.create(), 1, observed.create());
             }
         }
-        addPut(observed.key(), observed.create(), claims);
-        int revision = gapRevision(observed, claims);
+        addPut(observed.key(), observed.create());
+        int revision = gapRevision(observed);
         if (revision > 0) {
             List<KeyValue> all = observedAtGap.computeIfAbsent(revision, each -> new ArrayList<>(1));
             gapsOfValue
@@ -187,16 +189,14 @@ final class GapEvidence {
     }
 
     private void addVersion(String key, long revision, long version, long create) {
-        keyOfVersion[(int) revision] = key;
-        versionAt[(int) revision] = version;
-        createAt[(int) revision] = create;
+        keyOfVersion[claims.slot(revision)] = key;
+        versionAt[claims.slot(revision)] = version;
+        createAt[claims.slot(revision)] = create;
     }
 
     /** Returns the revision of the change if it is a gap, otherwise 0. */
-    private static int gapRevision(KeyValue observed, RevisionClaims claims) {
-        boolean isGap = observed.mod() >= 2
-                && observed.mod() <= claims.last()
-                && claims.writer((int) observed.mod()) == RevisionClaims.NONE;
+    private int gapRevision(KeyValue observed) {
+        boolean isGap = claims.isNew(observed.mod()) && claims.writer((int) observed.mod()) == RevisionClaims.NONE;
         return isGap ? (int) observed.mod() : 0;
     }
 
@@ -207,8 +207,8 @@ final class GapEvidence {
                                 || txn.failure().stream().anyMatch(Delete.class::isInstance)));
     }
 
-    private void collectChanges(EtcdOperations operations, RevisionClaims claims) {
-        for (int revision = 2; revision <= claims.last(); revision++) {
+    private void collectChanges(EtcdOperations operations) {
+        for (int revision = claims.first() + 1; revision <= claims.last(); revision++) {
             int writer = claims.writer(revision);
             String singlePutKey = writer == RevisionClaims.NONE ? null : operations.singlePutKey(writer);
             if (singlePutKey != null) {
@@ -251,15 +251,15 @@ final class GapEvidence {
     }
 
     private void addChange(String key, int revision, boolean isDelete) {
-        boolean isVersionKnown = keyOfVersion[revision].equals(key);
+        boolean isVersionKnown = keyOfVersion[claims.slot(revision)].equals(key);
         changesOfKey
                 .computeIfAbsent(key, each -> new KeyChanges())
                 .add(
                         revision,
                         isDelete,
-                        isVersionKnown ? (int) versionAt[revision] : 0,
-                        (int) createAt[revision],
-                        unchangedKey[revision].equals(key) ? unchangedUntil[revision] : 0);
+                        isVersionKnown ? (int) versionAt[claims.slot(revision)] : 0,
+                        (int) createAt[claims.slot(revision)],
+                        unchangedKey[claims.slot(revision)].equals(key) ? unchangedUntil[claims.slot(revision)] : 0);
     }
 
     /** Returns the known changes of the key. */

@@ -45,7 +45,7 @@ final class GapWriters {
     /** Adds to a finding about the state of a revision the writers that the replay has chosen for the latest gaps. */
     EtcdFinding withAssumptions(EtcdFinding finding, RevisionClaims claims, int revision) {
         List<String> lines = new ArrayList<>();
-        for (int each = revision; each > 1 && lines.size() <= SHOWN_MAX; each--) {
+        for (int each = revision; each > claims.first() && lines.size() <= SHOWN_MAX; each--) {
             if (claims.claimedWriter(each) == RevisionClaims.NONE) {
                 lines.add(
                         lines.size() == SHOWN_MAX
@@ -66,9 +66,9 @@ final class GapWriters {
         return writer < 0 ? "the expiry of lease " + endedLease(writer) : operations.describe(writer);
     }
 
-    /** Returns an empty key space that accepts every put. Whether a lease exists is a question of the order. */
-    EtcdState emptyState() {
-        EtcdState state = new EtcdState();
+    /** Returns the initial key space, which accepts every put. Whether a lease exists is a question of the order. */
+    EtcdState initialState() {
+        EtcdState state = new EtcdState(operations.initial());
         Arrays.stream(leases).forEach(state::grant);
         return state;
     }

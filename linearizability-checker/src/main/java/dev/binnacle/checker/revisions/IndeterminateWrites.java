@@ -2,7 +2,6 @@ package dev.binnacle.checker.revisions;
 
 import dev.binnacle.checker.etcd.EtcdRequest.Compare;
 import dev.binnacle.checker.etcd.EtcdRequest.Put;
-import dev.binnacle.checker.etcd.EtcdRequest.Target;
 import dev.binnacle.checker.etcd.EtcdRequest.Txn;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,9 +35,7 @@ final class IndeterminateWrites {
     }
 
     private static boolean comparesMod(Compare compare, String key) {
-        return compare.target() == Target.MOD
-                && compare.relation() == '='
-                && compare.key().equals(key);
+        return compare.requiresMod() && compare.key().equals(key);
     }
 
     List<Integer> puts() {

@@ -25,16 +25,21 @@ final class Leases {
 
         private long grantedAt; // the revision in the response to a grant
         private long lastPutAt;
+        private boolean existsAtStart;
         private long revokedAt = Long.MAX_VALUE;
 
         /** Whether the lease cannot exist again after it has ended. */
         boolean isGrantedOnce() {
-            return grants.size() == 1;
+            return grants.size() == 1 && !existsAtStart;
+        }
+
+        boolean existsAtStart() {
+            return existsAtStart;
         }
 
         /** Whether a put at the revision can have attached a key. */
         boolean mayAttachAt(int revision) {
-            return isGrantedOnce() ? grantedAt < revision && revision <= revokedAt : !grants.isEmpty();
+            return isGrantedOnce() ? grantedAt < revision && revision <= revokedAt : existsAtStart || !grants.isEmpty();
         }
 
         /** Whether the expiry of the lease can have created the revision. */
@@ -45,6 +50,7 @@ final class Leases {
 
     Leases(EtcdOperations operations) {
         operations.leasesOfPuts().forEach(this::create);
+        operations.initial().leases().forEach(id -> create(id).existsAtStart = true);
         for (int operation : operations.others()) {
             if (operations.error(operation).isEmpty()) {
                 add(operations, operation);

@@ -35,7 +35,7 @@ final class OrderedRequests {
     private final List<Runnable> undo = new ArrayList<>();
     private final List<Integer> order = new ArrayList<>(); // operations, also those without a response
     private final boolean[] isOrdered; // by operation
-    private int revision = 1;
+    private int revision;
     private long compacted = -1;
     private long firstDigest;
     private long secondDigest;
@@ -73,6 +73,8 @@ final class OrderedRequests {
 
     OrderedRequests(EtcdOperations operations) {
         this.operations = operations;
+        this.revision = (int) operations.initial().revision();
+        existingLeases.addAll(operations.initial().leases());
         this.isOrdered = new boolean[operations.size()];
         this.operationOf = IntStream.range(0, operations.size())
                 .filter(operation -> operations.response(operation) != null)

@@ -34,6 +34,7 @@ final class RealTimeRules {
             }
         }
         for (int operation = 0; operation < operations.size(); operation++) {
+            operations.budget().requireTime();
             Optional<EtcdFinding> finding = rules.checkOperation(operation);
             if (finding.isPresent()) {
                 return finding;
@@ -100,13 +101,15 @@ final class RealTimeRules {
         return Optional.of(EtcdFinding.violation(
                 "REFUSED_AS_COMPACTED",
                 operations.describe(operation)
-                        + " failed as compacted, but no compaction to a later revision can have succeeded before its return.",
+                        + " failed as compacted, but no compaction to a later revision can have succeeded"
+                        + " before its return.",
                 operation));
     }
 
     private Optional<EtcdFinding> checkFutureError(int operation, Range range) {
-        boolean existed =
-                range.at() <= claims.last() && claims.deadlineNs((int) range.at()) < operations.callNs(operation);
+        boolean existed = range.at() >= claims.first()
+                && range.at() <= claims.last()
+                && claims.deadlineNs((int) range.at()) < operations.callNs(operation);
         return existed && !range.isSerializable()
                 ? Optional.of(EtcdFinding.violation(
                         "REFUSED_AS_FUTURE",
@@ -119,6 +122,9 @@ final class RealTimeRules {
     /** Checks an operation that succeeded and needs the lease. */
     private Optional<EtcdFinding> checkLease(int operation, long id) {
         Leases.Lease lease = leases.of(id);
+        if (lease.existsAtStart()) {
+            return Optional.empty();
+        }
         String succeeded = operations.describe(operation) + " succeeded";
         if (lease.grants.isEmpty()) {
             boolean hasGrantWithoutId =
@@ -148,7 +154,9 @@ final class RealTimeRules {
 
     private Optional<EtcdFinding> checkRevokedOnce(int operation, long id) {
         Leases.Lease lease = leases.of(id);
-        if (lease.revokes.size() <= lease.grants.size() || lease.revokes.get(lease.grants.size()) != operation) {
+        if (lease.existsAtStart()
+                || lease.revokes.size() <= lease.grants.size()
+                || lease.revokes.get(lease.grants.size()) != operation) {
             return Optional.empty();
         }
         int earlier = lease.revokes.get(lease.grants.size() - 1);

@@ -70,10 +70,10 @@ final class RequestOrder {
         this.leases = leases;
         this.writers = new GapWriters(operations);
         this.ordered = new OrderedRequests(operations);
-        this.keys = usesGapWriters ? writers.emptyState() : null;
-        this.dueCounts = new int[claims.last() + 1];
+        this.keys = usesGapWriters ? writers.initialState() : null;
+        this.dueCounts = new int[claims.slot(claims.last()) + 1];
         for (int entry = 0; entry < ordered.entryCount(); entry++) {
-            dueCounts[dueRevision(entry)]++;
+            dueCounts[claims.slot(dueRevision(entry))]++;
         }
         for (int operation : operations.others()) {
             if (!(operations.request(operation) instanceof EtcdRequest.Compact compact)) {
@@ -90,6 +90,7 @@ final class RequestOrder {
     /** Whether the history has requests whose place the revisions do not determine. */
     static boolean isNeeded(EtcdOperations operations, Leases leases) {
         return !leases.isEmpty()
+                || operations.hasUnplacedReads()
                 || Arrays.stream(operations.others()).anyMatch(each -> operations.response(each) != null);
     }
 
@@ -139,6 +140,7 @@ final class RequestOrder {
     /** Appends all requests that fit and change nothing. Returns the entries that may come next. */
     private List<Integer> appendObservations() {
         while (true) {
+            operations.budget().requireTime();
             List<Integer> candidates = ordered.candidates();
             int mark = ordered.mark();
             for (int entry : candidates) {
@@ -153,7 +155,7 @@ final class RequestOrder {
     }
 
     private void append(int entry) {
-        int due = dueRevision(entry);
+        int due = claims.slot(dueRevision(entry));
         dueCounts[due]--;
         ordered.onUndo(() -> dueCounts[due]++);
         ordered.append(entry);
@@ -163,6 +165,10 @@ final class RequestOrder {
     private boolean observes(int entry) {
         int operation = ordered.operation(entry);
         long shown = operations.revision(operation);
+        if (operations.isUnplaced(operation)) {
+            long at = operations.stateRevision(operation); // the replay has compared a read at a revision
+            return at == 0 ? fitsKeys(operation) : at <= ordered.revision() && at >= ordered.compacted();
+        }
         return switch (operations.kind(operation)) {
             case SERIALIZABLE_READ -> shown <= ordered.revision();
             case READ -> shown == ordered.revision() && operations.stateRevision(operation) >= ordered.compacted();
@@ -170,6 +176,13 @@ final class RequestOrder {
             case ERROR -> isRefused(operation);
             default -> ordered.isHeader(entry) && shown <= ordered.revision();
         };
+    }
+
+    private boolean fitsKeys(int operation) {
+        EtcdResponse observed = Objects.requireNonNull(operations.response(operation));
+        return keys == null
+                || keys.answer(Objects.requireNonNull(operations.request(operation)), observed)
+                        .matchesObserved(observed);
     }
 
     private boolean isRefused(int operation) {
@@ -184,6 +197,7 @@ final class RequestOrder {
                 leasesNeeded(request).stream().anyMatch(lease -> !ordered.exists(lease));
             case EtcdResponse.LEASE_EXISTS ->
                 request instanceof EtcdRequest.Grant grant && ordered.exists(grant.lease());
+            case EtcdResponse.KEY_NOT_FOUND -> request instanceof EtcdRequest.Txn && fitsKeys(operation);
             default -> true;
         };
     }
@@ -304,7 +318,7 @@ final class RequestOrder {
     }
 
     private boolean write(int writer) {
-        if (dueCounts[Math.min(ordered.revision(), claims.last())] > 0
+        if (dueCounts[claims.slot(Math.min(ordered.revision(), claims.last()))] > 0
                 || (writer >= 0 && !ordered.mayComeNext(writer))) {
             return false;
         }
@@ -361,7 +375,7 @@ final class RequestOrder {
             return true;
         }
         return request instanceof EtcdRequest.Revoke revoke
-                && (shown == 1 || writerOf((int) shown) != operation)
+                && (shown == claims.first() || writerOf((int) shown) != operation)
                 && makeExist(revoke.lease())
                 && end(revoke.lease());
     }

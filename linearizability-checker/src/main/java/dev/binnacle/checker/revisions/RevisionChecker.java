@@ -2,8 +2,10 @@ package dev.binnacle.checker.revisions;
 
 import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.etcd.EtcdRequest;
+import dev.binnacle.checker.etcd.InitialState;
 import dev.binnacle.checker.etcd.Watch;
 import dev.binnacle.checker.revisions.EtcdOperations.OperationKind;
+import dev.binnacle.checker.search.Budget;
 import dev.binnacle.history.History;
 import java.util.Arrays;
 import java.util.List;
@@ -16,8 +18,8 @@ import java.util.Optional;
  *
  * <p>The steps are real time ({@link RevisionClaims}, {@link RealTimeRules}), the replay of every response and watch
  * ({@link RevisionReplay}), and the order of the requests that create no revision ({@link RequestOrder}). The store
- * must have been empty at the start, and the history must contain all writes, grants and compactions. A lease may
- * expire at any time.
+ * starts with its {@link InitialState}, and the history must contain all later writes, grants and compactions. A lease
+ * may expire at any time.
  */
 public final class RevisionChecker {
 
@@ -33,7 +35,19 @@ public final class RevisionChecker {
 
     /** Checks a history whose arguments are all {@link EtcdRequest}s or {@link Watch}es. */
     public static RevisionCheckResult check(History history) {
-        EtcdOperations operations = new EtcdOperations(history);
+        return check(history, Budget.unlimited());
+    }
+
+    static RevisionCheckResult check(History history, Budget budget) {
+        try {
+            return check(new EtcdOperations(history, budget));
+        } catch (Budget.ExhaustedException e) {
+            return new RevisionCheckResult(
+                    EtcdFinding.undecided("out of time. More time (--time-limit) may decide it."), new int[0], 0);
+        }
+    }
+
+    private static RevisionCheckResult check(EtcdOperations operations) {
         RevisionClaims claims = new RevisionClaims(operations);
         Optional<EtcdFinding> finding = claims.collect();
         Leases leases = new Leases(operations);
@@ -57,8 +71,8 @@ public final class RevisionChecker {
                     new int[0],
                     0);
         }
-        List<String> sentences =
-                List.of("All " + claims.last() + " revisions were replayed, and every response is correct.");
+        List<String> sentences = List.of(
+                "All " + claims.slot(claims.last()) + " revisions were replayed, and every response is correct.");
         return new RevisionCheckResult(
                 new EtcdFinding(Verdict.LINEARIZABLE, "", sentences, List.of()), positions, claims.last());
     }
@@ -78,36 +92,36 @@ public final class RevisionChecker {
      * have no position.
      */
     private static int[] order(EtcdOperations operations, RevisionClaims claims) {
-        int[] revisionOf = new int[operations.size()]; // 0 for none
-        for (int operation = 0; operation < revisionOf.length; operation++) {
-            revisionOf[operation] = readRevision(operations, claims, operation);
+        int[] slotOf = new int[operations.size()]; // 0 for none
+        for (int operation = 0; operation < slotOf.length; operation++) {
+            slotOf[operation] = claims.slot(readRevision(operations, claims, operation));
         }
-        for (int revision = 2; revision <= claims.last(); revision++) {
+        for (int revision = claims.first() + 1; revision <= claims.last(); revision++) {
             if (claims.writer(revision) >= 0) {
-                revisionOf[claims.writer(revision)] = revision;
+                slotOf[claims.writer(revision)] = claims.slot(revision);
             }
         }
-        int[] start = new int[claims.last() + 2];
-        for (int revision : revisionOf) {
-            start[revision + 1]++;
+        int[] start = new int[claims.slot(claims.last()) + 2];
+        for (int slot : slotOf) {
+            start[slot + 1]++;
         }
         start[1] = 0;
-        for (int revision = 1; revision < start.length; revision++) {
-            start[revision] += start[revision - 1];
+        for (int slot = 1; slot < start.length; slot++) {
+            start[slot] += start[slot - 1];
         }
         int[] next = start.clone();
-        int[] positions = new int[revisionOf.length];
-        for (int revision = 2; revision <= claims.last(); revision++) {
+        int[] positions = new int[slotOf.length];
+        for (int revision = claims.first() + 1; revision <= claims.last(); revision++) {
             if (claims.writer(revision) >= 0) {
-                positions[claims.writer(revision)] = next[revision]++;
+                positions[claims.writer(revision)] = next[claims.slot(revision)]++;
             }
         }
         for (int operation = 0; operation < positions.length; operation++) {
-            int revision = revisionOf[operation];
-            if (revision == 0) {
+            int slot = slotOf[operation];
+            if (slot == 0) {
                 positions[operation] = -1;
-            } else if (claims.writer(revision) != operation) {
-                positions[operation] = next[revision]++;
+            } else if (claims.writer(claims.first() + slot - 1) != operation) {
+                positions[operation] = next[slot]++;
             }
         }
         return positions;

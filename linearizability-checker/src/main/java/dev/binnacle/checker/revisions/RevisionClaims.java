@@ -1,11 +1,16 @@
 package dev.binnacle.checker.revisions;
 
+import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.checker.etcd.EtcdRequest.Range;
 import dev.binnacle.checker.etcd.EtcdResponse;
+import dev.binnacle.checker.etcd.KeyValue;
 import dev.binnacle.checker.etcd.Watch;
 import dev.binnacle.checker.revisions.EtcdOperations.OperationKind;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The revisions that responses claim, and the limits that real time sets. A successful write claims its revision; a
@@ -14,15 +19,19 @@ import java.util.Optional;
  */
 final class RevisionClaims {
     static final int NONE = -1;
-    /** The revision of the empty store. */
-    private static final int FIRST = 1;
-    /** Revisions are array indexes; a higher one must be an error in the file. */
+
+    /** Each revision after the initial one has a slot in arrays; more of them must be an error in the file. */
     private static final long REVISIONS_MAX = 1L << 27;
 
     private final EtcdOperations operations;
 
+    /** The revision of the initial state. */
+    private final int first;
+
+    private final long revisionMax;
+
     /** The highest revision in any response. */
-    private int last = FIRST;
+    private int last;
 
     /** By revision: the operation that created it. */
     private int[] writer = new int[0];
@@ -38,13 +47,19 @@ final class RevisionClaims {
 
     RevisionClaims(EtcdOperations operations) {
         this.operations = operations;
+        this.first = (int) operations.initial().revision();
+        this.last = first;
+        this.revisionMax = Math.min(Integer.MAX_VALUE - 2L, operations.initial().revision() + REVISIONS_MAX);
     }
 
     /** Collects the claims. Returns the first contradiction. */
     Optional<EtcdFinding> collect() {
+        if (operations.initial().revision() > revisionMax) {
+            return tooHigh(operations.initial().revision());
+        }
         for (int operation = 0; operation < operations.size(); operation++) {
-            long revision = operations.revision(operation);
-            if (revision == 0 || revision > REVISIONS_MAX || operations.stateRevision(operation) > revision) {
+            long revision = operations.isUnplaced(operation) ? highestShown(operation) : operations.revision(operation);
+            if (revision < first || revision > revisionMax || operations.stateRevision(operation) > revision) {
                 Optional<EtcdFinding> finding = checkRevision(operation, revision);
                 if (finding.isPresent()) {
                     return finding;
@@ -54,9 +69,9 @@ final class RevisionClaims {
         }
         for (int operation : operations.others()) {
             Watch watch = operations.watch(operation);
-            last = watch == null ? last : (int) Math.max(last, Math.min(REVISIONS_MAX, watch.lastRevision()));
+            last = watch == null ? last : (int) Math.max(last, Math.min(revisionMax, watch.lastRevision()));
         }
-        int size = last + 2; // a read of the last revision says something about the one after it
+        int size = slot(last) + 2; // a read of the last revision says something about the one after it
         writer = arrayOfNone(size);
         latestCall = arrayOfNone(size);
         earliestReturn = arrayOfNone(size);
@@ -71,10 +86,45 @@ final class RevisionClaims {
         return checkRealTime();
     }
 
+    private long highestShown(int operation) {
+        return Objects.requireNonNull(operations.response(operation)).results().stream()
+                .flatMap(result -> result.keyValues().stream())
+                .mapToLong(KeyValue::mod)
+                .reduce(Math.max(first, operations.stateRevision(operation)), Math::max);
+    }
+
+    private static Optional<EtcdFinding> tooHigh(long revision) {
+        return Optional.of(EtcdFinding.undecided("revision " + revision + " exceeds the highest supported one"));
+    }
+
+    /** Whether a put of the request keeps the value or the lease of its key. */
+    private static boolean needsKey(@Nullable EtcdRequest request) {
+        return request instanceof EtcdRequest.Txn txn
+                && Stream.concat(txn.success().stream(), txn.failure().stream())
+                        .anyMatch(step -> step instanceof EtcdRequest.Put put && put.needsKey());
+    }
+
     /** Returns the finding for a response without a revision or with an impossible one. */
     private Optional<EtcdFinding> checkRevision(int operation, long revision) {
-        if (revision > REVISIONS_MAX) {
-            return Optional.of(EtcdFinding.undecided("revision " + revision + " exceeds the highest supported one"));
+        if (revision > revisionMax) {
+            return tooHigh(revision);
+        }
+        if (operations.error(operation).startsWith(EtcdResponse.MALFORMED)) {
+            return Optional.of(EtcdFinding.violation(
+                    "MALFORMED_RESPONSE",
+                    operations.describe(operation) + " got a " + operations.error(operation) + ".",
+                    operation));
+        }
+        if (revision > 0 && revision < first) {
+            return Optional.of(EtcdFinding.violation(
+                    "REVISION_BACKWARDS",
+                    operations.describe(operation) + " returned revision " + revision + ", but the store had revision "
+                            + first + " at the start.",
+                    operation));
+        }
+        if (operations.response(operation) == null && needsKey(operations.request(operation))) {
+            return Optional.of(EtcdFinding.undecided(operations.describe(operation)
+                    + " has no response, which the check needs for a put that keeps a value or a lease"));
         }
         return switch (operations.kind(operation)) {
             case NO_RESPONSE, ERROR, OTHER -> Optional.empty();
@@ -102,22 +152,22 @@ final class RevisionClaims {
         OperationKind kind = operations.kind(operation);
         recordReturn(revision, operation);
         if (kind == OperationKind.WRITE) {
-            if (revision == FIRST) {
+            if (revision == first) {
                 return Optional.of(EtcdFinding.violation(
                         "REVISION_BACKWARDS",
                         operations.describe(operation) + " claims revision " + revision
                                 + ", which exists before any write.",
                         operation));
             }
-            if (writer[revision] != NONE) {
+            if (writer[slot(revision)] != NONE) {
                 return Optional.of(EtcdFinding.violation(
                         "DUPLICATE_REVISION",
-                        operations.describe(writer[revision]) + " and " + operations.describe(operation)
+                        operations.describe(writer[slot(revision)]) + " and " + operations.describe(operation)
                                 + " both claim revision " + revision + ".",
-                        writer[revision],
+                        writer[slot(revision)],
                         operation));
             }
-            writer[revision] = operation;
+            writer[slot(revision)] = operation;
             recordCall(revision, operation);
         } else if (kind == OperationKind.READ || kind == OperationKind.NO_OP_WRITE || kind == OperationKind.REVOKE) {
             // A revocation created this revision or, without keys, read it. In both cases the next revision was not
@@ -128,35 +178,35 @@ final class RevisionClaims {
     }
 
     private void recordCall(int revision, int operation) {
-        int known = latestCall[revision];
+        int known = latestCall[slot(revision)];
         if (known == NONE || operations.callNs(known) < operations.callNs(operation)) {
-            latestCall[revision] = operation;
+            latestCall[slot(revision)] = operation;
         }
     }
 
     private void recordReturn(int revision, int operation) {
-        int known = earliestReturn[revision];
+        int known = earliestReturn[slot(revision)];
         if (known == NONE || operations.returnNs(known) > operations.returnNs(operation)) {
-            earliestReturn[revision] = operation;
+            earliestReturn[slot(revision)] = operation;
         }
     }
 
     private Optional<EtcdFinding> checkRealTime() {
         deadlineNs = new long[writer.length];
-        deadlineNs[last + 1] = Long.MAX_VALUE;
+        deadlineNs[slot(last + 1)] = Long.MAX_VALUE;
 
-        for (int revision = last; revision >= 1; revision--) {
-            int earliest = earliestReturn[revision];
+        for (int revision = last; revision >= first; revision--) {
+            int earliest = earliestReturn[slot(revision)];
             long here = earliest == NONE ? Long.MAX_VALUE : operations.returnNs(earliest);
-            deadlineNs[revision] = Math.min(here, deadlineNs[revision + 1]);
+            deadlineNs[slot(revision)] = Math.min(here, deadlineNs[slot(revision + 1)]);
         }
         int latest = NONE;
-        for (int revision = 2; revision <= last; revision++) {
-            int here = latestCall[revision];
+        for (int revision = first + 1; revision <= last; revision++) {
+            int here = latestCall[slot(revision)];
             if (here != NONE && (latest == NONE || operations.callNs(here) > operations.callNs(latest))) {
                 latest = here;
             }
-            int earliest = earliestReturn[revision];
+            int earliest = earliestReturn[slot(revision)];
             if (latest != NONE && earliest != NONE && operations.callNs(latest) > operations.returnNs(earliest)) {
                 return Optional.of(realTimeViolation(latest, earliest, revision));
             }
@@ -177,27 +227,41 @@ final class RevisionClaims {
                 later);
     }
 
+    int first() {
+        return first;
+    }
+
+    /** Returns the index of a revision in arrays: 1 for the initial one, and 0 for all before it. */
+    int slot(long revision) {
+        return (int) Math.max(0, revision - first + 1);
+    }
+
+    /** Whether the revision was created during the history. */
+    boolean isNew(long revision) {
+        return revision > first && revision <= last;
+    }
+
     int last() {
         return last;
     }
 
     int writer(int revision) {
-        return writer[revision];
+        return writer[slot(revision)];
     }
 
     /** Returns the write that claims the revision; {@link #NONE} at a gap, even if {@link #assign} has filled it. */
     int claimedWriter(int revision) {
-        int known = writer[revision];
+        int known = writer[slot(revision)];
         return known >= 0 && operations.kind(known) == OperationKind.WRITE ? known : NONE;
     }
 
     /** Returns the earliest time at which a response showed this revision or a later one. */
     long deadlineNs(int revision) {
-        return deadlineNs[revision];
+        return deadlineNs[slot(revision)];
     }
 
     /** Fills a gap, or empties it with {@link #NONE}. */
     void assign(int revision, int operation) {
-        writer[revision] = operation;
+        writer[slot(revision)] = operation;
     }
 }

@@ -91,7 +91,7 @@ final class RevisionReplay {
             return contradictions.contradiction();
         }
         if (finding.isPresent() && finding.get().verdict() == Verdict.UNDECIDED) {
-            replay.unassign(2, claims.last());
+            replay.unassign(claims.first() + 1, claims.last());
             replay = new RevisionReplay(operations, claims, gaps, contradictions, watches, orderCheck);
             replay.isThorough = true;
             finding = replay.run();
@@ -112,8 +112,8 @@ final class RevisionReplay {
         this.staticContradictions = staticContradictions;
         this.watches = watches;
         this.orderCheck = orderCheck;
-        this.state = gaps.writers().emptyState();
-        this.firstResponse = new int[claims.last() + 1];
+        this.state = gaps.writers().initialState();
+        this.firstResponse = new int[claims.slot(claims.last()) + 1];
         this.nextResponse = new int[operations.size()];
         Arrays.fill(firstResponse, -1);
         for (int operation = operations.size() - 1; operation >= 0; operation--) {
@@ -125,17 +125,19 @@ final class RevisionReplay {
         if (operations.isRead(operation) || operations.kind(operation) == EtcdOperations.OperationKind.NO_OP_WRITE) {
             long revision = operations.stateRevision(operation);
             if (revision >= 1 && revision <= claims.last()) {
-                nextResponse[operation] = firstResponse[(int) revision];
-                firstResponse[(int) revision] = operation;
+                nextResponse[operation] = firstResponse[claims.slot(revision)];
+                firstResponse[claims.slot(revision)] = operation;
             }
         }
     }
 
     private Optional<EtcdFinding> run() {
-        stepsLeft = (long) STEPS_PER_REVISION_MAX * claims.last() + (isThorough ? THOROUGH_STEPS_MIN : UNDO_MIN);
-        int revision = 1; // the empty store
+        stepsLeft = (long) STEPS_PER_REVISION_MAX * claims.slot(claims.last())
+                + (isThorough ? THOROUGH_STEPS_MIN : UNDO_MIN);
+        int revision = claims.first();
         Optional<Contradiction> contradiction = checkRevision(revision);
         while (contradiction.isPresent() || revision < claims.last()) {
+            operations.budget().requireTime();
             if (stepsLeft-- < 0) {
                 return Optional.of(tooManyAssignments());
             }
@@ -181,10 +183,12 @@ final class RevisionReplay {
                 return Optional.of(Contradiction.possible(EtcdFinding.violation(
                         "PHANTOM_WRITE",
                         "revision " + revision
-                                + " exists, but no write claims it. Neither a request without a response nor the end of a lease explains"
+                                + " exists, but no write claims it. Neither a request without a response"
+                                + " nor the end of a lease explains"
                                 + " it together with all responses." + gaps.describe(revision)
                                 + (revision == 2
-                                        ? " The check needs a history that begins with an empty store."
+                                        ? " The check needs a history that begins with an empty store, or"
+                                                + " with its initial state."
                                         : ""))));
             }
             if (candidates.length > 1 || selection.hasLessLikely()) {
@@ -200,9 +204,9 @@ final class RevisionReplay {
             return checkRevision(revision);
         }
         EtcdResponse observed = Objects.requireNonNull(operations.response(writer));
-        EtcdResponse expected = state.transact(txn);
+        EtcdResponse expected = state.transact(txn, observed);
         recordChanges(revision);
-        if (!expected.matchesObserved(observed)) {
+        if (!expected.matchesWithPrevious(observed)) {
             return Optional.of(Contradiction.possible(wrongResponse(writer, revision - 1, expected, observed)));
         }
         return checkRevision(revision);
@@ -348,12 +352,15 @@ final class RevisionReplay {
     }
 
     private Optional<EtcdFinding> checkResponses(int revision) {
-        for (int operation = firstResponse[revision]; operation >= 0; operation = nextResponse[operation]) {
+        for (int operation = firstResponse[claims.slot(revision)];
+                operation >= 0;
+                operation = nextResponse[operation]) {
+            operations.budget().requireTime();
             EtcdResponse observed = Objects.requireNonNull(operations.response(operation));
             if (operations.request(operation) instanceof Range range && isCorrectSingleKeyRead(range, observed)) {
                 continue;
             }
-            EtcdResponse expected = expected(operation, observed);
+            EtcdResponse expected = state.answer(Objects.requireNonNull(operations.request(operation)), observed);
             if (!expected.matchesObserved(observed)) {
                 return Optional.of(wrongResponse(operation, revision, expected, observed));
             }
@@ -365,7 +372,8 @@ final class RevisionReplay {
     private boolean isCorrectSingleKeyRead(Range range, EtcdResponse observed) {
         if (!range.end().equals(EtcdRequest.SINGLE)
                 || range.content() != EtcdRequest.Content.KEYS_AND_VALUES
-                || observed.results().size() != 1) {
+                || observed.results().size() != 1
+                || !range.selection().equals(EtcdRequest.Selection.ALL)) {
             return false;
         }
         EtcdResponse.Result result = observed.results().get(0);
@@ -375,42 +383,22 @@ final class RevisionReplay {
                 && result.keyValues().size() == count
                 && (result.count() == count || result.count() == KeyValue.UNSEEN)
                 && result.deleted() == 0
+                && !Boolean.TRUE.equals(result.more())
                 && result.previous() == null
                 && (found == null || found.matchesObserved(result.keyValues().get(0)));
-    }
-
-    private EtcdResponse expected(int operation, EtcdResponse observed) {
-        if (operations.request(operation) instanceof Range range) {
-            return new EtcdResponse(observed.revision(), true, List.of(state.read(range)), "");
-        }
-        Txn txn = (Txn) Objects.requireNonNull(operations.request(operation));
-        EtcdResponse expected = state.transact(txn);
-        state.undo(List.copyOf(state.changes()));
-        return expected;
     }
 
     /** @param revision that of the state in which the request ran */
     private EtcdFinding wrongResponse(int operation, int revision, EtcdResponse expected, EtcdResponse observed) {
         String name = operations.request(operation) instanceof Range ? "WRONG_READ" : "WRONG_ANSWER";
         String sentence = operations.describe(operation) + " returned '" + observed + "', but in the state of revision "
-                + revision + " the correct response is '" + asRequested(expected, observed) + "'.";
+                + revision + " the correct response is '" + expected + "'.";
         int source = expected.succeeded() == observed.succeeded() ? missedWriter(revision, expected, observed) : -1;
         EtcdFinding finding = source < 0
                 ? EtcdFinding.violation(name, sentence, operation)
                 : EtcdFinding.violation(
                         name, sentence + " It missed " + operations.describe(source) + ".", source, operation);
         return gaps.writers().withAssumptions(finding, claims, revision);
-    }
-
-    /** The history does not say whether a put asked for the previous key, so that is shown only if one was recorded. */
-    private static EtcdResponse asRequested(EtcdResponse expected, EtcdResponse observed) {
-        if (observed.results().stream().anyMatch(result -> result.previous() != null)) {
-            return expected;
-        }
-        List<EtcdResponse.Result> results = expected.results().stream()
-                .map(each -> new EtcdResponse.Result(each.keyValues(), each.count(), each.deleted(), null))
-                .toList();
-        return new EtcdResponse(expected.revision(), expected.succeeded(), results, expected.error());
     }
 
     /** Returns the latest write that the correct response shows, if the recorded one has no version as new as it. */
@@ -429,7 +417,7 @@ final class RevisionReplay {
                 mod = isShown || each.mod() > revision ? mod : Math.max(mod, each.mod());
             }
         }
-        int writer = mod >= 2 ? claims.writer((int) mod) : RevisionClaims.NONE;
+        int writer = claims.isNew(mod) ? claims.writer((int) mod) : RevisionClaims.NONE;
         return Math.max(writer, -1);
     }
 }

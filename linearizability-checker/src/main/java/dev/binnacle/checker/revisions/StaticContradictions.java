@@ -5,8 +5,10 @@ import dev.binnacle.checker.etcd.EtcdRequest.Step;
 import dev.binnacle.checker.etcd.EtcdRequest.Txn;
 import dev.binnacle.checker.etcd.EtcdResponse;
 import dev.binnacle.checker.etcd.KeyValue;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,6 +24,7 @@ final class StaticContradictions {
     private final Leases leases;
     private final Set<String> unansweredPuts = new HashSet<>(); // key, zero character and value
 
+    private final Map<String, KeyValue> initialKeys = new HashMap<>();
     private boolean hasSearched;
     private Optional<EtcdFinding> first = Optional.empty();
 
@@ -30,6 +33,7 @@ final class StaticContradictions {
         this.operations = operations;
         this.claims = claims;
         this.evidence = evidence;
+        operations.initial().keys().forEach(each -> initialKeys.put(each.key(), each));
         for (int operation : operations.others()) {
             if (operations.response(operation) == null && operations.request(operation) instanceof Txn txn) {
                 collect(txn.success());
@@ -57,7 +61,7 @@ final class StaticContradictions {
 
     private Optional<EtcdFinding> search() {
         for (int operation = 0; operation < operations.size(); operation++) {
-            if (operations.isRead(operation)) {
+            if (operations.isRead(operation) && operations.stateRevision(operation) > 0) {
 
                 long revision = operations.stateRevision(operation);
                 for (EtcdResponse.Result result : operations.resultsWithValues(operation)) {
@@ -103,8 +107,11 @@ final class StaticContradictions {
     }
 
     private boolean mayHavePut(KeyValue observed) {
-        if (observed.mod() < 2 || observed.mod() > claims.last()) {
-            return false;
+        if (!claims.isNew(observed.mod())) {
+            KeyValue initial = initialKeys.get(observed.key());
+            return initial != null
+                    && initial.mod() == observed.mod()
+                    && initial.value().equals(observed.value());
         }
         int writer = claims.claimedWriter((int) observed.mod());
         if (writer == RevisionClaims.NONE) {
@@ -117,7 +124,7 @@ final class StaticContradictions {
         for (Step step : response.succeeded() ? txn.success() : txn.failure()) {
             if (step instanceof Put put
                     && put.key().equals(observed.key())
-                    && put.value().equals(observed.value())) {
+                    && (put.keepsValue() || put.value().equals(observed.value()))) {
                 return true;
             }
         }
@@ -144,7 +151,7 @@ final class StaticContradictions {
         if (observed.lease() != KeyValue.UNSEEN) {
             return observed.lease();
         }
-        int writer = observed.mod() < 2 ? RevisionClaims.NONE : claims.claimedWriter((int) observed.mod());
+        int writer = !claims.isNew(observed.mod()) ? RevisionClaims.NONE : claims.claimedWriter((int) observed.mod());
         for (Step step : writer == RevisionClaims.NONE ? List.<Step>of() : operations.stepsTaken(writer)) {
             if (step instanceof Put put && put.key().equals(observed.key())) {
                 return put.lease();

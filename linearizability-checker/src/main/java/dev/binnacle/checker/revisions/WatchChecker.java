@@ -6,11 +6,11 @@ import dev.binnacle.checker.etcd.KeyValue;
 import dev.binnacle.checker.etcd.Watch;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Compares the events of all watches with the changes of each revision of the replay: watches are reliable and
@@ -25,6 +25,9 @@ final class WatchChecker {
     private final GapEvidence evidence;
     private final Map<Long, List<WatchDeliveries>> byBlock = new HashMap<>();
 
+    /** By revision: the first call of a compaction to it that may have succeeded. */
+    private final NavigableMap<Long, Long> compactionCallsNs = new TreeMap<>();
+
     WatchChecker(EtcdOperations operations, RevisionClaims claims, GapEvidence evidence) {
         this.operations = operations;
         this.claims = claims;
@@ -33,18 +36,18 @@ final class WatchChecker {
 
     /** Reads all watches. Returns the first violation that needs no replay. */
     Optional<EtcdFinding> collect() {
-        Set<Long> compactions = new HashSet<>();
+
         for (int operation : operations.others()) {
             if (operations.request(operation) instanceof EtcdRequest.Compact compact
                     && operations.error(operation).isEmpty()) {
-                compactions.add(compact.at());
+                compactionCallsNs.merge(compact.at(), operations.callNs(operation), Math::min);
             }
         }
         for (int operation : operations.others()) {
             Watch watch = operations.watch(operation);
             if (watch != null) {
                 WatchDeliveries deliveries = new WatchDeliveries(operations, operation, watch);
-                Optional<EtcdFinding> finding = deliveries.collect(compactions);
+                Optional<EtcdFinding> finding = deliveries.collect(compactionCallsNs.keySet());
                 if (finding.isPresent()) {
                     return finding;
                 }
@@ -130,7 +133,31 @@ final class WatchChecker {
                                     + (before == null ? "absent" : before))
                     .map(each -> Contradiction.of(each, isOutdated));
         }
+        if (previous == null
+                && before != null
+                && watch.watch.wantsPrevious()
+                && !mayBeCompacted(watch, event.keyValue().mod())) {
+            return watch.violation(
+                            "PREV_KV",
+                            subject(event) + " lacks the requested previous value " + before
+                                    + ", which was not compacted")
+                    .map(each -> Contradiction.of(
+                            each, !event.isPut() || event.keyValue().version() > 1));
+        }
         return Optional.empty();
+    }
+
+    /**
+     * etcd reads the previous value when it sends an event, and leaves it out after a compaction to the event's
+     * revision. If the watch returned before the write of its last revision was called, its return marks its creation,
+     * not its end.
+     */
+    private boolean mayBeCompacted(WatchDeliveries watch, long revision) {
+        long returnNs = operations.returnNs(watch.operation);
+        int lastWriter = claims.claimedWriter((int) Math.min(claims.last(), watch.lastDue()));
+        boolean isOpen = lastWriter != RevisionClaims.NONE && operations.callNs(lastWriter) > returnNs;
+        return compactionCallsNs.tailMap(revision, true).values().stream()
+                .anyMatch(callNs -> isOpen || callNs <= returnNs);
     }
 
     private static String subject(Watch.Event event) {
@@ -147,7 +174,7 @@ final class WatchChecker {
                         .noneMatch(step -> event.isPut()
                                 ? step instanceof EtcdRequest.Put put
                                         && put.key().equals(shown.key())
-                                        && put.value().equals(shown.value())
+                                        && (put.keepsValue() || put.value().equals(shown.value()))
                                 : step instanceof EtcdRequest.Delete);
     }
 }

@@ -1,9 +1,10 @@
 package dev.binnacle.checker.revisions;
 
+import dev.binnacle.checker.etcd.InitialState;
 import dev.binnacle.checker.etcd.Watch;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -12,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The events that one watch received, and the revisions for which it must have received all. Checks the guarantees
  * that the responses alone decide: events are ordered, unique, atomic, filtered and bookmarkable. A late event is not
- * a violation, and the times of a watch are not used.
+ * a violation.
  */
 final class WatchDeliveries {
     private final EtcdOperations operations;
     final int operation;
     final Watch watch;
-    private final Map<Long, List<Watch.Event>> byRevision = new HashMap<>();
+    private final Map<Long, Map<String, Watch.Event>> byRevision = new HashMap<>();
     private long firstDue; // 0 until the first response of a watch without a start revision
     private long firstEvent = Long.MAX_VALUE;
     private long lastEvent;
@@ -46,11 +47,13 @@ final class WatchDeliveries {
                 }
             }
             long compacted = response.compacted();
-            if (compacted != 0 && (!compactions.contains(compacted) || compacted <= watch.start())) {
+            boolean mayBeCompacted = compactions.contains(compacted)
+                    || (compacted > 1 && compacted <= operations.initial().revision());
+            if (compacted != 0 && (!mayBeCompacted || compacted <= watch.start())) {
                 return violation(
                         "COMPACTED",
                         "a response ends the watch because of a compaction to revision " + compacted
-                                + (compactions.contains(compacted)
+                                + (mayBeCompacted
                                         ? ", which keeps the start revision"
                                         : ", but no such compaction can have succeeded"));
             }
@@ -96,7 +99,7 @@ final class WatchDeliveries {
         if (revision < watch.start()) {
             return violation("RESUMABLE", "an event of revision " + revision + " precedes the start revision");
         }
-        byRevision.computeIfAbsent(revision, each -> new ArrayList<>(1)).add(event);
+        byRevision.computeIfAbsent(revision, each -> new LinkedHashMap<>(2)).put(key, event);
         firstDue = firstDue > 0 ? firstDue : revision;
         firstEvent = Math.min(firstEvent, revision);
         lastEvent = revision;
@@ -105,24 +108,22 @@ final class WatchDeliveries {
 
     /** Returns the first revision whose events must have arrived. It is after {@link #lastDue} if there is none. */
     long firstDue() {
-        return Math.max(1, firstDue);
+        InitialState initial = operations.initial();
+        boolean isEmpty =
+                initial.revision() == 1 && initial.keys().isEmpty(); // then revision 1 is known to have no events
+        return Math.max(isEmpty ? 1 : initial.revision() + 1, firstDue);
     }
 
     long lastDue() {
         return Math.max(lastEvent, bookmark);
     }
 
-    List<Watch.Event> eventsAt(long revision) {
-        return byRevision.getOrDefault(revision, List.of());
+    Collection<Watch.Event> eventsAt(long revision) {
+        return byRevision.getOrDefault(revision, Map.of()).values();
     }
 
     Watch.@Nullable Event eventAt(long revision, String key) {
-        for (Watch.Event event : eventsAt(revision)) {
-            if (event.keyValue().key().equals(key)) {
-                return event;
-            }
-        }
-        return null;
+        return byRevision.getOrDefault(revision, Map.of()).get(key);
     }
 
     Optional<EtcdFinding> missing(long revision, String key) {

@@ -69,4 +69,28 @@ public final class Budget {
         untilPoll = 0;
         return isExhausted();
     }
+
+    /** Ends a check that has no result yet when its budget is exhausted. */
+    public static final class ExhaustedException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private ExhaustedException() {
+            super("out of time", null, false, false);
+        }
+    }
+
+    public static Budget unlimited() {
+        return ofSteps(Long.MAX_VALUE, Long.MAX_VALUE);
+    }
+
+    /**
+     * Counts one step of work that has no partial result. It does not count towards a limit of steps.
+     *
+     * @throws ExhaustedException if the deadline has passed
+     */
+    public void requireTime() {
+        if (deadlineNs != Long.MAX_VALUE && isExhausted()) {
+            throw new ExhaustedException();
+        }
+    }
 }

@@ -51,7 +51,7 @@ final class EtcdSentences {
         String phantom =
                 "PHANTOM_WRITE: revision # exists, but no write claims it. Neither a request without a response nor"
                         + " the end of a lease explains it together with all responses.";
-        String start = " The check needs a history that begins with an empty store.";
+        String start = " The check needs a history that begins with an empty store, or with its initial state.";
         String shown = " Responses show these keys from that revision: [%].";
         forms.add(phantom, EtcdSentences::isUnexplained);
         forms.add(phantom + start, EtcdSentences::isUnexplained);
@@ -119,7 +119,8 @@ final class EtcdSentences {
                 (facts, parts) -> parts.is(1, revision(facts.call(parts, 0)))
                         && EtcdFacts.readRevision(facts.call(parts, 0)) > parts.number(1));
         forms.add(
-                "REFUSED_AS_FUTURE: % failed because the revision did not exist yet, but a response had shown it by # ns.",
+                "REFUSED_AS_FUTURE: % failed because the revision did not exist yet, but a response had"
+                        + " shown it by # ns.",
                 (facts, parts) -> {
                     Call read = facts.call(parts, 0);
                     return EtcdFacts.error(read).equals("future")

@@ -99,7 +99,7 @@ class RevisionCheckerTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "\"f\":\"range\",\"key\":\"a\",\"count\":0",
+                "\"f\":\"range\",\"key\":\"a\",\"serializable\":true,\"count\":0",
                 "\"f\":\"put\",\"key\":\"a\",\"value\":\"3\"",
                 "\"f\":\"revoke\",\"lease\":1"
             })

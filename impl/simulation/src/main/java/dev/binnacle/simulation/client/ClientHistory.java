@@ -17,6 +17,7 @@ import dev.binnacle.history.Shape;
 import dev.binnacle.simulation.invariant.InvariantViolation;
 import dev.binnacle.simulation.machine.ReplicatedState;
 import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.translation.ProtoReader;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,8 @@ final class ClientHistory {
     /** @param response null if the call has failed */
     void complete(long invokedAt, @Nullable EtcdResponse response, Status status) {
         EtcdRequest request = Objects.requireNonNull(unanswered.get(invokedAt));
-        EtcdResponse result = response == null ? EtcdMessages.refusalOf(status) : response;
+        EtcdResponse result =
+                response == null ? ProtoReader.refusal(request, status).orElse(null) : response;
         if (result != null) {
             add(invokedAt, new Shape("etcd", Nil.NIL, request, result, Outcome.OK));
         }

@@ -15,6 +15,8 @@ import dev.binnacle.simulation.machine.ReplicatedState;
 import dev.binnacle.simulation.scenario.ScenarioGenerator;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.translation.ProtoReader;
+import dev.binnacle.translation.ProtoWriter;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.util.ArrayList;
@@ -46,7 +48,7 @@ final class KeyValueClient {
 
     /** Every put has a value of its own, so that each read names the write that it has seen. */
     private EtcdRequest.Put newPut(String key, long lease) {
-        return new EtcdRequest.Put(key, "v" + ++valueCount, lease);
+        return new EtcdRequest.Put(key, "v" + ++valueCount, lease, true, false, false);
     }
 
     /** Records the call, and tells {@code onEnd} its status. */
@@ -69,23 +71,18 @@ final class KeyValueClient {
                 machine,
                 caller,
                 EtcdRequest.single(put),
-                new Exchange<>(
-                        KVGrpc.getPutMethod(),
-                        EtcdMessages.of(put),
-                        response -> EtcdMessages.responseOf(response.getHeader(), EtcdMessages.resultOf(response))),
+                new Exchange<>(KVGrpc.getPutMethod(), ProtoWriter.UTF_8.put(put), ProtoReader.UTF_8::response),
                 onEnd);
     }
 
     void delete(Machine machine, String key, String end) {
-        var delete = new EtcdRequest.Delete(key, end);
+        var delete = new EtcdRequest.Delete(key, end, true);
         send(
                 machine,
                 Caller.ROOT,
                 EtcdRequest.single(delete),
                 new Exchange<>(
-                        KVGrpc.getDeleteRangeMethod(),
-                        EtcdMessages.of(delete),
-                        response -> EtcdMessages.responseOf(response.getHeader(), EtcdMessages.resultOf(response))),
+                        KVGrpc.getDeleteRangeMethod(), ProtoWriter.UTF_8.delete(delete), ProtoReader.UTF_8::response),
                 status -> {});
     }
 
@@ -94,10 +91,7 @@ final class KeyValueClient {
                 machine,
                 caller,
                 range,
-                new Exchange<>(
-                        KVGrpc.getRangeMethod(),
-                        EtcdMessages.of(range),
-                        response -> EtcdMessages.responseOf(response.getHeader(), EtcdMessages.resultOf(response))),
+                new Exchange<>(KVGrpc.getRangeMethod(), ProtoWriter.UTF_8.range(range), ProtoReader.UTF_8::response),
                 onEnd);
     }
 
@@ -111,12 +105,8 @@ final class KeyValueClient {
                 Caller.ROOT,
                 chunk -> merged.mergeFrom(chunk.getRangeResponse()),
                 status -> history.complete(
-                        invokedAt,
-                        status.isOk()
-                                ? EtcdMessages.responseOf(merged.getHeader(), EtcdMessages.resultOf(merged.build()))
-                                : null,
-                        status));
-        call.send(EtcdMessages.of(range));
+                        invokedAt, status.isOk() ? ProtoReader.UTF_8.response(merged.build()) : null, status));
+        call.send(ProtoWriter.UTF_8.range(range));
         call.halfClose();
     }
 
@@ -137,7 +127,9 @@ final class KeyValueClient {
                 Caller.ROOT,
                 new EtcdRequest.Compact(revision),
                 new Exchange<>(
-                        KVGrpc.getCompactMethod(), message, response -> EtcdMessages.responseOf(response.getHeader())),
+                        KVGrpc.getCompactMethod(),
+                        message,
+                        response -> ProtoReader.UTF_8.response(response.getHeader())),
                 status -> {});
     }
 
@@ -194,7 +186,7 @@ final class KeyValueClient {
                     switch (kind == 1 ? 0 : random.between(0, 2)) {
                         case 0 -> new EtcdRequest.Get(key, end(random.nextBoolean(0.5)), random.between(0, 2));
                         case 1 -> newPut(key, 0);
-                        default -> new EtcdRequest.Delete(key, EtcdRequest.SINGLE);
+                        default -> new EtcdRequest.Delete(key, EtcdRequest.SINGLE, true);
                     });
         }
         return steps;
@@ -205,7 +197,7 @@ final class KeyValueClient {
                 machine,
                 Caller.ROOT,
                 txn,
-                new Exchange<>(KVGrpc.getTxnMethod(), EtcdMessages.of(txn), EtcdMessages::responseOf),
+                new Exchange<>(KVGrpc.getTxnMethod(), ProtoWriter.UTF_8.txn(txn), ProtoReader.UTF_8::response),
                 status -> {});
     }
 }

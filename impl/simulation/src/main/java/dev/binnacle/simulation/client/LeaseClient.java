@@ -13,6 +13,7 @@ import dev.binnacle.simulation.machine.ClientCall;
 import dev.binnacle.simulation.machine.EventQueue;
 import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.machine.ReplicatedState;
+import dev.binnacle.translation.ProtoReader;
 import io.grpc.Status;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -68,7 +69,7 @@ final class LeaseClient {
                 new EtcdRequest.Grant(lease),
                 new KeyValueClient.Exchange<>(LeaseGrpc.getLeaseGrantMethod(), message, response -> {
                     guarantee(lease, invokedMs, response.getTTL());
-                    return EtcdMessages.responseOf(response.getHeader());
+                    return ProtoReader.UTF_8.response(response, lease);
                 }),
                 onEnd);
     }
@@ -84,7 +85,7 @@ final class LeaseClient {
                 new KeyValueClient.Exchange<>(
                         LeaseGrpc.getLeaseRevokeMethod(),
                         message,
-                        response -> EtcdMessages.responseOf(response.getHeader())),
+                        response -> ProtoReader.UTF_8.response(response.getHeader())),
                 status -> {});
     }
 

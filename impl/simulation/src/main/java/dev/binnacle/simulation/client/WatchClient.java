@@ -12,6 +12,7 @@ import dev.binnacle.simulation.machine.ClientCall;
 import dev.binnacle.simulation.machine.EventQueue;
 import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.scenario.SimulationRandom;
+import dev.binnacle.translation.ProtoReader;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,18 +82,14 @@ final class WatchClient {
         if (isEnded) {
             return;
         }
+        if (isCreated) {
+            ProtoReader.UTF_8.response(response).ifPresent(responses::add);
+        }
         if (response.getCanceled()) {
-            if (response.getCompactRevision() > 0) {
-                responses.add(new Watch.Response(revision, List.of(), false, response.getCompactRevision()));
-            }
             end();
         } else if (response.getCreated()) {
             isCreated = true;
             startRevision = startRevision == 0 ? revision + 1 : startRevision;
-        } else if (isCreated) {
-            List<Watch.Event> changes =
-                    response.getEventsList().stream().map(EtcdMessages::eventOf).toList();
-            responses.add(new Watch.Response(revision, changes, changes.isEmpty(), 0));
         }
     }
 

@@ -27,6 +27,7 @@ enum Layer {
     TLS,
     TRANSPORT,
     ETCD,
+    TRANSLATION,
     INSPECT,
     CONFIG,
     DATADIR,
@@ -49,51 +50,40 @@ enum Layer {
             case BACKUP -> List.of(STORE, BACKEND);
             case RECOVERY -> List.of(CLI, STORE, WAL_FORMAT, BACKEND, BACKUP, ETCD, INSPECT, CONFIG, DATADIR);
             case ETCD -> List.of(STORE, TLS);
+            case TRANSLATION -> List.of(ETCD, CHECKER);
             case INSPECT -> List.of(CLI, STORE, BACKEND, BACKUP, TLS, ETCD);
             case WAL_DISK -> List.of(WAL_FORMAT);
             case WAL_CHRONICLE -> List.of(RAFT, WAL_FORMAT, WAL_LOG, WAL_DISK);
             case TRANSPORT -> List.of(RAFT, TLS);
-            case SIMULATION ->
+            case SIMULATION -> ofNodeAnd(NODE, HISTORY, CHECKER, TRANSLATION, SPEC);
+            case MUTATION -> List.of(CLI, SIMULATION, SPEC);
+            case FAULTS -> List.of(CLI, LOCAL, STORE, BACKUP, SIMULATION, HISTORY, CHECKER, ETCD, TRANSLATION, REPORTS);
+            case TESTING ->
                 List.of(
                         CLI,
-                        RAFT,
-                        STORE,
-                        WAL_FORMAT,
-                        WAL_LOG,
-                        BACKEND,
-                        BACKUP,
+                        HISTORY,
+                        CHECKER,
+                        TRANSLATION,
+                        TLS,
                         TRANSPORT,
                         ETCD,
+                        LOCAL,
                         CONFIG,
                         DATADIR,
                         NODE,
-                        HISTORY,
-                        CHECKER,
-                        SPEC);
-            case MUTATION -> List.of(CLI, SIMULATION, SPEC);
-            case FAULTS -> List.of(CLI, LOCAL, STORE, BACKUP, SIMULATION, HISTORY, CHECKER, REPORTS);
-            case TESTING ->
-                List.of(CLI, HISTORY, CHECKER, TLS, TRANSPORT, ETCD, LOCAL, CONFIG, DATADIR, NODE, SERVER, RECOVERY);
+                        SERVER,
+                        RECOVERY);
             case CONFIG -> List.of(TLS, RAFT, BACKUP, TRANSPORT, ETCD);
             case DATADIR -> List.of(RAFT, STORE, WAL_FORMAT, WAL_LOG, WAL_CHRONICLE, BACKEND, ETCD, CONFIG);
             case NODE ->
                 List.of(CLI, RAFT, STORE, WAL_FORMAT, WAL_LOG, BACKEND, BACKUP, TRANSPORT, ETCD, CONFIG, DATADIR);
-            case SERVER ->
-                List.of(
-                        CLI,
-                        RAFT,
-                        STORE,
-                        WAL_FORMAT,
-                        WAL_LOG,
-                        BACKEND,
-                        BACKUP,
-                        TLS,
-                        TRANSPORT,
-                        ETCD,
-                        CONFIG,
-                        DATADIR,
-                        NODE);
+            case SERVER -> ofNodeAnd(NODE, TLS);
         };
+    }
+
+    /** Returns the layers that a member may use, and others. */
+    private static List<Layer> ofNodeAnd(Layer... others) {
+        return Stream.concat(NODE.dependencies().stream(), Stream.of(others)).toList();
     }
 
     /** This layer's packages in ArchUnit's notation. */

@@ -80,6 +80,12 @@ public final class ProxiedCluster implements ClusterControl {
         this.seed = options.seed();
         this.random = new Random(seed);
         this.faults = new NetworkFaults(seed);
+        if (!(launcher instanceof EmbeddedLauncher)) {
+            changes.noteOtherProgram();
+        }
+        if (flags.stream().anyMatch(flag -> flag.contains("auto-compaction") || flag.contains("config-file"))) {
+            changes.noteUnrecordedCompactions();
+        }
     }
 
     private static Launcher launcher(ClusterOptions.Program program, Path directory) throws IOException {
@@ -342,6 +348,9 @@ public final class ProxiedCluster implements ClusterControl {
                 () -> Poll.await("a read", () -> root(leader()).getPrefix("\0"))
                         .getHeader()
                         .getRevision();
+        if (recorder.hasUnrecordedRequests()) {
+            changes.noteUnrecordedCompactions();
+        }
         return HistoryVerifier.verify(recorder.calls(), changes, latestRevision, allowsStaleReads, pageDirectory, seed);
     }
 

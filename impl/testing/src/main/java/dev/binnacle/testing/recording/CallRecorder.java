@@ -20,6 +20,7 @@ public final class CallRecorder {
     private final List<RecordedCall> calls = new ArrayList<>();
     private int connectionCount;
     private long sizeBytes;
+    private boolean hasUnrecordedRequests;
     private @Nullable String failure;
 
     public synchronized GrpcDecoder newConnection(String member) {
@@ -33,6 +34,15 @@ public final class CallRecorder {
             calls.add(call);
         }
         return call;
+    }
+
+    synchronized void noteUnrecordedRequest() {
+        hasUnrecordedRequests = true;
+    }
+
+    /** Whether a client has used another protocol than gRPC. */
+    public synchronized boolean hasUnrecordedRequests() {
+        return hasUnrecordedRequests;
     }
 
     long nowNs() {

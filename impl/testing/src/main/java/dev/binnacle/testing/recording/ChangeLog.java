@@ -10,6 +10,7 @@ import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.testing.server.Poll;
+import dev.binnacle.translation.ProtoReader;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -42,6 +43,8 @@ public final class ChangeLog {
     private RangeResponse initial = RangeResponse.getDefaultInstance();
     private long sizeBytes;
     private boolean hasClockMoved;
+    private boolean mayCompactUnrecorded;
+    private boolean mayBeEtcd;
 
     /** @param allKeys read before any client has connected */
     public synchronized void startAt(RangeResponse allKeys) {
@@ -57,11 +60,29 @@ public final class ChangeLog {
         return hasClockMoved;
     }
 
+    /** From now on, the store may be compacted without a recorded call. */
+    public synchronized void noteUnrecordedCompactions() {
+        mayCompactUnrecorded = true;
+    }
+
+    synchronized boolean mayCompactUnrecorded() {
+        return mayCompactUnrecorded || initialRevision() > 1;
+    }
+
+    /** The members run a program that the user has named. */
+    public synchronized void noteOtherProgram() {
+        mayBeEtcd = true;
+    }
+
+    synchronized boolean mayBeEtcd() {
+        return mayBeEtcd;
+    }
+
     synchronized long initialRevision() {
         return initial.getHeader().getRevision();
     }
 
-    private synchronized long lastRevision() {
+    synchronized long lastRevision() {
         return initialRevision() + changes.size();
     }
 
@@ -114,14 +135,16 @@ public final class ChangeLog {
                         .add(
                                 event.getType() == Event.EventType.PUT
                                         ? put(key)
-                                        : new EtcdRequest.Delete(ModelMapper.text(key.getKey()), EtcdRequest.SINGLE));
+                                        : new EtcdRequest.Delete(
+                                                ProtoReader.BINARY.text(key.getKey()), EtcdRequest.SINGLE));
             }
         }
         return sizeBytes <= CallRecorder.SIZE_BYTES_MAX;
     }
 
     private static EtcdRequest.Put put(KeyValue key) {
-        return new EtcdRequest.Put(ModelMapper.text(key.getKey()), ModelMapper.text(key.getValue()), key.getLease());
+        return new EtcdRequest.Put(
+                ProtoReader.BINARY.text(key.getKey()), ProtoReader.BINARY.text(key.getValue()), key.getLease());
     }
 
     /** Waits for a revision, and returns the changes of all revisions up to it. */

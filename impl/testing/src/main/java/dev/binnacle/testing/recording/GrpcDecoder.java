@@ -43,6 +43,9 @@ public final class GrpcDecoder {
         while (prefaceOffset < PREFACE.readableBytes() && data.isReadable()) {
             isIgnored |= data.readByte() != PREFACE.getByte(prefaceOffset++);
         }
+        if (isIgnored) {
+            recorder.noteUnrecordedRequest();
+        }
         requests.read(data);
     }
 
@@ -89,12 +92,15 @@ public final class GrpcDecoder {
                 ChannelHandlerContext unused, int stream, Http2Headers headers, int padding, boolean isLast) {
             if (isFromClient && String.valueOf(headers.get("content-type")).startsWith("application/grpc")) {
                 openCalls.put(stream, newCall.apply(String.valueOf(headers.path())));
-            } else if (!isFromClient && isLast) {
+            } else if (isFromClient) {
+                recorder.noteUnrecordedRequest();
+            } else if (isLast) {
                 RecordedCall call = openCalls.remove(stream);
                 if (call != null) {
                     call.end(
                             Status.fromCodeValue(headers.getInt("grpc-status", Status.Code.UNKNOWN.value()))
-                                    .getCode(),
+                                    .withDescription(String.valueOf(headers.get("grpc-message"))
+                                            .replace("%20", " ")),
                             recorder.nowNs());
                 }
             }

@@ -14,7 +14,9 @@ import dev.binnacle.history.HistorySource;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
-import dev.binnacle.testing.recording.ModelMapper.Exchange;
+import dev.binnacle.testing.recording.CallMapper.Exchange;
+import dev.binnacle.translation.CallReader;
+import dev.binnacle.translation.ProtoReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +37,7 @@ public final class HistoryVerifier {
 
     private final HistoryBuilder history = new HistoryBuilder();
     private final List<Exchange> exchanges = new ArrayList<>();
+    private final List<Watch> watches = new ArrayList<>();
     private final NavigableMap<Long, Long> seenNs =
             new TreeMap<>(); // when a response first had this revision or a later one
     private final NavigableMap<Long, List<EtcdRequest.Step>> changes;
@@ -42,14 +45,18 @@ public final class HistoryVerifier {
     private final Map<String, Integer> unjudged = new TreeMap<>(); // the number of answered calls, by method
 
     private HistoryVerifier(List<RecordedCall> calls, ChangeLog log) {
+        CallMapper mapper = new CallMapper(new CallReader(ProtoReader.BINARY, log.mayBeEtcd()));
         for (RecordedCall call : calls) {
             int exchangesBefore = exchanges.size();
-            ModelMapper.exchange(call)
+            mapper.exchanges(call).stream()
                     .filter(each ->
                             !(each.request() instanceof EtcdRequest.Range range && isInSnapshot(range.at(), log)))
-                    .or(() -> LeaseMapper.exchange(call))
-                    .or(() -> LockMapper.exchange(call))
-                    .ifPresent(exchanges::add);
+                    .forEach(exchanges::add);
+            LockMapper.exchange(call).ifPresent(exchanges::add);
+            if (exchanges.size() == exchangesBefore) {
+                mapper.grantOrCompaction(call)
+                        .ifPresent(request -> addUnanswered(call.connection, call.callNs, request));
+            }
             if (call.method.equals("Election/Observe")) {
                 call.responses(LeaderResponse.parser())
                         .forEach(leader -> seenNs.merge(LockRules.revisionOf(leader), call.returnNs(), Math::min));
@@ -63,13 +70,14 @@ public final class HistoryVerifier {
                             call.callNs,
                             call.returnNs(),
                             new Shape("watch", Nil.NIL, watch, Nil.NIL, Outcome.OK));
+                    watches.add(watch);
                     seenNs.merge(watch.lastRevision(), call.returnNs(), Math::min);
                 }
             }
             boolean isJudged = exchanges.size() > exchangesBefore
                     || call.method.equals("Election/Observe")
                     || (call.method.equals("Watch/Watch") && watchesLeftOut == 0);
-            if (!isJudged && call.revision().isPresent()) {
+            if (!isJudged && (call.revision().isPresent() || isRefusedTransaction(call))) {
                 unjudged.merge(call.method, 1, Integer::sum);
             }
         }
@@ -83,7 +91,16 @@ public final class HistoryVerifier {
             earliestNs = Math.min(earliestNs, seen.getValue());
             seen.setValue(earliestNs);
         }
-        changes = log.through(seenNs.lastKey());
+        // A refusal has no revision, and may depend on a change that no response shows.
+        boolean hasRefusal =
+                exchanges.stream().anyMatch(each -> !each.response().error().isEmpty());
+        changes = log.through(Math.max(seenNs.lastKey(), hasRefusal ? log.lastRevision() : 0));
+    }
+
+    private static boolean isRefusedTransaction(RecordedCall call) {
+        return call.method.equals("KV/Txn")
+                && ProtoReader.refusal(new EtcdRequest.Txn(List.of(), List.of(), List.of()), call.status())
+                        .isPresent();
     }
 
     /** Of a snapshot only the last state is known. */
@@ -105,7 +122,10 @@ public final class HistoryVerifier {
             long seed) {
         HistoryVerifier verifier = new HistoryVerifier(calls, log);
         verifier.addOtherWriters();
-        verifier.addOtherGrants(calls, log.initialRevision() > 1);
+        verifier.addOtherGrants(log.initialRevision() > 1);
+        if (log.mayCompactUnrecorded()) {
+            verifier.addOtherCompactions();
+        }
         boolean hasStaleRead = verifier.addExchanges(allowsStaleReads);
         Report report = EtcdReport.of(verifier.history.build(HistorySource.of("cluster with seed " + seed, "grpc")
                 .withModel("etcd")
@@ -163,8 +183,8 @@ public final class HistoryVerifier {
         boolean hasStaleRead = false;
         for (Exchange each : exchanges) {
             EtcdRequest request = each.request();
-            if (!allowsStaleReads && request instanceof EtcdRequest.Range range && isStale(range, each)) {
-                request = new EtcdRequest.Range(range.key(), range.end(), 0, range.limit(), false, range.content());
+            if (!allowsStaleReads && isStale(each)) {
+                request = linearizable(request);
                 hasStaleRead = true;
             }
             add(each.client(), each.callNs(), each.returnNs(), request, each.response());
@@ -172,16 +192,39 @@ public final class HistoryVerifier {
         return hasStaleRead;
     }
 
+    private static EtcdRequest linearizable(EtcdRequest read) {
+        if (read instanceof EtcdRequest.Txn txn) {
+            return new EtcdRequest.Txn(txn.compares(), txn.success(), txn.failure());
+        }
+        EtcdRequest.Range range = (EtcdRequest.Range) read;
+        return new EtcdRequest.Range(
+                range.key(), range.end(), 0, range.limit(), false, range.content(), range.selection());
+    }
+
     /** Whether a serializable read missed a change of its keys that was complete at its call. */
-    private boolean isStale(EtcdRequest.Range range, Exchange read) {
-        Watch keys = new Watch(range.key(), range.end(), 0, false, List.of());
-        return range.isSerializable()
+    private boolean isStale(Exchange read) {
+        if (!read.request().isSerializable() || !read.response().error().isEmpty()) {
+            return false;
+        }
+        if (read.request() instanceof EtcdRequest.Txn txn) {
+            return txn.compares().stream().anyMatch(compare -> misses(read, compare.key(), compare.end()))
+                    || (read.response().succeeded() ? txn.success() : txn.failure())
+                            .stream()
+                                    .anyMatch(step ->
+                                            step instanceof EtcdRequest.Get get && misses(read, get.key(), get.end()));
+        }
+        return read.request() instanceof EtcdRequest.Range range
                 && range.at() == 0
-                && changes.tailMap(read.response().revision(), false).entrySet().stream()
-                        .takeWhile(change -> firstSeenNs(change.getKey()) < read.callNs())
-                        .flatMap(change -> change.getValue().stream())
-                        .anyMatch(step -> keys.covers(
-                                step instanceof EtcdRequest.Put put ? put.key() : ((EtcdRequest.Delete) step).key()));
+                && misses(read, range.key(), range.end());
+    }
+
+    private boolean misses(Exchange read, String key, String end) {
+        Watch keys = new Watch(key, end, 0, false, List.of());
+        return changes.tailMap(read.response().revision(), false).entrySet().stream()
+                .takeWhile(change -> firstSeenNs(change.getKey()) < read.callNs())
+                .flatMap(change -> change.getValue().stream())
+                .anyMatch(step -> keys.covers(
+                        step instanceof EtcdRequest.Put put ? put.key() : ((EtcdRequest.Delete) step).key()));
     }
 
     private long firstSeenNs(long revision) {
@@ -229,10 +272,10 @@ public final class HistoryVerifier {
     }
 
     /**
-     * Adds the grants that have no response. The calls do not have all grants: a snapshot has leases, the cluster
-     * grants one for a lock that names none, and JSON requests are not recorded.
+     * Adds the grants that no call shows: a snapshot has leases, the cluster grants one for a lock that names none, and
+     * JSON requests are not recorded.
      */
-    private void addOtherGrants(List<RecordedCall> calls, boolean hasSnapshot) {
+    private void addOtherGrants(boolean hasSnapshot) {
         Set<Long> ungranted = new TreeSet<>();
         changes.values().stream()
                 .flatMap(List::stream)
@@ -242,17 +285,33 @@ public final class HistoryVerifier {
                         ? revoke.lease()
                         : each.request() instanceof EtcdRequest.Grant grant ? grant.lease() : 0L));
         ungranted.remove(0L);
-        for (RecordedCall call : calls) {
-            if (call.method.equals(LeaseMapper.GRANT)
-                    && LeaseMapper.grant(call).orElse(null) instanceof EtcdRequest.Grant grant) {
-                if (LeaseMapper.exchange(call).isEmpty()) {
-                    addUnanswered(call.connection, call.callNs, grant);
-                } else if (call.revision().isPresent() && !hasSnapshot) {
-                    ungranted.remove(grant.lease());
-                }
+        for (Exchange each : exchanges) {
+            if (each.request() instanceof EtcdRequest.Grant grant
+                    && each.response().error().isEmpty()
+                    && !hasSnapshot) {
+                ungranted.remove(grant.lease());
             }
         }
         ungranted.forEach(lease -> addUnanswered(CLUSTER_CLIENT, 0, new EtcdRequest.Grant(lease)));
+    }
+
+    /** Adds a possible compaction for each response that may show one. */
+    private void addOtherCompactions() {
+        Set<Long> revisions = new TreeSet<>();
+        for (Exchange each : exchanges) {
+            if (each.request() instanceof EtcdRequest.Compact compact) {
+                revisions.add(compact.at());
+            } else if (each.request() instanceof EtcdRequest.Range range
+                    && each.response().error().equals(EtcdResponse.COMPACTED)) {
+                revisions.add(range.at() + 1);
+            }
+        }
+        for (Watch watch : watches) {
+            revisions.add(watch.lastRevision());
+            watch.responses().forEach(response -> revisions.add(response.compacted()));
+        }
+        revisions.remove(0L);
+        revisions.forEach(revision -> addUnanswered(CLUSTER_CLIENT, 0, new EtcdRequest.Compact(revision)));
     }
 
     private void addUnanswered(int client, long callNs, EtcdRequest request) {

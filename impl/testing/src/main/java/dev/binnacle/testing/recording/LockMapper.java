@@ -11,7 +11,8 @@ import dev.binnacle.etcd.api.LockResponse;
 import dev.binnacle.etcd.api.ProclaimRequest;
 import dev.binnacle.etcd.api.ResignRequest;
 import dev.binnacle.etcd.api.UnlockRequest;
-import dev.binnacle.testing.recording.ModelMapper.Exchange;
+import dev.binnacle.testing.recording.CallMapper.Exchange;
+import dev.binnacle.translation.ProtoReader;
 import java.util.List;
 import java.util.Optional;
 
@@ -60,10 +61,15 @@ final class LockMapper {
     private static List<Compare> holds(LeaderKey leader, ByteString value) {
         return List.of(
                 created(leader.getKey(), '=', leader.getRev()),
-                new Compare(ModelMapper.text(leader.getKey()), Target.VALUE, '=', 0, ModelMapper.text(value)));
+                new Compare(
+                        ProtoReader.BINARY.text(leader.getKey()),
+                        Target.VALUE,
+                        '=',
+                        0,
+                        ProtoReader.BINARY.text(value)));
     }
 
     private static Compare created(ByteString key, char relation, long revision) {
-        return new Compare(ModelMapper.text(key), Target.CREATE, relation, revision, "");
+        return new Compare(ProtoReader.BINARY.text(key), Target.CREATE, relation, revision, "");
     }
 }

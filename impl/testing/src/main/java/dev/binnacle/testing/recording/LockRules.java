@@ -1,7 +1,6 @@
 package dev.binnacle.testing.recording;
 
 import com.google.protobuf.ByteString;
-import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.etcd.api.CampaignRequest;
 import dev.binnacle.etcd.api.CampaignResponse;
 import dev.binnacle.etcd.api.LeaderKey;
@@ -10,8 +9,9 @@ import dev.binnacle.etcd.api.LeaderResponse;
 import dev.binnacle.etcd.api.LeaseGrantResponse;
 import dev.binnacle.etcd.api.LockRequest;
 import dev.binnacle.etcd.api.LockResponse;
+import dev.binnacle.testing.recording.CallMapper.Exchange;
 import dev.binnacle.testing.recording.KeyLifetimes.Lifetime;
-import dev.binnacle.testing.recording.ModelMapper.Exchange;
+import dev.binnacle.translation.ProtoReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,7 +24,7 @@ import java.util.function.LongSupplier;
  */
 final class LockRules {
     private static final Set<String> DELETING_METHODS =
-            Set.of("Lock/Unlock", "Election/Resign", "KV/DeleteRange", "KV/Txn", LeaseMapper.REVOKE);
+            Set.of("Lock/Unlock", "Election/Resign", "KV/DeleteRange", "KV/Txn", CallMapper.REVOKE);
 
     private final List<RecordedCall> calls;
     private final List<Exchange> exchanges;
@@ -88,8 +88,8 @@ final class LockRules {
 
     private Optional<String> checkLeader(ByteString name, LeaderResponse leader) {
         long mod = leader.getKv().getModRevision();
-        String value = ModelMapper.text(leader.getKv().getValue());
-        Optional<Lifetime> own = keys.at(ModelMapper.text(leader.getKv().getKey()), mod)
+        String value = ProtoReader.BINARY.text(leader.getKv().getValue());
+        Optional<Lifetime> own = keys.at(ProtoReader.BINARY.text(leader.getKv().getKey()), mod)
                 .filter(key -> value.equals(key.values.get(mod)));
         return own.isEmpty()
                 ? Optional.of("returned the value " + value + ", which was not proclaimed at revision " + mod)
@@ -97,10 +97,10 @@ final class LockRules {
     }
 
     private Optional<String> checkFirst(ByteString name, ByteString key, long revision) {
-        Optional<Lifetime> own = keys.at(ModelMapper.text(key), revision);
+        Optional<Lifetime> own = keys.at(ProtoReader.BINARY.text(key), revision);
         return own.isEmpty()
-                ? Optional.of(
-                        "returned the key " + ModelMapper.text(key) + ", which does not exist at revision " + revision)
+                ? Optional.of("returned the key " + ProtoReader.BINARY.text(key) + ", which does not exist at revision "
+                        + revision)
                 : checkFirst(name, own.get(), revision);
     }
 
@@ -117,7 +117,7 @@ final class LockRules {
     /** The response to a campaign may have the revision at which it began, so only real time says when it was won. */
     private Optional<String> checkCampaign(RecordedCall call, LeaderKey leader) {
         ByteString name = call.requests(CampaignRequest.parser()).get(0).getName();
-        Optional<Lifetime> own = keys.at(ModelMapper.text(leader.getKey()), leader.getRev())
+        Optional<Lifetime> own = keys.at(ProtoReader.BINARY.text(leader.getKey()), leader.getRev())
                 .filter(key -> key.created == leader.getRev());
         if (own.isEmpty()) {
             return Optional.of("returned a key that was not created at revision " + leader.getRev());
@@ -141,7 +141,7 @@ final class LockRules {
         long seenNs = exchanges.stream()
                 .filter(each ->
                         each.response().error().isEmpty() && each.response().revision() < key.deleted)
-                .filter(each -> !(each.request() instanceof EtcdRequest.Range range && range.isSerializable()))
+                .filter(each -> !each.request().isSerializable())
                 .mapToLong(Exchange::callNs)
                 .max()
                 .orElse(0);
@@ -158,7 +158,7 @@ final class LockRules {
 
     private long earliestExpiryNs(long lease) {
         return calls.stream()
-                .filter(call -> call.method.equals(LeaseMapper.GRANT))
+                .filter(call -> call.method.equals(CallMapper.GRANT))
                 .flatMap(call -> call
                         .response(LeaseGrantResponse.parser())
                         .filter(grant -> grant.getID() == lease)
@@ -170,6 +170,6 @@ final class LockRules {
     }
 
     private static String prefix(ByteString name) {
-        return ModelMapper.text(name) + "/";
+        return ProtoReader.BINARY.text(name) + "/";
     }
 }

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
 
 /** A gRPC call as far as it has passed the proxy. Its messages are decoded only on demand. Thread-safe. */
 public final class RecordedCall {
@@ -44,7 +45,7 @@ public final class RecordedCall {
     private final ByteArrayOutputStream requests = new ByteArrayOutputStream();
     private final ByteArrayOutputStream responses = new ByteArrayOutputStream();
     private long returnNs;
-    private String status = "";
+    private @Nullable Status status;
 
     /** @param path such as {@code /etcdserverpb.KV/Put} */
     RecordedCall(int connection, String member, String path, long callNs) {
@@ -64,13 +65,14 @@ public final class RecordedCall {
         returnNs = nowNs;
     }
 
-    synchronized void end(Status.Code code, long nowNs) {
-        status = code.name();
+    synchronized void end(Status endStatus, long nowNs) {
+        status = endStatus;
         returnNs = responses.size() == 0 ? nowNs : returnNs;
     }
 
-    synchronized boolean hasEndedWith(Status.Code code) {
-        return status.equals(code.name());
+    /** Returns {@link Status#UNKNOWN} while the call is open. */
+    synchronized Status status() {
+        return status == null ? Status.UNKNOWN : status;
     }
 
     synchronized <T> Optional<T> request(Parser<T> parser) {
@@ -125,7 +127,7 @@ public final class RecordedCall {
     public synchronized Stream<ClusterControl.RequestText> describe() {
         Descriptors.Descriptor type = REQUEST_TYPES.getOrDefault(method, Empty.getDescriptor());
         TextFormat.Printer printer = TextFormat.printer().emittingSingleLine(true);
-        String currentStatus = status;
+        String currentStatus = status == null ? "" : status.getCode().name();
         return requests(DynamicMessage.getDefaultInstance(type).getParserForType()).stream()
                 .map(request -> new ClusterControl.RequestText(
                         connection,

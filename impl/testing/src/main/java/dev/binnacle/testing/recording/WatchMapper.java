@@ -5,17 +5,34 @@ import dev.binnacle.etcd.api.Event;
 import dev.binnacle.etcd.api.WatchCreateRequest;
 import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.etcd.api.WatchResponse;
+import dev.binnacle.translation.ProtoReader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
-/** Translates the watches on a stream for the checker, except those with filters or fragments. */
+/**
+ * Translates the watches on a stream for the checker, except those with filters. Progress of a whole stream is left
+ * out, because it does not say which of the watches existed when it was requested.
+ */
 final class WatchMapper {
     private WatchMapper() {}
 
-    private record CreatedWatch(WatchCreateRequest request, List<Watch.Response> responses) {}
+    private record CreatedWatch(WatchCreateRequest request, List<Watch.Response> responses, List<Event> fragments) {
+        void add(WatchResponse response) {
+            fragments.addAll(response.getEventsList());
+            if (!response.getFragment()) {
+                ProtoReader.BINARY
+                        .response(response.toBuilder()
+                                .clearEvents()
+                                .addAllEvents(fragments)
+                                .build())
+                        .ifPresent(responses::add);
+                fragments.clear();
+            }
+        }
+    }
 
     static List<Watch> watches(RecordedCall call) {
         if (!call.method.equals("Watch/Watch")) {
@@ -30,22 +47,19 @@ final class WatchMapper {
         Map<Long, CreatedWatch> byId = new HashMap<>();
         for (WatchResponse response : responses) {
             if (response.getCreated()) { // in the order of the requests
-                CreatedWatch created = new CreatedWatch(requests.next(), new ArrayList<>());
+                CreatedWatch created = new CreatedWatch(requests.next(), new ArrayList<>(), new ArrayList<>());
                 if (!response.getCanceled()) {
                     all.add(created);
                     byId.put(response.getWatchId(), created);
                 }
             }
             CreatedWatch watch = byId.get(response.getWatchId());
-            if (watch != null && response.getEventsCount() > 0) {
-                List<Watch.Event> events = response.getEventsList().stream()
-                        .map(WatchMapper::event)
-                        .toList();
-                watch.responses.add(new Watch.Response(response.getHeader().getRevision(), events, false, 0));
+            if (watch != null) {
+                watch.add(response);
             }
         }
         return all.stream()
-                .filter(watch -> watch.request.getFiltersCount() == 0 && !watch.request.getFragment())
+                .filter(watch -> watch.request.getFiltersCount() == 0)
                 .map(WatchMapper::watch)
                 .toList();
     }
@@ -61,20 +75,12 @@ final class WatchMapper {
 
     private static Watch watch(CreatedWatch watch) {
         WatchCreateRequest request = watch.request;
-        String key = request.getKey().isEmpty() ? "\0" : ModelMapper.text(request.getKey());
+        String key = request.getKey().isEmpty() ? "\0" : ProtoReader.BINARY.text(request.getKey());
         return new Watch(
                 key,
-                ModelMapper.text(request.getRangeEnd()),
+                ProtoReader.BINARY.text(request.getRangeEnd()),
                 request.getStartRevision(),
                 request.getPrevKv(),
                 watch.responses);
-    }
-
-    private static Watch.Event event(Event event) {
-        return new Watch.Event(
-                event.getType() == Event.EventType.PUT,
-                ModelMapper.keyValue(event.getKv()),
-                null,
-                event.hasPrevKv() ? ModelMapper.keyValue(event.getPrevKv()) : null);
     }
 }

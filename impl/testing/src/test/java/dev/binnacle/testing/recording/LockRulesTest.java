@@ -124,7 +124,7 @@ class LockRulesTest {
 
     private static RecordedCall grant() {
         return call(
-                LeaseMapper.GRANT,
+                CallMapper.GRANT,
                 1,
                 2,
                 LeaseGrantRequest.getDefaultInstance(),
@@ -190,7 +190,7 @@ class LockRulesTest {
 
     private static RecordedCall revokeAt(long revision) {
         return call(
-                LeaseMapper.REVOKE,
+                CallMapper.REVOKE,
                 5,
                 6,
                 LeaseRevokeRequest.newBuilder().setID(1).build(),
@@ -206,10 +206,10 @@ class LockRulesTest {
 
     @Test
     void a_lease_that_was_not_found_does_not_come_back() {
-        RecordedCall refused = new RecordedCall(2, "n0", "/etcdserverpb." + LeaseMapper.REVOKE, 3);
+        RecordedCall refused = new RecordedCall(2, "n0", "/etcdserverpb." + CallMapper.REVOKE, 3);
         refused.addRequestData(HistoryVerifierTest.framed(
                 LeaseRevokeRequest.newBuilder().setID(1).build()));
-        refused.end(Status.Code.NOT_FOUND, 4);
+        refused.end(Status.NOT_FOUND.withDescription("etcdserver: requested lease not found"), 4);
 
         verify(grant(), refused);
         assertThatThrownBy(() -> verify(grant(), refused, revokeAt(4))).hasMessageContaining("VIOLATION");
