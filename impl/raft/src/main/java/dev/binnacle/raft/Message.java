@@ -87,11 +87,19 @@ public sealed interface Message {
      * @param isAccepted whether the previous entry matched
      * @param index if accepted: the highest index known to match and durable at the sender; if rejected: the previous
      *     index of the request, or 0 to request a snapshot (index 0 is in every log)
-     * @param hintIndex if rejected: the highest index at which the logs may still match
+     * @param hintIndex if rejected: the highest index at which the logs may still match; if accepted: {@link
+     *     #WAITING_FOR_DISK} or 0
      * @param hintTerm if rejected: the sender's term at {@code hintIndex}
      */
     record AppendReply(Header header, boolean isAccepted, long index, long hintIndex, long hintTerm, long readRound)
             implements Message {
+        /** The sender has received more than its disk has confirmed. Older releases neither send nor read this. */
+        public static final long WAITING_FOR_DISK = 1;
+
+        public boolean isWaitingForDisk() {
+            return isAccepted && hintIndex == WAITING_FOR_DISK;
+        }
+
         @Override
         public void deliver(Handler handler) {
             handler.onAppendReply(this);

@@ -7,10 +7,14 @@ import dev.binnacle.raft.RaftConfig;
  * term restarted it, candidates that cannot win could keep the one that can from campaigning.
  */
 final class ElectionTimer {
+    /** After a stall, the other members get a head start of so many election timeouts. */
+    private static final int STALL_DELAY_TIMEOUT_COUNT = 3;
+
     private final RaftConfig.Timing timing;
     private final SplitMix64 random;
     private int elapsedTicks;
     private int timeoutTicks;
+    private long stalledTicks;
 
     ElectionTimer(RaftConfig.Timing timing, SplitMix64 random) {
         this.timing = timing;
@@ -40,7 +44,25 @@ final class ElectionTimer {
     }
 
     boolean isExpired() {
-        return elapsedTicks >= timeoutTicks;
+        int delayTicks = stalledTicks > 0 ? STALL_DELAY_TIMEOUT_COUNT * timing.electionTicks() : 0;
+        return elapsedTicks >= timeoutTicks + delayTicks;
+    }
+
+    /**
+     * This member gives up its leadership after {@code ticks} without progress. It has the longest log, and would often
+     * win again. So until it learns of a commit, its timeouts end later than those of the others.
+     */
+    void onStall(long ticks) {
+        stalledTicks = ticks;
+    }
+
+    void onCommit() {
+        stalledTicks = 0;
+    }
+
+    /** How long this member last led without progress; 0 if an entry was committed since. */
+    long stalledTicks() {
+        return stalledTicks;
     }
 
     /**

@@ -25,6 +25,7 @@ final class FollowerProgress {
 
     // Set by any reply, cleared by each quorum check (thesis §6.2).
     boolean isRecentlyActive;
+    boolean isWaitingForDisk; // as of its last reply
     long ackedRound;
     long sentRound = -1; // lower than any round, so that a new follower gets a request at once
     long sentCommitIndex;
@@ -35,6 +36,7 @@ final class FollowerProgress {
     long snapshotEndOffset; // NO_END until the last chunk was sent
     boolean isReadingChunk;
     int idleTicks;
+    private long storedOffsetMax; // of any snapshot since the match index last advanced
 
     FollowerProgress(long memberId, long nextIndex, int inflightCountMax) {
         this.memberId = memberId;
@@ -90,6 +92,7 @@ final class FollowerProgress {
     boolean onAccepted(long index, long baseIndex) {
         boolean hasAdvanced = index > matchIndex;
         matchIndex = Math.max(matchIndex, index);
+        storedOffsetMax = hasAdvanced ? 0 : storedOffsetMax;
         inflights.freeThrough(index);
         // The follower has the snapshot or no longer needs it. If the log was compacted beyond it in the meantime, the
         // next snapshot follows.
@@ -99,6 +102,13 @@ final class FollowerProgress {
             changePhase(Phase.REPLICATE, matchIndex + 1);
         }
         nextIndex = Math.max(nextIndex, matchIndex + 1);
+        return hasAdvanced;
+    }
+
+    /** Returns whether the follower has more of a snapshot than before. A transfer that keeps failing has not. */
+    boolean onSnapshotStored(long offset) {
+        boolean hasAdvanced = offset > storedOffsetMax;
+        storedOffsetMax = Math.max(storedOffsetMax, offset);
         return hasAdvanced;
     }
 

@@ -25,6 +25,7 @@ final class Leader extends RaftRole {
     private final Replicator replicator;
     private final LeaderReads reads;
     private final LeadershipTransfer transfer;
+    private final CommitTimer commitTimer;
     private FollowerProgress[] peers = {};
     private long[] voterPositions = {};
 
@@ -44,6 +45,7 @@ final class Leader extends RaftRole {
         this.reads = new LeaderReads(node);
         this.transfer = new LeadershipTransfer(node);
         this.firstIndexOfTerm = log.lastIndex() + 1;
+        this.commitTimer = new CommitTimer(node, firstIndexOfTerm);
         this.newestChangeIndex = log.lastChangeIn(log.applyingIndex(), log.lastIndex());
     }
 
@@ -89,6 +91,7 @@ final class Leader extends RaftRole {
     @Override
     void onTick() {
         transfer.onTick();
+        commitTimer.onTick();
         for (FollowerProgress peer : peers) {
             replicator.onTick(peer);
         }
@@ -106,8 +109,12 @@ final class Leader extends RaftRole {
         }
     }
 
-    /** A leader that does not hear from a majority steps down, so that its clients try other members (thesis §6.2). */
+    /**
+     * A leader that does not hear from a majority steps down, so that its clients try other members (thesis §6.2). So
+     * does one that hears a majority but cannot commit.
+     */
     private void checkQuorum() {
+        boolean isStalled = commitTimer.check(peers);
         int activeCount = node.isVoter() ? 1 : 0;
         for (FollowerProgress peer : peers) {
             activeCount += peer.isRecentlyActive && peer.isVoter ? 1 : 0;
@@ -116,6 +123,9 @@ final class Leader extends RaftRole {
         int majority = Quorum.majorityOf(node.membership().voters().size());
         if (node.config().usesCheckQuorum() && activeCount < majority) {
             node.becomeFollower(node.term(), HardState.NONE, "no majority heard in time");
+        } else if (node.config().usesCheckQuorum() && isStalled) {
+            node.electionTimer().onStall(commitTimer.elapsedTicks());
+            node.becomeFollower(node.term(), HardState.NONE, "no entry committed in time");
         }
     }
 
@@ -204,11 +214,13 @@ final class Leader extends RaftRole {
             return; // not, or no longer, a member
         }
         peer.isRecentlyActive = true;
+        peer.isWaitingForDisk = reply.isWaitingForDisk();
         peer.ackedRound = Math.max(peer.ackedRound, reply.readRound());
         if (!reply.isAccepted()) {
             replicator.onRejected(peer, reply);
             replicator.replicate(peer, reads.newestRound());
         } else {
+            noteProgress(peer, reply.index() > peer.matchIndex());
             boolean hasAdvanced = peer.onAccepted(reply.index(), log.baseIndex());
             if (!hasAdvanced || !maybeCommit()) {
                 replicator.replicate(peer, reads.newestRound());
@@ -217,6 +229,12 @@ final class Leader extends RaftRole {
         }
         confirmReads();
         maybeStepDownAfterRemoval();
+    }
+
+    private void noteProgress(FollowerProgress peer, boolean isProgress) {
+        if (isProgress && commitTimer.awaits(peer)) {
+            commitTimer.restart();
+        }
     }
 
     /**
@@ -229,6 +247,7 @@ final class Leader extends RaftRole {
             return false;
         }
         node.commitThrough(majorityIndex);
+        commitTimer.restart();
         reads.maybeStartRound(hasCommittedInTerm());
         replicateAll();
         confirmReads();
@@ -333,10 +352,12 @@ final class Leader extends RaftRole {
         }
         peer.isRecentlyActive = true;
         if (reply.isRestored()) {
+            noteProgress(peer, reply.snapshotIndex() > peer.matchIndex());
             peer.onAccepted(reply.snapshotIndex(), log.baseIndex());
             replicator.replicate(peer, reads.newestRound());
             maybeCommit();
         } else {
+            noteProgress(peer, peer.onSnapshotStored(reply.nextOffset()));
             replicator.onSnapshotReply(peer, reply);
         }
     }

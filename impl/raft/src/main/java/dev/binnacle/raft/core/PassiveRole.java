@@ -203,7 +203,10 @@ abstract sealed class PassiveRole extends RaftRole permits Follower, Learner {
     private void acknowledge() {
         isReplyPending = false;
         ackedIndex = durableMatch();
-        node.send(new Message.AppendReply(headerToLeader(), true, ackedIndex, 0, 0, readRound));
+        boolean isWaitingForDisk =
+                ackedIndex < matchedIndex || node.incomingSnapshot().isRestoring();
+        long hint = isWaitingForDisk ? Message.AppendReply.WAITING_FOR_DISK : 0;
+        node.send(new Message.AppendReply(headerToLeader(), true, ackedIndex, hint, 0, readRound));
     }
 
     private long durableMatch() {

@@ -312,6 +312,9 @@ final class RaftNode {
     void commitThrough(long index) {
         long previousIndex = log.commitIndex();
         log.commitThrough(index);
+        if (log.commitIndex() > previousIndex) {
+            electionTimer.onCommit();
+        }
         committedChangeIndex = Math.max(committedChangeIndex, log.lastChangeIn(previousIndex, log.commitIndex()));
     }
 

@@ -278,7 +278,9 @@ class ReplicationPaperTest {
 
         assertThat(follower.receive(Messages.appendRequest(1, 2, 0, 0, 0, Messages.entry(1, 1))))
                 .isEmpty();
-        assertThat(follower.receive(Messages.appendRequest(1, 2, 1, 1, 0))).containsExactly(accepted(1, 0));
+        assertThat(follower.receive(Messages.appendRequest(1, 2, 1, 1, 0)))
+                .containsExactly(new Message.AppendReply(
+                        accepted(1, 0).header(), true, 0, Message.AppendReply.WAITING_FOR_DISK, 0, 0));
 
         assertThat(follower.resumeDisk()).containsExactly(accepted(1, 1));
     }

@@ -1,6 +1,7 @@
 package dev.binnacle.transport.netty;
 
 import dev.binnacle.raft.Message;
+import dev.binnacle.transport.Backlog;
 import dev.binnacle.transport.HandshakeRefusal;
 import dev.binnacle.transport.TransportConfig;
 import dev.binnacle.transport.UrgentMessages;
@@ -53,7 +54,7 @@ final class PeerChannel implements OutboundConnection.Listener {
     private final AtomicLong queuedBytes = new AtomicLong();
     private final AtomicBoolean isDrainScheduled = new AtomicBoolean();
     private final Runnable drain = this::drain;
-    private final Backlog backlog = new Backlog();
+    private final Backlog backlog;
     private final @Nullable PeerChannel urgent; // of the channel for messages
     private volatile boolean isAccepting;
     private volatile String lastFailure = "not connected yet";
@@ -78,6 +79,8 @@ final class PeerChannel implements OutboundConnection.Listener {
         this.counters = transportContext.counters(memberId);
         this.queue = new ManyToOneConcurrentArrayQueue<>(
                 transportContext.config.limits().queueCountMax());
+        this.backlog =
+                new Backlog(System::nanoTime, transportContext.config.timing().idleTimeoutMs());
         this.isAccepting = true;
         this.urgent = purpose == Purpose.MESSAGES ? new PeerChannel(connector, memberId, Purpose.URGENT, loop) : null;
     }
@@ -278,7 +281,7 @@ final class PeerChannel implements OutboundConnection.Listener {
 
     private void clearConnection() {
         connection = null;
-        backlog.clear();
+        backlog.onClosed();
         cancel(pingTask);
         pingTask = null;
     }

@@ -1,0 +1,119 @@
+package dev.binnacle.raft.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.raft.Message;
+import dev.binnacle.raft.RoleName;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A leader that hears a majority but does not commit. Times are in election timeouts. */
+class StalledLeaderTest {
+    private static final String LARGE = "x".repeat(32 << 10);
+
+    private final LinkedCluster three = new LinkedCluster(3, 0, 1);
+
+    private boolean isNoEntryOf1(Message message) {
+        return message.from() != 1 || message.payloadBytes() == 0;
+    }
+
+    @Test
+    void a_leader_whose_entries_are_lost_gives_way_and_is_not_elected_again() {
+        for (int seed = 0; seed < 30; seed++) {
+            var cluster = new LinkedCluster(3, 0, seed);
+
+            assertThat(cluster.run(12, this::isNoEntryOf1)).as("seed %d", seed).isBetween(4.0, 10.0);
+        }
+    }
+
+    @Test
+    void a_leader_whose_quorum_has_a_hanging_disk_gives_way() {
+        var five = new LinkedCluster(5, 0, 1);
+        five.member(2).pauseDisk();
+        five.member(1).propose(LARGE);
+
+        assertThat(five.run(12, LinkedCluster.links("1-2 1-3 3-4 3-5 4-5"))).isBetween(4.0, 10.0);
+    }
+
+    @Test
+    void a_large_entry_gets_twelve_timeouts() {
+        three.member(1).propose(LARGE);
+
+        three.run(11, this::isNoEntryOf1);
+        assertThat(three.member(1).role()).isEqualTo(RoleName.LEADER);
+        three.run(2, this::isNoEntryOf1);
+        assertThat(three.member(1).role()).isEqualTo(RoleName.FOLLOWER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 4, 5})
+    void a_leader_stays_while_all_disks_hang(int voterCount) {
+        var cluster = new LinkedCluster(voterCount, 0, 1);
+        cluster.cores.members().forEach(TestNode::pauseDisk);
+
+        assertThat(cluster.run(30, message -> true)).isEqualTo(30);
+
+        assertThat(cluster.cores.leaders()).containsExactly(cluster.member(1));
+    }
+
+    @Test
+    void an_idle_leader_stays() {
+        three.cores.tick(30 * LinkedCluster.TIMEOUT_TICKS);
+
+        assertThat(three.member(1).term()).isOne();
+    }
+
+    @Test
+    void the_only_member_that_can_win_returns_and_waits_longer_each_time() {
+        Map<Long, Integer> firstSentTicks = new HashMap<>();
+        Predicate<Message> slowly = message -> message.payloadBytes() == 0
+                || three.nowTicks() - firstSentTicks.computeIfAbsent(message.term(), term -> three.nowTicks())
+                        > 10 * LinkedCluster.TIMEOUT_TICKS;
+
+        assertThat(three.run(50, LinkedCluster.links("1-2").and(slowly))).isLessThan(40);
+
+        assertThat(three.member(1).term()).isEqualTo(3);
+    }
+
+    @Test
+    void a_former_leader_campaigns_as_early_as_others_once_it_has_learned_of_a_commit() {
+        three.run(12, this::isNoEntryOf1);
+
+        three.member(1).tick(2 * LinkedCluster.TIMEOUT_TICKS);
+
+        assertThat(three.member(1).role()).isEqualTo(RoleName.PRE_CANDIDATE);
+    }
+
+    /** Member 3 needs a snapshot, whose chunks take 25 timeouts. */
+    private void leaveMember3Behind() {
+        three.cores.drop(message -> message.to() == 3);
+        three.member(1).propose("x".repeat(1_000));
+        three.cores.deliverAll();
+        three.member(1).takeSnapshot(0);
+    }
+
+    @Test
+    void a_leader_stays_while_the_voter_that_it_needs_receives_a_snapshot() {
+        leaveMember3Behind();
+
+        assertThat(three.run(40, LinkedCluster.links("1-3"))).isBetween(20.0, 30.0);
+
+        assertThat(three.member(1).term()).isOne();
+    }
+
+    @Test
+    void a_snapshot_that_keeps_failing_is_no_progress() {
+        leaveMember3Behind();
+
+        for (int i = 0; i < 10; i++) {
+            three.run(2, LinkedCluster.links("1-3 2-3"));
+            three.member(3).failNext(TestNode.DiskRequest.STORE_CHUNK);
+        }
+
+        assertThat(three.cores.leaders()).containsExactly(three.member(2));
+    }
+}

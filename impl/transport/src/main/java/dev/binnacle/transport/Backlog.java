@@ -1,0 +1,73 @@
+package dev.binnacle.transport;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Tells whether new frames on a connection would wait behind earlier ones. The buffers of the kernel and the network
+ * hide that from the sender, so a ping follows each larger amount of data, and its pong shows that the data has
+ * arrived. Owned by the event loop, except for {@link #isLate}.
+ *
+ * <p>A link that loses large packets looks like a slow one until its connection times out. From then on no backlog
+ * counts as late, until one has arrived: {@link UrgentMessages} would make the peer trust a link that carries no data.
+ */
+public final class Backlog {
+    /** Less than this delays nothing for long, even at 1 Mbit/s. */
+    private static final int BYTES_MIN = 32 << 10;
+
+    /** Half of the default time between two heartbeats. */
+    private static final long DELAY_NS_MAX = 50_000_000;
+
+    private final LongSupplier clockNs;
+    private final long silenceNsMax;
+    private long heardNs;
+    private volatile boolean hasHung;
+    private long bytesSincePing;
+    private volatile long pingNs;
+    private volatile boolean isAwaitingPong;
+
+    /** A receiver that still gets data sends a pong after half of {@code idleTimeoutMs} at the latest. */
+    public Backlog(LongSupplier clockNs, int idleTimeoutMs) {
+        this.clockNs = clockNs;
+        this.silenceNsMax = TimeUnit.MILLISECONDS.toNanos(idleTimeoutMs) * 3 / 4;
+        this.heardNs = clockNs.getAsLong();
+    }
+
+    public void onWritten(int bytes) {
+        bytesSincePing += bytes;
+    }
+
+    public boolean needsPing() {
+        return !isAwaitingPong && bytesSincePing >= BYTES_MIN;
+    }
+
+    public void onPing(long sentNs) {
+        bytesSincePing = 0;
+        pingNs = sentNs;
+        isAwaitingPong = true;
+    }
+
+    /** Returns whether this is the pong that was awaited. */
+    public boolean onPong(long sentNs) {
+        heardNs = clockNs.getAsLong();
+        boolean isAwaited = isAwaitingPong && sentNs == pingNs;
+        if (isAwaited) {
+            hasHung = false;
+            isAwaitingPong = false;
+        }
+        return isAwaited;
+    }
+
+    public void onClosed() {
+        if (isAwaitingPong && clockNs.getAsLong() - heardNs > silenceNsMax) {
+            hasHung = true;
+        }
+        bytesSincePing = 0;
+        isAwaitingPong = false;
+    }
+
+    /** Thread-safe. */
+    public boolean isLate() {
+        return isAwaitingPong && !hasHung && clockNs.getAsLong() - pingNs > DELAY_NS_MAX;
+    }
+}
