@@ -2,9 +2,11 @@ package dev.binnacle.node.membership;
 
 import dev.binnacle.etcd.rpc.MembershipApi;
 import dev.binnacle.node.apply.StoreAgent;
+import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.command.Command;
+import dev.binnacle.store.mvcc.View;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -36,9 +38,15 @@ public final class MemberList {
         store.timers().repeat(ClusterVersionProposer.RETRY, () -> version.propose(store.view()));
 
         Consumer<List<ClusterMember>> connect =
-                members -> node.peers().setMembers(members, store.view()::isRemovedMember);
+                members -> node.peers().setMembers(members, id -> store.view().isRemovedMember(id));
         store.addObserver(new MembershipMonitor(
                 node.memberId(), node.state(), store.timers(), connect.andThen(onChange), onRemoval));
+        store.addObserver(new StoreObserver() {
+            @Override
+            public void published(View view, long appliedTerm) {
+                node.peers().forgetRemovedMembers();
+            }
+        });
     }
 
     public MembershipApi requests() {

@@ -36,6 +36,7 @@ public final class PeerNetwork implements AutoCloseable {
     private volatile List<Long> memberIds;
     private final Map<Long, List<URI>> laterMembers = new HashMap<>(); // guarded by this
     private Map<Long, List<URI>> addresses = Map.of(); // guarded by this
+    private LongPredicate wasRemoved = id -> false; // guarded by this
 
     public PeerNetwork(long memberId, Duration requestTimeout) {
         this.memberId = memberId;
@@ -95,6 +96,7 @@ public final class PeerNetwork implements AutoCloseable {
 
     /** Connects to all of {@code members} but this one, and disconnects from former members. */
     public synchronized void setMembers(List<ClusterMember> members, LongPredicate isRemoved) {
+        wasRemoved = isRemoved;
         memberIds = Stream.concat(Stream.of(memberId), members.stream().map(ClusterMember::memberId))
                 .toList();
         Map<Long, List<URI>> peerUrls = new HashMap<>();
@@ -112,11 +114,23 @@ public final class PeerNetwork implements AutoCloseable {
 
     /** Connects to a member whose addition this one has not applied yet. */
     public synchronized void addMember(long peerId, List<URI> urls) {
-        if (!urls.isEmpty() && !addresses.containsKey(peerId) && addresses.size() < PEER_COUNT_MAX) {
+        if (!urls.isEmpty()
+                && !wasRemoved.test(peerId)
+                && !addresses.containsKey(peerId)
+                && addresses.size() < PEER_COUNT_MAX) {
             Map<Long, List<URI>> more = new HashMap<>(addresses);
             more.put(peerId, urls);
             laterMembers.put(peerId, urls);
             connectTo(more);
+        }
+    }
+
+    /** A snapshot can bring both the addition and the removal of a member, so that the members do not change. */
+    public synchronized void forgetRemovedMembers() {
+        if (!laterMembers.isEmpty() && laterMembers.keySet().removeIf(wasRemoved::test)) {
+            Map<Long, List<URI>> remaining = new HashMap<>(addresses);
+            remaining.keySet().removeIf(wasRemoved::test);
+            connectTo(remaining);
         }
     }
 

@@ -12,8 +12,10 @@ import dev.binnacle.raft.ServerIds;
 import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.transport.PeerException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -112,6 +114,21 @@ class PeerNetworkTest {
         peers.setMembers(Members.voters(1, 2), id -> id == 8);
 
         assertThat(transport.addresses).containsOnlyKeys(2L, 9L);
+    }
+
+    @Test
+    void a_removed_member_is_no_peer_whether_its_handshake_or_its_removal_came_first() {
+        Set<Long> removed = new HashSet<>(Set.of(8L));
+        peers.start(transport);
+        peers.setMembers(Members.voters(1, 2), removed::contains);
+
+        peers.addMember(8, List.of(Members.peerUrl(8)));
+        peers.addMember(9, List.of(Members.peerUrl(9)));
+        assertThat(transport.addresses).containsOnlyKeys(2L, 9L);
+
+        removed.add(9L);
+        peers.forgetRemovedMembers();
+        assertThat(transport.addresses).containsOnlyKeys(2L);
     }
 
     @Test

@@ -83,6 +83,7 @@ public record MemberReports(Machine machine) {
         metrics.put("etcd_server_is_learner", isLearner ? 1L : 0L);
         metrics.put("etcd_server_proposals_committed_total", state.appliedIndex());
         metrics.put("etcd_server_proposals_applied_total", state.appliedIndex());
+        metrics.put("etcd_network_known_peers", (long) state.members().size());
         metrics.put("etcd_debugging_mvcc_current_revision", state.revision());
         metrics.put("etcd_debugging_mvcc_keys_total", (long) state.keys().size());
         if (!state.compactions().isEmpty()) {
