@@ -57,18 +57,11 @@ class LocalMemberTest {
     }
 
     @Test
-    void a_hanging_disk_is_a_hindrance_but_ends_streams_only_if_there_is_another_member() {
-        List<Boolean> hangs = new ArrayList<>();
-        member.onDiskHang(hangs::add);
-        node.addMembers(Members.voters(1));
-
+    void a_hanging_disk_is_a_hindrance() {
         node.context.condition().setDiskHanging(true);
         assertThat(member.hindrance()).isEqualTo("the disk of this member does not respond");
-        node.addMembers(Members.voters(2));
-        node.context.condition().setDiskHanging(true);
-        node.context.condition().setDiskHanging(false);
 
-        assertThat(hangs).containsExactly(false, true, false);
+        node.context.condition().setDiskHanging(false);
         assertThat(member.hindrance()).isEmpty();
     }
 

@@ -14,6 +14,7 @@ public final class MemberCondition {
     private final int generation;
     private final Supplier<List<ClusterMember>> members;
     private volatile boolean isDiskHanging;
+    private boolean isSendingClientsAway; // owned by the consensus thread
     private volatile Consumer<Boolean> hangListener = isHanging -> {};
 
     /** @param generation of this member's data dir */
@@ -33,10 +34,16 @@ public final class MemberCondition {
         return isDiskHanging;
     }
 
-    /** The streams of a single member stay open, because their clients have no other one to go to. */
     public void setDiskHanging(boolean isHanging) {
         isDiskHanging = isHanging;
-        hangListener.accept(isHanging && members.get().size() > 1);
+    }
+
+    /** Streams end while the disk hangs and other members are known to serve. Consensus thread only. */
+    public void setSendingClientsAway(boolean isSending) {
+        if (isSending != isSendingClientsAway) {
+            isSendingClientsAway = isSending;
+            hangListener.accept(isSending);
+        }
     }
 
     public void onDiskHang(Consumer<Boolean> listener) {

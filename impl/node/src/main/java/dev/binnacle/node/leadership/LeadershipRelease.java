@@ -1,13 +1,10 @@
 package dev.binnacle.node.leadership;
 
 import dev.binnacle.node.consensus.ConsensusState;
+import dev.binnacle.node.consensus.Successors;
 import dev.binnacle.node.peer.PeerNetwork;
 import dev.binnacle.node.runtime.Worker;
-import dev.binnacle.raft.RaftStatus;
-import dev.binnacle.transport.PeerStats;
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
@@ -22,6 +19,7 @@ final class LeadershipRelease {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipRelease.class);
 
     private static final int FORWARDING_FRACTION = 4;
+    private static final int CATCH_UP_FRACTION = 8;
 
     private final ConsensusState state;
     private final LongConsumer transfer;
@@ -38,7 +36,16 @@ final class LeadershipRelease {
      * not know the new leader yet still send their proposals here, and this member passes them on.
      */
     CompletableFuture<Boolean> run(Worker worker, Duration timeout) {
-        Optional<Long> successor = state.isLeader() ? successor(state.raftStatus(), peers.stats()) : Optional.empty();
+        long index = state.raftStatus().positions().commitIndex();
+        if (successor(index).equals(successor(0))) {
+            return transferTo(successor(index), worker, timeout);
+        }
+        // Under load, the preferred member often lacks the newest entries for a moment.
+        return worker.sleep(timeout.dividedBy(CATCH_UP_FRACTION))
+                .thenCompose(slept -> transferTo(successor(index), worker, timeout));
+    }
+
+    private CompletableFuture<Boolean> transferTo(Optional<Long> successor, Worker worker, Duration timeout) {
         if (successor.isEmpty()) {
             return CompletableFuture.completedFuture(false);
         }
@@ -60,13 +67,10 @@ final class LeadershipRelease {
         });
     }
 
-    /** The connected voter with the longest log. */
-    static Optional<Long> successor(RaftStatus status, Map<Long, PeerStats> peers) {
-        return status.matchIndexes().entrySet().stream()
-                .filter(peer -> status.membership().isVoter(peer.getKey()))
-                .filter(peer -> peers.containsKey(peer.getKey())
-                        && peers.get(peer.getKey()).isConnected())
-                .max(Comparator.comparingLong(Map.Entry::getValue))
-                .map(Map.Entry::getKey);
+    private Optional<Long> successor(long index) {
+        return state.isLeader()
+                ? Successors.rank(state.raftStatus(), peers.stats(), index).stream()
+                        .findFirst()
+                : Optional.empty();
     }
 }

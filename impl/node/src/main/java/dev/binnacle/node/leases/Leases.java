@@ -79,7 +79,7 @@ public final class Leases implements LeaseApi {
 
     /** Goes the way of a renewal without renewing anything; see {@link LeaderLeases.RenewalPath}. */
     private void passRenewalPath(Consumer<Boolean> callback) {
-        if (node.condition().isDiskHanging()) { // it refuses keep-alive streams, and all other members may do so too
+        if (node.condition().isDiskHanging()) { // if no member is ready, a load balancer passes no renewal on
             callback.accept(false);
             return;
         }

@@ -38,7 +38,7 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
         this.inbox = node.inbox();
         this.state = node.state();
         this.requests = new RequestQueues(node, pendingProposals);
-        this.stalls = new DiskStallDetector(state, timing.electionTicks(), node.condition()::setDiskHanging);
+        this.stalls = new DiskStallDetector(state, timing.electionTicks(), node.condition(), node.peers()::stats);
         this.clock = node.clock();
         this.tickNs = timing.tickNs();
         this.nextTickNs = clock.nowNs() + tickNs;

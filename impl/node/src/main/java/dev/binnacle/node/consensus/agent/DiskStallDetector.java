@@ -1,11 +1,17 @@
 package dev.binnacle.node.consensus.agent;
 
 import dev.binnacle.node.consensus.ConsensusState;
+import dev.binnacle.node.consensus.Successors;
+import dev.binnacle.node.feature.MemberCondition;
 import dev.binnacle.raft.RaftStatus;
+import dev.binnacle.transport.PeerStats;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,12 +32,15 @@ final class DiskStallDetector {
 
     private final ConsensusState state;
     private final int electionTicks;
-    private final Consumer<Boolean> onHang;
+    private final MemberCondition condition;
+    private final Supplier<Map<Long, PeerStats>> peers;
+    private final Set<Long> triedSuccessors = new HashSet<>();
+    private final Wait commit = new Wait();
     private final Wait log = new Wait();
     private final Wait store = new Wait();
     private long awaitedCommitIndex;
     private int behindTicks;
-    private boolean isHanging;
+    private int leftBehindTicks;
 
     /** Counts the ticks for which a position has not advanced although it should. */
     private static final class Wait {
@@ -45,30 +54,57 @@ final class DiskStallDetector {
         }
     }
 
-    /** @param onHang receives true when the log hangs, and false when it goes on */
-    DiskStallDetector(ConsensusState state, int electionTicks, Consumer<Boolean> onHang) {
+    DiskStallDetector(
+            ConsensusState state, int electionTicks, MemberCondition condition, Supplier<Map<Long, PeerStats>> peers) {
         this.state = state;
         this.electionTicks = electionTicks;
-        this.onHang = onHang;
+        this.condition = condition;
+        this.peers = peers;
     }
 
     /** Returns the member to which this one should transfer its leadership now, if there is one. */
     OptionalLong onTick(CoreDriver core) {
         setHanging(log.tick(core.persistedId(), core.awaitsLog()) >= HANG_TIMEOUT_COUNT * electionTicks);
+        condition.setSendingClientsAway(isLeftBehind() && condition.isDiskHanging());
+        if (!state.isLeader()) {
+            triedSuccessors.clear();
+        }
         int storeTicks = store.tick(core.appliedIndex(), core.appliedIndex() < state.commitIndex());
         boolean isStoreStuck = storeTicks > 0 && storeTicks % (STORE_TIMEOUT_COUNT * electionTicks) == 0;
         if (!(isLogBehind() || isStoreStuck) || !state.isLeader()) {
             return OptionalLong.empty();
         }
-        RaftStatus status = state.raftStatus();
-        Optional<Long> successor = status.matchIndexes().entrySet().stream()
-                .filter(peer -> status.membership().isVoter(peer.getKey()))
-                .max(Map.Entry.comparingByValue())
-                .map(Map.Entry::getKey);
+        Optional<Long> successor = nextSuccessor();
         successor.ifPresent(id -> LOG.atWarn()
                 .addKeyValue("to", Long.toHexString(id))
                 .log("the disk of this member is too slow for a leader; transferring leadership"));
         return successor.map(OptionalLong::of).orElse(OptionalLong.empty());
+    }
+
+    /** The voters take turns: a transfer holds back all writes, and one to a voter behind a bad link never succeeds. */
+    private Optional<Long> nextSuccessor() {
+        List<Long> ranked = Successors.rank(state.raftStatus(), peers.get(), awaitedCommitIndex);
+        if (triedSuccessors.containsAll(ranked)) {
+            triedSuccessors.clear();
+        }
+        Optional<Long> successor =
+                ranked.stream().filter(id -> !triedSuccessors.contains(id)).findFirst();
+        successor.ifPresent(triedSuccessors::add);
+        return successor;
+    }
+
+    /**
+     * Whether the others serve without this member: for two election timeouts, its log has lacked committed entries,
+     * and no entry has waited long for its commit. One commit is no evidence, because disks on shared storage do not
+     * stop and resume at the same instant.
+     */
+    private boolean isLeftBehind() {
+        RaftStatus.Positions positions = state.raftStatus().positions();
+        boolean isCommitting =
+                commit.tick(positions.commitIndex(), positions.commitIndex() < positions.lastIndex()) < electionTicks;
+        boolean isBehind = isCommitting && state.commitIndex() < positions.commitIndex();
+        leftBehindTicks = isBehind ? Math.min(leftBehindTicks + 1, 2 * electionTicks) : 0;
+        return leftBehindTicks == 2 * electionTicks;
     }
 
     /**
@@ -86,13 +122,13 @@ final class DiskStallDetector {
     }
 
     private void setHanging(boolean hangs) {
-        if (hangs != isHanging) {
-            isHanging = hangs;
+        if (hangs != condition.isDiskHanging()) {
             LOG.warn(
                     hangs
-                            ? "the disk has not confirmed a write to the log for three election timeouts; this member is not ready until it does"
+                            ? "the disk has not confirmed a write to the log for three election timeouts;"
+                                    + " this member is not ready until it does"
                             : "the disk confirms writes to the log again");
-            onHang.accept(hangs);
+            condition.setDiskHanging(hangs);
         }
     }
 }

@@ -22,6 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ticks, progress, and the outputs of the core that go to other agents. */
 class ConsensusAgentTest {
@@ -43,6 +45,7 @@ class ConsensusAgentTest {
     }
 
     private void setStatus(long commitIndex, Map<Long, Long> matchIndexes) {
+        matchIndexes.keySet().forEach(id -> node.transport.setConnectedForMs(id, 1));
         var positions = new RaftStatus.Positions(1, commitIndex, commitIndex, 0);
         core.status = new RaftStatus(RoleName.LEADER, HardState.INITIAL, 1, positions, Membership.EMPTY, matchIndexes);
     }
@@ -195,6 +198,7 @@ class ConsensusAgentTest {
         node.environment.thread("wal").stall();
         member.emit(new Output.Persist(1, new HardState(1, 0, 0), List.of()));
 
+        setStatus(4, Map.of());
         node.clock.advanceMs(2_999);
         assertThat(hangs).isEmpty();
         node.clock.advanceMs(1);
@@ -205,6 +209,27 @@ class ConsensusAgentTest {
         assertThat(hangs).containsExactly(true, false);
     }
 
+    /** With commit index 4, the other disks have confirmed one more entry before they stopped. */
+    @ParameterizedTest
+    @ValueSource(longs = {3, 4})
+    void a_hanging_disk_sends_no_client_away_while_the_others_do_not_commit_either(long commitIndex) {
+        List<Boolean> hangs = new ArrayList<>();
+        node.context.condition().onDiskHang(hangs::add);
+        node.environment.thread("wal").stall();
+        member.emit(new Output.Persist(1, new HardState(1, 0, 0), List.of()));
+        var positions = new RaftStatus.Positions(1, 5, commitIndex, 3);
+        core.status = new RaftStatus(RoleName.FOLLOWER, HardState.INITIAL, 2, positions, Membership.EMPTY, Map.of());
+
+        node.clock.advanceMs(7_000);
+        setStatus(5, Map.of());
+        node.clock.advanceMs(1_900);
+
+        assertThat(node.context.condition().isDiskHanging()).isTrue();
+        assertThat(hangs).isEmpty();
+        node.clock.advanceMs(100);
+        assertThat(hangs).containsExactly(true);
+    }
+
     private List<Long> transfersAfter(long durationMs) {
         node.clock.advanceMs(durationMs);
         return core.inputsOf(Input.TransferRequested.class).stream()
@@ -213,7 +238,7 @@ class ConsensusAgentTest {
     }
 
     @Test
-    void a_leader_whose_store_is_stuck_hands_over_to_the_best_voter_every_five_election_timeouts() {
+    void a_leader_whose_store_is_stuck_tries_the_next_best_voter_every_five_election_timeouts() {
         setStatus(3, Map.of(2L, 2L, 3L, 3L, 4L, 4L));
         member.elect(1);
         assertThat(transfersAfter(6_000)).isEmpty();
@@ -223,7 +248,8 @@ class ConsensusAgentTest {
 
         assertThat(transfersAfter(4_999)).isEmpty();
         assertThat(transfersAfter(1)).containsExactly(3L);
-        assertThat(transfersAfter(5_000)).containsExactly(3L, 3L);
+        assertThat(transfersAfter(5_000)).containsExactly(3L, 2L);
+        assertThat(transfersAfter(5_000)).containsExactly(3L, 2L, 3L);
     }
 
     @Test
