@@ -27,6 +27,7 @@ final class AvailabilityProbe {
     private final InvariantChecker invariants;
     private final KeyValueClient keys;
     private final HeldLease lease;
+    private final ProgressCheck progress;
     private final Majorities majorities;
     private final long electionMs;
     private List<Machine> healthy = List.of();
@@ -45,6 +46,7 @@ final class AvailabilityProbe {
         this.invariants = invariants;
         this.keys = keys;
         this.lease = new HeldLease(invariants, leases, majorities);
+        this.progress = new ProgressCheck(events, invariants, majorities, electionMs);
         this.majorities = majorities;
         this.electionMs = electionMs;
     }
@@ -53,6 +55,10 @@ final class AvailabilityProbe {
     void onDisturbance() {
         changedMs = events.nowMs();
         lease.onDisturbance();
+    }
+
+    ProgressCheck progress() {
+        return progress;
     }
 
     void stop() {
@@ -70,10 +76,13 @@ final class AvailabilityProbe {
         }
         healthy = now;
         lease.renew();
-        if (!healthy.isEmpty()) {
+        progress.check();
+        if (healthy.isEmpty()) {
+            progress.writers().forEach(machine -> write(machine, status -> {}));
+        } else {
             Machine machine = healthy.get(roundCount++ % healthy.size());
 
-            probe(machine, "a write", onEnd -> keys.put(machine, Caller.ROOT, "probe", 0, onEnd));
+            probe(machine, "a write", onEnd -> write(machine, onEnd));
             probe(
                     machine,
                     "a read",
@@ -84,6 +93,14 @@ final class AvailabilityProbe {
                             onEnd));
         }
         events.schedule(INTERVAL_MS, this::run);
+    }
+
+    private void write(Machine machine, Consumer<Status> onEnd) {
+        keys.put(machine, Caller.ROOT, "probe", 0, onEnd.andThen(status -> {
+            if (status.isOk()) {
+                progress.onWritten();
+            }
+        }));
     }
 
     /** Runs before {@link #onDisturbance}. */
@@ -136,6 +153,8 @@ final class AvailabilityProbe {
 
     /** Whether the cluster has had time to recover from everything so far. */
     boolean isSettled() {
-        return !healthy.isEmpty() && events.nowMs() - changedMs >= ELECTION_TIMEOUTS_TO_RECOVER * electionMs;
+        return !healthy.isEmpty()
+                && !majorities.running().isEmpty()
+                && events.nowMs() - changedMs >= ELECTION_TIMEOUTS_TO_RECOVER * electionMs;
     }
 }

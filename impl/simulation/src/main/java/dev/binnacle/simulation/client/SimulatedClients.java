@@ -16,6 +16,7 @@ import io.grpc.Status;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -124,6 +125,10 @@ public final class SimulatedClients {
     /** A fault begins or ends, or an operator changes the cluster. */
     public void onDisturbance() {
         probe.onDisturbance();
+    }
+
+    public void beforeAction(ScenarioAction action, Optional<Machine> target) {
+        probe.progress().beforeAction(action, target);
     }
 
     public void beforeDiskHangs(Machine machine) {

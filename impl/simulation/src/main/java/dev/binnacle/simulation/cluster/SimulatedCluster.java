@@ -18,7 +18,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -60,6 +59,7 @@ public final class SimulatedCluster implements Majorities {
         return machine;
     }
 
+    @Override
     public List<Machine> machines() {
         return machines;
     }
@@ -85,7 +85,7 @@ public final class SimulatedCluster implements Majorities {
         return members().keySet().stream().filter(machine -> !machine.isRetired());
     }
 
-    /** The leader of the highest term. */
+    @Override
     public Optional<Machine> leader() {
         return machines.stream()
                 .filter(machine -> machine.raftStatus()
@@ -97,7 +97,60 @@ public final class SimulatedCluster implements Majorities {
 
     @Override
     public List<Machine> healthy() {
-        return majority(machine -> machine.isRunning() && !machine.isDiskHanging());
+        List<Machine> all = majority(SimulatedCluster::isHealthy);
+        return !all.isEmpty()
+                ? all
+                : leader().flatMap(leader -> connected().stream()
+                                .filter(majority -> majority.contains(leader))
+                                .findFirst())
+                        .orElse(List.of());
+    }
+
+    private static boolean isHealthy(Machine machine) {
+        return machine.isRunning() && !machine.isDiskHanging();
+    }
+
+    @Override
+    public List<List<Machine>> connected() {
+        List<Machine> voters = voters();
+        List<List<Machine>> groups = new ArrayList<>(List.of(List.of()));
+        for (Machine voter : voters) {
+            List<Machine> neighbours = voters.stream()
+                    .filter(other -> !hasFault(voter, other) && !hasFault(other, voter))
+                    .toList();
+            groups.addAll(groups.stream()
+                    .filter(group -> isHealthy(voter) && neighbours.containsAll(group))
+                    .map(group ->
+                            Stream.concat(group.stream(), Stream.of(voter)).toList())
+                    .toList());
+        }
+        groups.removeIf(group -> group.size() != voters.size() / 2 + 1);
+        return groups;
+    }
+
+    @Override
+    public boolean reachesMajority(Machine machine) {
+        List<Machine> voters = voters();
+        return 2
+                        * voters.stream()
+                                .filter(other -> !isCut(machine, other) && !isCut(other, machine))
+                                .count()
+                > voters.size();
+    }
+
+    private List<Machine> voters() {
+        return members().entrySet().stream()
+                .filter(member -> !member.getValue().isLearner())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private boolean isCut(Machine from, Machine to) {
+        return from != to && context.network().isCut(from.number(), to.number());
+    }
+
+    private boolean hasFault(Machine from, Machine to) {
+        return from != to && context.network().hasFault(from.number(), to.number());
     }
 
     @Override
@@ -107,10 +160,11 @@ public final class SimulatedCluster implements Majorities {
 
     /** These voters if they are a majority, and each other machine is connected to all of them or to none. */
     private List<Machine> majority(Predicate<Machine> isHealthy) {
-        Map<Machine, ClusterMember> members = members();
-        List<Machine> voters = members.keySet().stream()
-                .filter(machine -> !Objects.requireNonNull(members.get(machine)).isLearner())
-                .toList();
+        if (machines.stream()
+                .anyMatch(from -> machines.stream().anyMatch(to -> hasFault(from, to) && !isCut(from, to)))) {
+            return List.of();
+        }
+        List<Machine> voters = voters();
         List<Machine> healthy = voters.stream()
                 .filter(machine -> isHealthy.test(machine) && cutCount(machine) < 2 * (machines.size() - 1L))
                 .toList();
@@ -157,12 +211,13 @@ public final class SimulatedCluster implements Majorities {
         } else if (type == ActionType.HANG_DISK) {
             target.ifPresent(clients::beforeDiskHangs);
         }
+        clients.beforeAction(action, target);
         if (type.disturbsClients()) {
             clients.onDisturbance();
         }
         switch (type) {
             case POWER_CUT -> machines.forEach(machine -> machine.crashFor(action.argument(0)));
-            case CUT_LINK -> context.network().setCut((int) action.argument(0), (int) action.argument(1), true);
+            case CUT_LINK, LOSE_LARGE, HANG_ON_LARGE, HANG_CONNECTION -> impairLink(action);
             case RECONNECT -> context.network().reconnectAll();
             default ->
                 target.ifPresent(machine -> {
@@ -172,6 +227,17 @@ public final class SimulatedCluster implements Majorities {
                         sendRequest(action, machine);
                     }
                 });
+        }
+    }
+
+    private void impairLink(ScenarioAction action) {
+        int from = find(action.argument(0)).map(Machine::number).orElse((int) action.argument(0));
+        int to = find(action.argument(1)).map(Machine::number).orElse((int) action.argument(1));
+        switch (action.type()) {
+            case CUT_LINK -> context.network().setCut(from, to, true);
+            case HANG_CONNECTION -> context.network().hangConnection(from, to);
+            default ->
+                context.network().loseLarge(from, to, action.argument(2), action.type() == ActionType.HANG_ON_LARGE);
         }
     }
 
@@ -247,9 +313,7 @@ public final class SimulatedCluster implements Majorities {
     private void ifTolerable(Machine machine, Runnable loss) {
         Map<Machine, ClusterMember> members = members();
         ClusterMember victim = members.get(machine);
-        List<Machine> voters = members.keySet().stream()
-                .filter(each -> !Objects.requireNonNull(members.get(each)).isLearner())
-                .toList();
+        List<Machine> voters = voters();
         long intactCount = voters.stream()
                 .filter(other -> other != machine && !other.hasLostData())
                 .count();

@@ -16,6 +16,8 @@ public final class SimulatedNetwork {
         private final SimulationRandom random;
         private long lastArrivalNs;
         private boolean isCut;
+        private long payloadBytesMax = Long.MAX_VALUE;
+        private boolean hangsOnLarge;
 
         Link(SimulationRandom random) {
             this.random = random;
@@ -91,8 +93,39 @@ public final class SimulatedNetwork {
         return link(from, to).isCut;
     }
 
+    /** @param hangs whether a larger message also makes its connection hang */
+    public void loseLarge(int from, int to, long payloadBytesMax, boolean hangs) {
+        link(from, to).payloadBytesMax = payloadBytesMax;
+        link(from, to).hangsOnLarge = hangs;
+    }
+
+    boolean isTooLarge(int from, int to, long payloadBytes) {
+        return payloadBytes > link(from, to).payloadBytesMax;
+    }
+
+    boolean hangsOnLarge(int from, int to) {
+        return link(from, to).hangsOnLarge;
+    }
+
+    public void hangConnection(int from, int to) {
+        SimulatedTransport sender = listenerAt(MemberFlags.peerUrlOf(from));
+        if (sender != null) {
+            sender.hangConnection(to);
+        }
+    }
+
+    /** Whether the link is cut, loses large messages, or has a hanging connection. */
+    public boolean hasFault(int from, int to) {
+        SimulatedTransport sender = listenerAt(MemberFlags.peerUrlOf(from));
+        return isCut(from, to) || isTooLarge(from, to, Long.MAX_VALUE) || (sender != null && sender.isHanging(to));
+    }
+
     public void reconnectAll() {
-        links.values().forEach(link -> link.isCut = false);
+        for (Link link : links.values()) {
+            link.isCut = false;
+            link.payloadBytesMax = Long.MAX_VALUE;
+            link.hangsOnLarge = false;
+        }
     }
 
     /** Ends all faults. Messages in flight still arrive at their planned time. */

@@ -2,6 +2,7 @@ package dev.binnacle.simulation.machine;
 
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.ServerIds;
+import dev.binnacle.transport.Backlog;
 import dev.binnacle.transport.HandshakeRefusal;
 import dev.binnacle.transport.PeerException;
 import dev.binnacle.transport.PeerHandler;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,6 +77,8 @@ final class SimulatedTransport implements Transport {
     private final class Peer {
         private final long memberId;
         private final List<CompletableFuture<byte[]>> requests = new ArrayList<>();
+        private final Backlog backlog = new Backlog(events::nowNs, IDLE_TIMEOUT_MS);
+        private boolean isHanging;
         private URI url;
         private @Nullable SimulatedTransport remote;
         private int attemptCount;
@@ -147,6 +151,7 @@ final class SimulatedTransport implements Transport {
                 SimulatedTransport target = remote;
                 if (target != null && isWanted() && connection == attemptCount) {
                     boolean isAnswered = target.isOpen
+                            && !isHanging
                             && !target.process.machine().isPaused()
                             && !network.isCut(number, target.number)
                             && !network.isCut(target.number, number);
@@ -164,11 +169,36 @@ final class SimulatedTransport implements Transport {
             onLoop(() -> {
                 if (remote == target && isWanted()) {
                     remote = null;
+                    isHanging = false;
+                    backlog.onClosed();
                     failRequests();
                     handler.onUnreachable(memberId);
                     retryAfter(RETRY_MS / 2, ++attemptCount);
                 }
             });
+        }
+
+        /**
+         * Returns what gets through in place of the message, if anything. The values of a run are small, so every
+         * payload counts as a backlog. Snapshots have a connection of their own.
+         */
+        @Nullable
+        Message passing(Message message, int to) {
+            boolean isLost = network.isTooLarge(number, to, message.payloadBytes());
+            if (message instanceof Message.SnapshotChunk) {
+                return isLost ? null : message;
+            }
+            isHanging |= isLost && network.hangsOnLarge(number, to);
+            if (message.payloadBytes() > 0 && !backlog.isLate()) {
+                backlog.onPing(events.nowNs());
+                if (!isHanging) {
+                    backlog.onPong(events.nowNs());
+                }
+            }
+            if (isHanging) {
+                return backlog.isLate() ? UrgentMessages.aheadOf(message) : null;
+            }
+            return isLost ? null : message;
         }
 
         void closeFrom(SimulatedTransport target) {
@@ -209,10 +239,11 @@ final class SimulatedTransport implements Transport {
     }
 
     @Override
-    public void send(Message message) {
-        Peer peer = peers.get(ServerIds.find(message.to(), peers.keySet()));
+    public void send(Message original) {
+        Peer peer = peers.get(ServerIds.find(original.to(), peers.keySet()));
         SimulatedTransport target = peer == null || !isOpen ? null : peer.remote;
-        if (target != null) {
+        Message message = peer == null || target == null ? null : peer.passing(original, target.number);
+        if (target != null && message != null) {
             process.machine()
                     .context()
                     .timeline()
@@ -236,7 +267,8 @@ final class SimulatedTransport implements Transport {
     @Override
     public CompletionStage<byte[]> request(long memberId, int method, byte[] body, Duration timeout) {
         Peer peer = peers.get(memberId);
-        CompletableFuture<byte[]> response = exchange(peer == null ? null : peer.remote, method, body, timeout);
+        CompletableFuture<byte[]> response =
+                exchange(peer == null || peer.isHanging ? null : peer.remote, method, body, timeout);
         if (peer != null) {
             peer.requests.removeIf(CompletableFuture::isDone);
             peer.requests.add(response);
@@ -315,6 +347,18 @@ final class SimulatedTransport implements Transport {
                 peer.onClosedBy(peer.remote);
             }
         }
+    }
+
+    void hangConnection(int machineNumber) {
+        connectionsTo(machineNumber).forEach(peer -> peer.isHanging = true);
+    }
+
+    boolean isHanging(int machineNumber) {
+        return connectionsTo(machineNumber).anyMatch(peer -> peer.isHanging);
+    }
+
+    private Stream<Peer> connectionsTo(int machineNumber) {
+        return peers.values().stream().filter(peer -> peer.remote != null && peer.remote.number == machineNumber);
     }
 
     /** What an HTTP client gets on the peer port. */

@@ -7,8 +7,8 @@ import java.util.List;
  * not possible at its time (such as a crash of a member that is down) does nothing, so that any subset of a scenario is
  * also valid.
  *
- * <p>{@code member} is the member that the action concerns; 0 is the current leader. {@code which} selects one of the
- * candidates, modulo their number.
+ * <p>{@code member} is the member that the action concerns; there and in {@code from} and {@code to}, 0 is the current
+ * leader. {@code which} selects one of the candidates, modulo their number.
  */
 public enum ActionType {
     // faults
@@ -22,6 +22,13 @@ public enum ActionType {
     POWER_CUT(Kind.FAULT, "power-cut", "down-ms"),
     PAUSE(Kind.FAULT, "pause", "member", "ms"),
     CUT_LINK(Kind.FAULT, "cut", "from", "to"),
+    /** The link loses each message whose entries or other payloads have more bytes. */
+    LOSE_LARGE(Kind.FAULT, "lose-large", "from", "to", "bytes"),
+    /** Such a message makes its connection hang until it times out, as TCP does where large packets are lost. */
+    HANG_ON_LARGE(Kind.FAULT, "hang-on-large", "from", "to", "bytes"),
+    /** The main connection of one member to another hangs until it times out. Their other connections work. */
+    HANG_CONNECTION(Kind.FAULT, "hang-connection", "from", "to"),
+    /** All links work again. */
     RECONNECT(Kind.FAULT, "mend"),
     /** All links of the member are cut for a while. */
     ISOLATE(Kind.FAULT, "isolate", "member", "ms"),

@@ -9,7 +9,7 @@ public record ScenarioAction(long atMs, ActionType type, List<Long> arguments) {
     /** Value of a member argument that stands for the current leader. */
     public static final long LEADER = 0;
 
-    private static final String MEMBER = "member";
+    private static final List<String> MEMBERS = List.of("member", "from", "to");
     private static final String STEP = "step";
     private static final String LEADER_NAME = "leader";
 
@@ -69,7 +69,7 @@ public record ScenarioAction(long atMs, ActionType type, List<Long> arguments) {
             ConformanceStep[] steps = ConformanceStep.values();
             return ScenarioFields.wordOf(steps[Math.floorMod(argument, steps.length)]);
         }
-        return name.equals(MEMBER) && argument == LEADER ? LEADER_NAME : Long.toString(argument);
+        return MEMBERS.contains(name) && argument == LEADER ? LEADER_NAME : Long.toString(argument);
     }
 
     private static long parseArgument(String name, String value) {
@@ -77,6 +77,6 @@ public record ScenarioAction(long atMs, ActionType type, List<Long> arguments) {
             return ScenarioFields.constant(name, value, ConformanceStep.values())
                     .ordinal();
         }
-        return name.equals(MEMBER) && value.equals(LEADER_NAME) ? LEADER : ScenarioFields.number(name, value);
+        return MEMBERS.contains(name) && value.equals(LEADER_NAME) ? LEADER : ScenarioFields.number(name, value);
     }
 }

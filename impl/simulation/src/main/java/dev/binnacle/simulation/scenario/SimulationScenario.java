@@ -15,6 +15,7 @@ public record SimulationScenario(
     static final int FAULTS_MS = 10_000;
 
     private static final int SEEDS_PER_CONFORMANCE_RUN = 8;
+    private static final int SEEDS_PER_LASTING_FAULT_RUN = 8;
 
     public SimulationScenario {
         actions = List.copyOf(actions);
@@ -41,6 +42,9 @@ public record SimulationScenario(
     public static SimulationScenario generate(long seed) {
         if (seed % SEEDS_PER_CONFORMANCE_RUN == SEEDS_PER_CONFORMANCE_RUN - 2) {
             return ConformanceScenarios.generate(seed);
+        }
+        if (seed % SEEDS_PER_LASTING_FAULT_RUN == SEEDS_PER_LASTING_FAULT_RUN - 1) {
+            return LastingFaultScenarios.generate(seed);
         }
         // Neighbouring seeds begin with similar numbers.
         SwarmSampler.Sample sample = SwarmSampler.sample(new SimulationRandom(seed).split());
