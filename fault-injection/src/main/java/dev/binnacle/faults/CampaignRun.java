@@ -296,6 +296,7 @@ final class CampaignRun {
             var checks = new MinorityFaultChecks(firstMembers, finished.faultRecords(), probe.served());
             results.add(checks.availability(waitMsMax()));
             results.add(checks.leases(probe.endedLeases()));
+            checks.progress(waitMsMax()).ifPresent(results::add);
         }
         if (!finished.selfHealings().isEmpty()) {
             results.add(MinorityFaultChecks.selfHealing(finished.selfHealings()));

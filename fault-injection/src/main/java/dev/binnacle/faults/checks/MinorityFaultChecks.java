@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -24,6 +25,9 @@ import java.util.concurrent.TimeUnit;
 public final class MinorityFaultChecks {
     /** The other members serve again within this many election timeouts. */
     public static final int ELECTION_TIMEOUTS_MAX = 3;
+
+    /** During a partial cut, some member serves a write within this many election timeouts. */
+    private static final int PARTIAL_CUT_TIMEOUTS_MAX = 20;
 
     /** Connections that a fault has impaired may need this long after its end to work again. */
     private static final long LINK_RECOVERY_NS = TimeUnit.SECONDS.toNanos(5);
@@ -47,6 +51,7 @@ public final class MinorityFaultChecks {
     private final List<String> members;
     private final List<ServedRequest> served;
     private final List<JudgedFault> judged = new ArrayList<>();
+    private final List<JudgedFault> partialCuts = new ArrayList<>();
 
     /** @param faultRecords in the order of their start */
     public MinorityFaultChecks(List<String> members, List<FaultRecord> faultRecords, List<ServedRequest> served) {
@@ -85,13 +90,21 @@ public final class MinorityFaultChecks {
         for (ScheduledFault fault : schedule) {
             String name = String.join(" ", fault.words());
             boolean isLong = fault.durationNs() > TimeUnit.MILLISECONDS.toNanos(waitMsMax);
+            boolean isLongCut = FaultKinds.cutsPartly(name)
+                    && fault.durationNs() > TimeUnit.MILLISECONDS.toNanos(partialCutWaitMsMax(waitMsMax));
             if (fault.atNs() >= quietSinceNs
-                    && (FaultKinds.damagesFiles(name) || (isLong && FaultKinds.affectsOnlyItsTargets(name)))) {
+                    && (FaultKinds.damagesFiles(name)
+                            || isLongCut
+                            || (isLong && FaultKinds.affectsOnlyItsTargets(name)))) {
                 return true;
             }
             quietSinceNs = Math.max(quietSinceNs, fault.atNs() + fault.durationNs());
         }
         return false;
+    }
+
+    private static long partialCutWaitMsMax(long waitMsMax) {
+        return waitMsMax / ELECTION_TIMEOUTS_MAX * PARTIAL_CUT_TIMEOUTS_MAX;
     }
 
     private void addIfJudged(FaultRecord fault, long quietSinceNs, long nextFaultNs) {
@@ -105,6 +118,8 @@ public final class MinorityFaultChecks {
         boolean isMinority = 2 * others.size() > members.size() && others.size() < members.size();
         if (FaultKinds.affectsOnlyItsTargets(fault.affected().fault()) && isMinority && wasWhole) {
             judged.add(new JudgedFault(fault, others, quietSinceNs, nextFaultNs));
+        } else if (FaultKinds.cutsPartly(fault.affected().fault()) && isMinority && wasWhole) {
+            partialCuts.add(new JudgedFault(fault, others, quietSinceNs, nextFaultNs));
         }
     }
 
@@ -126,7 +141,7 @@ public final class MinorityFaultChecks {
         for (JudgedFault each : judged) {
             for (String member : each.others()) {
                 for (RequestKind kind : RequestKind.values()) {
-                    long waitMs = longestWaitMs(member, kind, each);
+                    long waitMs = longestWaitMs(List.of(member), kind, each);
                     longestMs = Math.max(longestMs, waitMs);
                     if (waitMs > waitMsMax) {
                         violations.add(member + " served no " + kind.name().toLowerCase(Locale.ROOT) + " for " + waitMs
@@ -140,11 +155,34 @@ public final class MinorityFaultChecks {
         return resultOf("availability-during-faults", summary, violations);
     }
 
-    private long longestWaitMs(String member, RequestKind kind, JudgedFault fault) {
+    /** Checks that the cluster keeps committing during partial cuts. Empty if none has lasted long enough to tell. */
+    public Optional<ValidatorResult> progress(long waitMsMax) {
+        long limitMs = partialCutWaitMsMax(waitMsMax);
+        List<JudgedFault> cuts = partialCuts.stream()
+                .filter(cut -> TimeUnit.NANOSECONDS.toMillis(cut.endNs() - cut.startNs()) > limitMs)
+                .toList();
+        List<String> violations = new ArrayList<>();
+        long longestMs = 0;
+        for (JudgedFault cut : cuts) {
+            long waitMs = longestWaitMs(members, RequestKind.WRITE, cut);
+            longestMs = Math.max(longestMs, waitMs);
+            if (waitMs > limitMs) {
+                violations.add("No member served a write for " + waitMs + " ms during '"
+                        + cut.fault().scheduled() + "'; the limit is " + limitMs + " ms.");
+            }
+        }
+        String summary = "During a partial cut, some member served a write within " + longestMs + " ms; the limit is "
+                + limitMs + " ms.";
+        return cuts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(ValidatorResult.ofViolations("progress-during-faults", summary, cuts.size(), violations));
+    }
+
+    private long longestWaitMs(List<String> anyOf, RequestKind kind, JudgedFault fault) {
         long servedNs = fault.startNs();
         long longestNs = 0;
         for (ServedRequest request : served) {
-            if (request.member().equals(member)
+            if (anyOf.contains(request.member())
                     && request.kind() == kind
                     && request.callNs() >= fault.startNs()
                     && request.returnNs() <= fault.endNs()) {

@@ -46,6 +46,13 @@ public final class FaultKinds {
         return affectsDisk(name) || SILENCING.contains(firstWord(name)) || name.startsWith("partition isolate");
     }
 
+    /** Whether the fault lets some messages of its targets pass, and leaves the links between the others alone. */
+    public static boolean cutsPartly(String name) {
+        return name.startsWith("partition block-")
+                || name.startsWith("drop-large")
+                || name.startsWith("hang-connections");
+    }
+
     public static boolean changesMembership(String name) {
         return CHANGING_MEMBERSHIP.contains(firstWord(name));
     }

@@ -29,6 +29,7 @@ public final class FaultParser {
             partition ring                   reset TARGET                   loss 30% TARGET
             delay 80ms+-60ms TARGET          bandwidth 20KB TARGET          duplicate 10% TARGET
             corrupt 5% TARGET                reorder 20% TARGET             disconnect TARGET
+            drop-large 1000B TARGET          hang-connections TARGET
             clock +60s|-1h|x2 TARGET         fill-disk TARGET               freeze-disk TARGET
             slow-disk TARGET                 fail-disk TARGET               power-cut TARGET
             flip-bit [FILES] TARGET          truncate FILES TARGET          wipe data-dir|log|database TARGET
@@ -58,6 +59,7 @@ public final class FaultParser {
 
     private static final Pattern DELAY = Pattern.compile("(\\d+)ms(?:\\+-(\\d+)ms)?");
     private static final Pattern BANDWIDTH = Pattern.compile("(\\d+)KB");
+    private static final Pattern PACKET_SIZE = Pattern.compile("(\\d{1,9})B");
     private static final Pattern PERCENTAGE = Pattern.compile("(\\d{1,2}|100)%");
     private static final Pattern CLOCK = Pattern.compile("[+-]\\d+(ms|s|m|h)|x\\d+(\\.\\d+)?");
 
@@ -85,8 +87,13 @@ public final class FaultParser {
             case "pause" -> ProcessFaults.pause(parseTarget(remaining));
             case "starve" -> ProcessFaults.starve(parseTarget(remaining));
             case "partition" -> parsePartition(nextWord(remaining, "the kind of partition"), remaining);
-            case "reset", "loss", "delay", "bandwidth", "duplicate", "corrupt", "reorder" ->
+            case "reset", "loss", "delay", "bandwidth", "duplicate", "corrupt", "reorder", "drop-large" ->
                 parseLinkFault(kind, remaining);
+            case "hang-connections" ->
+                new LinkFault(
+                        kind,
+                        new LinkImpairment.HangConnections(),
+                        linksAround(parseTarget(remaining), Partitions::outboundLinksOf));
             case "disconnect" -> NetworkDisconnectFault.of(parseTarget(remaining));
             case "clock" -> ClockFault.of(parseClockChange(remaining), parseTarget(remaining));
             case "fill-disk", "freeze-disk", "slow-disk", "fail-disk", "power-cut" ->
@@ -160,6 +167,7 @@ public final class FaultParser {
         LinkImpairment impairment = switch (kind) {
             case "reset" -> new LinkImpairment.Reset();
             case "loss" -> new LinkImpairment.Loss(parsePercentage(remaining));
+            case "drop-large" -> parseDropLarge(nextWord(remaining, "a size such as 1000B"));
             case "delay" -> parseDelay(nextWord(remaining, "a delay such as 80ms+-60ms"));
             case "bandwidth" ->
                 new LinkImpairment.Bandwidth(1_000
@@ -218,6 +226,14 @@ public final class FaultParser {
         String jitter = matcher.group(2);
         return new LinkImpairment.Delay(
                 Integer.parseInt(matcher.group(1)), jitter == null ? 0 : Integer.parseInt(jitter));
+    }
+
+    private static LinkImpairment parseDropLarge(String text) {
+        int sizeBytes = Integer.parseInt(match(PACKET_SIZE, text).group(1));
+        if (sizeBytes < 100 || sizeBytes > 1_400) {
+            throw new IllegalArgumentException("drop-large takes a size of packets from 100B to 1400B, not " + text);
+        }
+        return new LinkImpairment.DropLarge(sizeBytes);
     }
 
     private static double parsePercentage(Deque<String> remaining) {

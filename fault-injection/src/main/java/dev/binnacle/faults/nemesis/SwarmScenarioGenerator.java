@@ -35,6 +35,12 @@ public final class SwarmScenarioGenerator {
                     "partition block-outbound leader",
                     "partition block-inbound one",
                     "partition block-outbound one"),
+            List.of(
+                    "drop-large 300B leader",
+                    "drop-large 1000B leader",
+                    "drop-large 300B one",
+                    "hang-connections leader",
+                    "hang-connections one"),
             List.of("loss 30% one", "loss 70% leader"),
             List.of("reset one", "reset leader"),
             List.of("delay 80ms+-60ms one", "delay 300ms+-100ms leader"),
@@ -89,6 +95,9 @@ public final class SwarmScenarioGenerator {
 
     /** A hanging or slow disk lasts at least this long, which is more than the others may wait and a lease lives. */
     private static final long DISK_DELAY_NS = 4 * SECOND_NS;
+
+    /** In long runs, half of the partial cuts outlast the time in which the cluster must commit again. */
+    private static final long PARTIAL_CUT_NS = 21 * SECOND_NS;
 
     /** Faults that a member meets during its start. They last as long as a hanging disk, so that it gets that far. */
     private static final Set<String> STARTING = Set.of("unmount", "unreadable");
@@ -168,6 +177,9 @@ public final class SwarmScenarioGenerator {
             long leastNs = FaultKinds.delaysWrites(fault) || STARTING.contains(words.get(0))
                     ? DISK_DELAY_NS
                     : SECOND_NS / 5 + writingNs;
+            if (FaultKinds.cutsPartly(fault) && runNs >= 2 * PARTIAL_CUT_NS && random.nextBoolean()) {
+                leastNs = PARTIAL_CUT_NS;
+            }
             long durationNs =
                     truncateToMs(Math.min(endNs - atNs, leastNs + (long) (random.nextDouble() * durationNsMax)));
             faults.add(new ScheduledFault(

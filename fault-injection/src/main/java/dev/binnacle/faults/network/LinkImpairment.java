@@ -23,6 +23,25 @@ public sealed interface LinkImpairment {
         }
     }
 
+    /** Drops larger packets silently, as a link with a wrong MTU does. */
+    record DropLarge(int sizeBytesMax) implements LinkImpairment {
+        @Override
+        public Capability requiredCapability() {
+            return Capability.LINKS;
+        }
+    }
+
+    /**
+     * The connections that the sender has opened so far hang, as when a firewall forgets them. New connections work,
+     * and so do those that the receiver has opened.
+     */
+    record HangConnections() implements LinkImpairment {
+        @Override
+        public Capability requiredCapability() {
+            return Capability.LINKS;
+        }
+    }
+
     /** @param probability that a packet is dropped, between 0 and 1 */
     record Loss(double probability) implements LinkImpairment {
         @Override

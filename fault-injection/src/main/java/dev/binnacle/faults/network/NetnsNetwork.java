@@ -30,6 +30,9 @@ public final class NetnsNetwork implements MemberNetwork, AutoCloseable {
     private static final Pattern COUNTER =
             Pattern.compile("^\\[(\\d+):\\d+\\] -A LINKS .*--comment \"?([\\w>-]+)\"?.*$", Pattern.MULTILINE);
 
+    /** The local and the remote port in a line of {@code ss}. */
+    private static final Pattern SOCKET = Pattern.compile(":(\\d+) +\\S+:(\\d+|\\*)");
+
     /** Gives access to the network namespaces of the members. */
     public interface NamespaceAccess {
         String address(String member);
@@ -52,6 +55,7 @@ public final class NetnsNetwork implements MemberNetwork, AutoCloseable {
     private final Set<String> membersWithChain = new TreeSet<>(); // members whose table contains our chain
     private final Set<String> disconnected = new TreeSet<>();
     private final Map<Link, LinkImpairment> currentImpairments = new TreeMap<>();
+    private final Map<Link, List<String>> hangingPorts = new HashMap<>(); // of the sender
     private int lastQueueNumber;
 
     /** The NFQUEUE of one link. Each link has its own, so that changes to other links do not affect its packets. */
@@ -74,6 +78,7 @@ public final class NetnsNetwork implements MemberNetwork, AutoCloseable {
 
     @Override
     public void setImpairments(Map<Link, LinkImpairment> impairments) throws IOException {
+        hangingPorts.keySet().removeIf(link -> !(impairments.get(link) instanceof LinkImpairment.HangConnections));
         currentImpairments.clear();
         currentImpairments.putAll(impairments);
         Map<String, Map<Link, LinkImpairment>> byReceiver = new TreeMap<>();
@@ -128,6 +133,12 @@ public final class NetnsNetwork implements MemberNetwork, AutoCloseable {
             // Only TCP can be reset. The probes use UDP and are counted by a rule of their own.
             return head + "-p udp -j DROP\n" + head + "-p tcp -j REJECT --reject-with tcp-reset\n";
         }
+        if (impairment instanceof LinkImpairment.DropLarge limit) {
+            return head + "-m length ! --length 0:" + limit.sizeBytesMax() + " -j DROP\n";
+        }
+        if (impairment instanceof LinkImpairment.HangConnections) {
+            return hangingRules(head, link);
+        }
         if (impairment instanceof LinkImpairment.Loss loss) {
             return head
                     + String.format(
@@ -135,6 +146,31 @@ public final class NetnsNetwork implements MemberNetwork, AutoCloseable {
         }
         return head + "-m mark ! --mark " + PacketDaemon.OWN_MARK + " -j NFQUEUE --queue-num "
                 + queueOf(link, impairment) + " --queue-bypass\n";
+    }
+
+    private String hangingRules(String head, Link link) throws IOException {
+        List<String> ports = hangingPorts.get(link);
+        if (ports == null) {
+            ports = callerPorts(link);
+            hangingPorts.put(link, ports);
+        }
+        StringBuilder rules = new StringBuilder(head + "-p udp -j DROP\n");
+        ports.forEach(port -> rules.append(head + "-p tcp --sport " + port + " -j DROP\n"));
+        return rules.toString();
+    }
+
+    /** The ports from which the sender has connected to the receiver. */
+    private List<String> callerPorts(Link link) throws IOException {
+        List<String> prefix = commandPrefix(link.to());
+        List<String> listening = SOCKET.matcher(Shell.run(append(prefix, "ss", "-Htnl")))
+                .results()
+                .map(socket -> socket.group(1))
+                .toList();
+        return SOCKET.matcher(Shell.run(append(prefix, "ss", "-Htn", "dst", namespaces.address(link.from()))))
+                .results()
+                .filter(socket -> listening.contains(socket.group(1)))
+                .map(socket -> socket.group(2))
+                .toList();
     }
 
     private int queueOf(Link link, LinkImpairment impairment) throws IOException {
@@ -194,8 +230,12 @@ public final class NetnsNetwork implements MemberNetwork, AutoCloseable {
         for (Link link : links) {
             if (isConnected(link.from()) && isConnected(link.to())) {
                 probed.add(link.toString());
+                int sizeBytes = currentImpairments.get(link) instanceof LinkImpairment.DropLarge limit
+                        ? limit.sizeBytesMax()
+                        : 1;
                 bySender.computeIfAbsent(link.from(), each -> new StringBuilder())
-                        .append("echo probe > /dev/udp/" + namespaces.address(link.to()) + "/" + PROBE_PORT + "; ");
+                        .append("printf %" + sizeBytes + "s probe > /dev/udp/" + namespaces.address(link.to()) + "/"
+                                + PROBE_PORT + "; ");
             }
         }
         for (Map.Entry<String, StringBuilder> sender : bySender.entrySet()) {

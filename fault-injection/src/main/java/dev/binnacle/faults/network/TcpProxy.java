@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -49,11 +50,26 @@ public final class TcpProxy implements AutoCloseable {
         Link responseLink = new Link(member, from);
         awaitUncut(requestLink); // as for a SYN packet and its acknowledgement
         awaitUncut(responseLink);
-        return new TcpRelay.Route(direction(requestLink), direction(responseLink));
+        LinkImpairment atOpening = impairments.apply(requestLink);
+        BooleanSupplier isHanging = () -> hangsSince(atOpening, impairments.apply(requestLink));
+        return new TcpRelay.Route(direction(requestLink, isHanging), direction(responseLink, isHanging));
     }
 
-    private TcpRelay.Direction direction(Link link) {
-        return new TcpRelay.Direction(bytes -> {}, (sizeBytes, readNs) -> applyImpairment(link, sizeBytes, readNs));
+    @SuppressWarnings("ReferenceEquality") // each fault has an impairment of its own
+    private static boolean hangsSince(@Nullable LinkImpairment atOpening, @Nullable LinkImpairment now) {
+        return now instanceof LinkImpairment.HangConnections && now != atOpening;
+    }
+
+    /** What the proxy reads at once counts as a packet. */
+    private TcpRelay.Direction direction(Link link, BooleanSupplier isHanging) {
+        return new TcpRelay.Direction(bytes -> {}, (sizeBytes, readNs) -> {
+            while (isHanging.getAsBoolean()
+                    || (impairments.apply(link) instanceof LinkImpairment.DropLarge limit
+                            && sizeBytes > limit.sizeBytesMax())) {
+                Thread.sleep(POLL_INTERVAL_MS);
+            }
+            return applyImpairment(link, sizeBytes, readNs);
+        });
     }
 
     private void awaitUncut(Link link) throws InterruptedException {

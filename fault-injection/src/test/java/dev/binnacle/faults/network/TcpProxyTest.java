@@ -102,4 +102,29 @@ class TcpProxyTest {
             assertThat(called.getInputStream().read()).isEqualTo(value);
         }
     }
+
+    @Test
+    void a_link_that_drops_large_packets_passes_small_ones() throws IOException {
+        impairments.put(REQUEST_LINK, new LinkImpairment.DropLarge(100));
+
+        caller.getOutputStream().write(7);
+        assertThat(called.getInputStream().read()).isEqualTo(7);
+
+        caller.getOutputStream().write(new byte[101]);
+        called.setSoTimeout(SHORT_TIMEOUT_MS);
+        assertThatThrownBy(() -> called.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
+    }
+
+    @Test
+    void a_new_connection_works_beside_one_that_hangs() throws IOException {
+        impairments.put(REQUEST_LINK, new LinkImpairment.HangConnections());
+        caller.getOutputStream().write(7);
+
+        try (Socket second = new Socket(InetAddress.getLoopbackAddress(), proxy.port()); Socket accepted = member.accept()) {
+            second.getOutputStream().write(8);
+            assertThat(accepted.getInputStream().read()).isEqualTo(8);
+        }
+        called.setSoTimeout(SHORT_TIMEOUT_MS);
+        assertThatThrownBy(() -> called.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
+    }
 }
