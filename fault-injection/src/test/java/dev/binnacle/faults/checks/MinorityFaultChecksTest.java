@@ -126,10 +126,18 @@ class MinorityFaultChecksTest {
     @Test
     void during_a_long_partial_cut_some_member_must_serve_writes() {
         FaultRecord cut = fault("drop-large", 2, 28, "n1>n2", "n1>n3");
-        List<ServedRequest> onlyBefore = MEMBERS.stream().map(member -> new ServedRequest(member, RequestKind.WRITE, 0, 0)).toList();
+        List<ServedRequest> onlyBefore = MEMBERS.stream()
+                .map(member -> new ServedRequest(member, RequestKind.WRITE, 0, 0))
+                .toList();
 
-        assertThat(checks("n2", 2, 28, cut).progress(WAIT_MS_MAX).map(result -> result.verdict())).hasValue(RunVerdict.VALID);
-        assertThat(new MinorityFaultChecks(MEMBERS, List.of(cut), onlyBefore).progress(WAIT_MS_MAX).map(result -> result.verdict())).hasValue(RunVerdict.INVALID);
-        assertThat(checks("n2", 2, 28, fault("drop-large", 2, 22, "n1>n2", "n1>n3")).progress(WAIT_MS_MAX)).isEmpty();
+        assertThat(checks("n2", 2, 28, cut).progress(WAIT_MS_MAX).map(result -> result.verdict()))
+                .hasValue(RunVerdict.VALID);
+        assertThat(new MinorityFaultChecks(MEMBERS, List.of(cut), onlyBefore)
+                        .progress(WAIT_MS_MAX)
+                        .map(result -> result.verdict()))
+                .hasValue(RunVerdict.INVALID);
+        assertThat(checks("n2", 2, 28, fault("drop-large", 2, 22, "n1>n2", "n1>n3"))
+                        .progress(WAIT_MS_MAX))
+                .isEmpty();
     }
 }

@@ -120,7 +120,8 @@ class TcpProxyTest {
         impairments.put(REQUEST_LINK, new LinkImpairment.HangConnections());
         caller.getOutputStream().write(7);
 
-        try (Socket second = new Socket(InetAddress.getLoopbackAddress(), proxy.port()); Socket accepted = member.accept()) {
+        try (Socket second = new Socket(InetAddress.getLoopbackAddress(), proxy.port());
+                Socket accepted = member.accept()) {
             second.getOutputStream().write(8);
             assertThat(accepted.getInputStream().read()).isEqualTo(8);
         }
