@@ -5,6 +5,7 @@ import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.WalException;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.format.WalStorage;
+import dev.binnacle.wal.log.FoundLog;
 import dev.binnacle.wal.log.IdentityFile;
 import dev.binnacle.wal.log.LogOpener;
 import dev.binnacle.wal.log.WalConfig;
@@ -49,10 +50,25 @@ public final class ChronicleLog {
         }
     }
 
+    /** As {@link #open(WalConfig)}, but changes no file unless {@code check} accepts what was read. */
+    public static WriteAheadLog openChecked(WalConfig config, FoundLog.Check check) {
+        return LogDamagedException.ifSeenTwice(
+                () -> opener(config, new FileSystemStorage()).open(check));
+    }
+
+    /** Reads an existing log, which no member may have open, and changes no file. */
+    public static FoundLog read(WalConfig config) throws IOException {
+        return LogDamagedException.ifSeenTwice(
+                () -> opener(config, new FileSystemStorage()).read());
+    }
+
     static WriteAheadLog open(WalConfig config, WalStorage storage) {
-        return LogDamagedException.ifSeenTwice(() -> new LogOpener(
-                        config, storage, new MixedSegmentFiles(config, storage), "chronicle", ChronicleLog::newSalt)
-                .open());
+        return LogDamagedException.ifSeenTwice(() -> opener(config, storage).open());
+    }
+
+    private static LogOpener opener(WalConfig config, WalStorage storage) {
+        return new LogOpener(
+                config, storage, new MixedSegmentFiles(config, storage), "chronicle", ChronicleLog::newSalt);
     }
 
     /** The JDK reads the number from a file. If that fails, a start must try again, as after any other failed read. */

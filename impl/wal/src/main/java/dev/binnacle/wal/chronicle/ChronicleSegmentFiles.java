@@ -57,7 +57,9 @@ final class ChronicleSegmentFiles implements SegmentFiles {
     private @Nullable ExcerptAppender appender;
     private @Nullable PreallocatedFile file;
     private @Nullable SingleChronicleQueueStore store; // Chronicle's view of the same file
+    private @Nullable Bytes<?> mapping; // the appender's view of it
     private long headerPosition;
+    private long lengthWords;
     private long firstUnsealedSegment = Long.MAX_VALUE;
     private long lastRecordOffset;
     private long writtenBytes;
@@ -103,7 +105,9 @@ final class ChronicleSegmentFiles implements SegmentFiles {
     public void sealExisting(List<Path> files) throws IOException {
         for (Path file : files) {
             if (SegmentRollCycle.numberOf(String.valueOf(file.getFileName())) >= 0) {
-                storage.rename(file, file.resolveSibling(file.getFileName() + SEALED_SUFFIX));
+                Path sealed = file.resolveSibling(file.getFileName() + SEALED_SUFFIX);
+                Invariant.check(!files.contains(sealed), "after the recovery, each segment has one file");
+                storage.rename(file, sealed);
             }
         }
     }
@@ -171,7 +175,11 @@ final class ChronicleSegmentFiles implements SegmentFiles {
             try {
                 Bytes<?> bytes = Objects.requireNonNull(document.wire(), "an open context has a wire")
                         .bytes();
+                mapping = bytes;
                 lastRecordOffset = bytes.writePosition();
+                if (lastRecordOffset < writtenBytes || lastRecordOffset > writtenBytes + FRAMING_BYTES_MAX) {
+                    throw changedFraming();
+                }
                 firstByteOfRecord.put(0, header.bytes[0]);
                 copyRecord(bytes, header, payload, recordBytes);
                 checkFileNames();
@@ -185,13 +193,24 @@ final class ChronicleSegmentFiles implements SegmentFiles {
     }
 
     /**
-     * Chronicle takes the place of the next record from the header of the file, which has no checksum. With a flipped
-     * bit there it would overwrite records, or map terabytes.
+     * Chronicle finds the place of the next record from the header of the file and from the lengths around the last
+     * record, which have no checksum. With a flipped bit there it would overwrite records, or map terabytes.
      */
     private void requireUnchangedHeader() {
-        if (store != null && store.writePosition() != headerPosition) {
-            throw new LogDamagedException(file(cycle.number()), "has a header that was changed while the log was open");
+        if (store != null && (store.writePosition() != headerPosition || readLengthWords() != lengthWords)) {
+            throw changedFraming();
         }
+    }
+
+    /** Chronicle's length of the last record, and the word after that record. */
+    private long readLengthWords() {
+        Bytes<?> bytes = Objects.requireNonNull(mapping, "the segment has a record");
+        long before = bytes.readVolatileInt(lastRecordOffset - Integer.BYTES);
+        return (before << Integer.SIZE) | Integer.toUnsignedLong(bytes.readVolatileInt(writtenBytes));
+    }
+
+    private LogDamagedException changedFraming() {
+        return new LogDamagedException(file(cycle.number()), "has a header that was changed while the log was open");
     }
 
     private void rememberHeader() {
@@ -200,6 +219,7 @@ final class ChronicleSegmentFiles implements SegmentFiles {
             store = open.storeForCycle(open.cycle(), open.epoch(), false, null);
         }
         headerPosition = store.writePosition();
+        lengthWords = readLengthWords();
     }
 
     /** Checks that Chronicle writes to the file that this class forces, and that it has the expected name. */

@@ -15,9 +15,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 
-/** Opens or creates the log in a directory: locks the directory, checks its identity and recovers its records. */
+/**
+ * Opens or creates the log in a directory. It locks the directory, and reads and checks the whole log before it changes
+ * a file.
+ */
 public final class LogOpener {
+    private static final Pattern PREPARED = Pattern.compile("[0-9]{8}-[0-9]{6}W\\.precreated");
+    private static final Pattern DISCARDED = Pattern.compile("[0-9]{8}-[0-9]{6}W.*\\.discard");
+
     private final WalConfig config;
     private final Path directory;
     private final WalStorage storage;
@@ -49,11 +56,15 @@ public final class LogOpener {
             ConfirmedEnd confirmed) {}
 
     public WriteAheadLog open() {
+        return open(FoundLog.Check.NONE);
+    }
+
+    public WriteAheadLog open(FoundLog.Check check) {
         try {
             createDirectory(directory);
             Closeable lock = storage.lock(directory);
             try {
-                return openLocked(lock);
+                return openLocked(lock, check);
             } catch (IOException | RuntimeException | Error e) {
                 closeAfter(e, segments::close);
                 closeAfter(e, lock);
@@ -88,13 +99,35 @@ public final class LogOpener {
         }
     }
 
-    private WriteAheadLog openLocked(Closeable lock) throws IOException {
+    /** Returns what {@link #open} would find in an existing log. It needs no permission to write, and takes no lock. */
+    public FoundLog read() throws IOException {
+        IdentityFile found =
+                readIdentity().orElseThrow(() -> new LogDamagedException(directory, "has no identity file"));
+        LogSelection selection = new LogSelection(storage, found, segments, directory, files());
+        return describe(selection.select().replay(), selection.staleFiles());
+    }
+
+    private FoundLog describe(LogReplay replay, List<Path> staleFiles) {
+        LogState state = replay.state();
+        return new FoundLog(
+                new RecoveredLog(state.hardState, state.snapshot, replay.entries(), config.identity()), staleFiles);
+    }
+
+    private Optional<IdentityFile> readIdentity() throws IOException {
         Optional<IdentityFile> found = IdentityFile.read(storage, directory);
         found.ifPresent(this::requireSameIdentity);
-        deleteUnusedFiles();
+        for (Path file : files()) {
+            if (DISCARDED.matcher(String.valueOf(file.getFileName())).matches()) {
+                throw new LogDamagedException(file, "is a segment that Chronicle Queue discarded as unreadable");
+            }
+        }
+        return found;
+    }
+
+    private WriteAheadLog openLocked(Closeable lock, FoundLog.Check check) throws IOException {
+        Optional<IdentityFile> found = readIdentity();
+        ExistingLog existing = found.isPresent() ? recover(found.get(), check) : create(check);
         segments.sealExisting(files());
-        List<Long> numbers = segmentNumbers();
-        ExistingLog existing = found.isPresent() ? recover(found.get(), numbers) : create(numbers);
         // The segment that starts now has no salt yet: it must be readable if a crash prevents the new identity file.
         IdentityFile salted = found.filter(IdentityFile::isSalted)
                 .orElseGet(() -> new IdentityFile(
@@ -107,8 +140,24 @@ public final class LogOpener {
         return log;
     }
 
-    private ExistingLog create(List<Long> numbers) throws IOException {
-        deleteUnfinishedCreation(numbers);
+    /**
+     * Deletes the segment of a creation that a crash interrupted. Such a log was never opened, so no data in it was
+     * acknowledged. Fails if the segments are not those of an unfinished creation: then the identity file was lost.
+     */
+    private ExistingLog create(FoundLog.Check check) throws IOException {
+        List<Path> unfinished =
+                files().stream().filter(file -> segments.numberOf(file) >= 0).toList();
+        for (Path file : unfinished) {
+            if (segments.numberOf(file) != 1 || !holdsNoLogData(file)) {
+                throw new LogDamagedException(directory, "has segments but no identity file");
+            }
+        }
+        check.accept(describe(new LogReplay(0), List.of()));
+
+        deleteUnusedFiles();
+        for (Path file : unfinished) {
+            storage.delete(file);
+        }
         return new ExistingLog(
                 new LogState(), List.of(), new EntryPositions(), List.of(), 0, ConfirmedEnd.among(files()));
     }
@@ -124,59 +173,37 @@ public final class LogOpener {
         }
     }
 
-    /** Deletes spare files and those prepared for Chronicle. Fails if it discarded a segment as unreadable. */
+    /** Deletes spare files and those prepared for Chronicle. */
     private void deleteUnusedFiles() throws IOException {
         for (Path file : files()) {
             String name = String.valueOf(file.getFileName());
-            if (name.endsWith(".discard")) {
-                throw new LogDamagedException(file, "is a segment that Chronicle Queue discarded as unreadable");
-            }
-            if (name.endsWith(".precreated") || SpareFiles.isSpare(name)) {
+            if (PREPARED.matcher(name).matches() || SpareFiles.isSpare(name)) {
                 storage.delete(file);
             }
         }
-    }
-
-    private List<Long> segmentNumbers() throws IOException {
-        return files().stream()
-                .map(segments::numberOf)
-                .filter(number -> number >= 0)
-                .sorted()
-                .toList();
     }
 
     private List<Path> files() throws IOException {
         return storage.list(directory);
     }
 
-    private ExistingLog recover(IdentityFile found, List<Long> numbers) throws IOException {
-        if (numbers.isEmpty()) {
-            throw new LogDamagedException(directory, "has an identity but no segment");
-        }
-        ConfirmedEnd confirmed = ConfirmedEnd.among(files());
-        LogRecovery recovery = new LogRecovery(storage, found, segments, confirmed);
-        LogReplay replay = recovery.recover(numbers);
-        List<ClosedSegment> closedSegments = recovery.closedSegments();
-        return new ExistingLog(
-                replay.state(),
-                replay.entries(),
-                recovery.positions(),
-                closedSegments,
-                closedSegments.get(closedSegments.size() - 1).number(),
-                confirmed);
-    }
+    private ExistingLog recover(IdentityFile found, FoundLog.Check check) throws IOException {
+        List<Path> files = files();
+        LogSelection selection = new LogSelection(storage, found, segments, directory, files);
+        LogSelection.Selected selected = selection.select();
+        LogRecovery recovery = selected.recovery();
+        check.accept(describe(selected.replay(), selection.staleFiles()));
 
-    /**
-     * Deletes the segment of a creation that a crash interrupted. Such a log was never opened, so no data in it was
-     * acknowledged. Fails if the segments are not those of an unfinished creation: then the identity file was lost.
-     */
-    private void deleteUnfinishedCreation(List<Long> numbers) throws IOException {
-        for (long number : numbers) {
-            if (number != 1 || !holdsNoLogData(segments.file(number))) {
-                throw new LogDamagedException(directory, "has segments but no identity file");
-            }
-            storage.delete(segments.file(number));
-        }
+        deleteUnusedFiles();
+        selection.setStaleFilesAside();
+        recovery.finish();
+        return new ExistingLog(
+                selected.replay().state(),
+                selected.replay().entries(),
+                recovery.positions(),
+                recovery.closedSegments(),
+                recovery.lastSegment(),
+                ConfirmedEnd.among(files));
     }
 
     private boolean holdsNoLogData(Path file) throws IOException {

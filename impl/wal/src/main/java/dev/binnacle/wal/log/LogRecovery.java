@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,11 +36,23 @@ final class LogRecovery {
     private final WalStorage storage;
     private final IdentityFile identity;
     private final SegmentFiles segments;
+    private final SortedMap<Long, Path> files;
     private final ConfirmedEnd confirmed;
     private final List<ClosedSegment> closedSegments = new ArrayList<>();
     private final EntryPositions positions = new EntryPositions();
+    private final List<SegmentOpening> unused = new ArrayList<>();
+    // The range of the newest segment that may not be durable.
+    private long unprovenFromOffset;
+    private long unprovenToOffset;
 
-    LogRecovery(WalStorage storage, IdentityFile identity, SegmentFiles segments, ConfirmedEnd confirmed) {
+    /** @param files of the segments by their numbers; at least one */
+    LogRecovery(
+            WalStorage storage,
+            IdentityFile identity,
+            SegmentFiles segments,
+            SortedMap<Long, Path> files,
+            ConfirmedEnd confirmed) {
+        this.files = files;
         this.confirmed = confirmed;
         this.storage = storage;
         this.identity = identity;
@@ -62,12 +75,9 @@ final class LogRecovery {
         return positions;
     }
 
-    /**
-     * Reads the segments, makes the recovered log durable, and then deletes segments that are no longer part of it.
-     *
-     * @param numbers numbers of all segments in the directory, ascending
-     */
-    LogReplay recover(List<Long> numbers) throws IOException {
+    /** Reads the segments, and changes no file. */
+    LogReplay read() throws IOException {
+        List<Long> numbers = List.copyOf(files.keySet());
         requireConsecutive(numbers);
         List<SegmentOpening> openings = new ArrayList<>();
         for (long number : numbers) {
@@ -75,7 +85,7 @@ final class LogRecovery {
         }
         List<SegmentOpening> unfinished = removeUnfinished(openings);
         if (openings.isEmpty()) {
-            throw new LogDamagedException(segments.file(numbers.get(0)), "does not begin with a valid record");
+            throw new LogDamagedException(fileOf(numbers.get(0)), "does not begin with a valid record");
         }
         requireConfirmedSegment(openings.get(openings.size() - 1).number, numbers);
         List<SegmentOpening> replaced = removeReplaced(openings);
@@ -87,16 +97,30 @@ final class LogRecovery {
             requireNoProofOfLoss(opening.number, replay);
         }
         requireNoMissingEntry(openings.get(0), replay);
-        delete(replaced);
-        delete(unfinished);
+        unused.addAll(replaced);
+        unused.addAll(unfinished);
         return replay;
+    }
+
+    /** Makes the log that {@link #read} has found durable, and then deletes the segments that are not part of it. */
+    void finish() throws IOException {
+        makeDurable(fileOf(lastSegment()), unprovenFromOffset, unprovenToOffset);
+        delete(unused);
+    }
+
+    long lastSegment() {
+        return closedSegments.get(closedSegments.size() - 1).number();
+    }
+
+    private Path fileOf(long number) {
+        return files.getOrDefault(number, segments.file(number));
     }
 
     private void requireConsecutive(List<Long> numbers) {
         for (int i = 1; i < numbers.size(); i++) {
             long expected = numbers.get(i - 1) + 1;
             if (numbers.get(i) != expected) {
-                throw new LogDamagedException(segments.file(expected), "is missing, although later segments exist");
+                throw new LogDamagedException(fileOf(expected), "is missing, although later segments exist");
             }
         }
     }
@@ -105,7 +129,7 @@ final class LogRecovery {
         if (newestValid < confirmed.segment()) {
             long lost = newestValid + 1;
             throw new LogDamagedException(
-                    segments.file(lost),
+                    fileOf(lost),
                     (numbers.contains(lost) ? "does not begin with a valid record" : "is missing")
                             + ", although the disk had confirmed it");
         }
@@ -113,7 +137,7 @@ final class LogRecovery {
 
     private SegmentOpening readOpening(long number) throws IOException {
         RecordHeader header = new RecordHeader();
-        try (RecordScanner scanner = new RecordScanner(storage, segments.file(number), identity.codecOf(number))) {
+        try (RecordScanner scanner = new RecordScanner(storage, fileOf(number), identity.codecOf(number))) {
             if (scanner.next() && scanner.header().kind == RecordKind.SEGMENT_START) {
                 header.sequence = scanner.header().sequence;
                 header.index = scanner.header().index;
@@ -150,7 +174,7 @@ final class LogRecovery {
 
     private void delete(List<SegmentOpening> openings) throws IOException {
         for (SegmentOpening opening : openings) {
-            Path file = segments.file(opening.number);
+            Path file = fileOf(opening.number);
             storage.delete(file);
             storage.forceDirectoryEntry(file);
         }
@@ -167,7 +191,7 @@ final class LogRecovery {
 
     private void readSegment(SegmentOpening opening, boolean isFirst, @Nullable SegmentOpening next, LogReplay replay)
             throws IOException {
-        Path path = segments.file(opening.number);
+        Path path = fileOf(opening.number);
         SegmentStart start = opening.start;
         if (start == null) {
             throw new LogDamagedException(path, "does not begin with a valid record, although later segments exist");
@@ -186,7 +210,7 @@ final class LogRecovery {
 
     /** Applies the records of a segment up to the first gap, then searches the rest of the file for a proof of loss. */
     private void readChain(RecordScanner scanner, long number, long lastSequence, LogReplay replay) throws IOException {
-        Path path = segments.file(number);
+        Path path = fileOf(number);
         LogState state = replay.state();
         boolean isUnbroken = true;
         long batchOffset = 0;
@@ -223,7 +247,8 @@ final class LogRecovery {
             if (state.lastSequence < confirmed.sequence() || isCutOff(number, lastRecordEnd)) {
                 throw damagedAfterLastEntry(path, replay);
             }
-            makeDurable(path, batchOffset, state.lastSequence > state.syncedThrough ? endOffset : batchOffset);
+            unprovenFromOffset = batchOffset;
+            unprovenToOffset = state.lastSequence > state.syncedThrough ? endOffset : batchOffset;
         }
     }
 
@@ -235,7 +260,7 @@ final class LogRecovery {
         if (number != confirmed.segment()) {
             return false;
         }
-        try (WalStorage.StorageFile file = storage.openReadOnly(segments.file(number))) {
+        try (WalStorage.StorageFile file = storage.openReadOnly(fileOf(number))) {
             if (file.read(ByteBuffer.allocate(1), confirmed.sizeBytes() - 1) > 0) {
                 return false;
             }
@@ -267,7 +292,7 @@ final class LogRecovery {
     }
 
     private void requireNoProofOfLoss(long number, LogReplay replay) throws IOException {
-        Path path = segments.file(number);
+        Path path = fileOf(number);
         try (RecordScanner scanner = new RecordScanner(storage, path, identity.codecOf(number))) {
             while (scanner.next()) {
                 if (scanner.header().syncedThrough > replay.state().lastSequence) {
@@ -281,7 +306,7 @@ final class LogRecovery {
         long missing = replay.firstMissingIndex();
         if (missing > 0) {
             throw new LogDamagedException(
-                    segments.file(first.number),
+                    fileOf(first.number),
                     "is the oldest segment, but entry " + missing + " is neither in the snapshot nor in any segment");
         }
     }

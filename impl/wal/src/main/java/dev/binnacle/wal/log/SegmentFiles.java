@@ -19,7 +19,7 @@ public interface SegmentFiles {
     /** Returns the number of the segment that {@code file} holds, or -1 if it is not the file of a segment. */
     long numberOf(Path file);
 
-    /** Called once, before any other method, with all files in the directory. May rename the files of segments. */
+    /** Called once after the recovery, with all files in the directory. May rename the files of segments. */
     void sealExisting(List<Path> files) throws IOException;
 
     /** Whether the newest segment takes a record with a payload of {@code payloadBytes}. */

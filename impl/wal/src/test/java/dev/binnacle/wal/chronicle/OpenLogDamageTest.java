@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damage to the files of an open log is found by its next write or by its verification, and ends no process. */
 class OpenLogDamageTest {
@@ -126,5 +127,24 @@ class OpenLogDamageTest {
             assertThat(LogFixture.indices(LogImplementation.CHRONICLE, config)).hasSize((int) acknowledged);
         }
         assertThat(reportedCount).isPositive();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_flipped_bit_in_a_length_beside_the_last_record_refuses_the_next_write(boolean isBefore) throws IOException {
+        WalConfig config = singleSegmentConfig(temp);
+        for (int bit = 0; bit < Integer.SIZE; bit++) {
+            long index = bit + 1L;
+            try (WriteAheadLog log = LogImplementation.CHRONICLE.open(config)) {
+                write(log, index, index);
+                Path file = LogImplementation.CHRONICLE.file(config, index);
+                RecordPosition last = LogFixture.recordPosition(file, RecordKind.SYNC_MARK, index);
+                long word = last.offset() + (isBefore ? -Integer.BYTES : last.bytes());
+                LogFixture.flipBit(file, word + bit / Byte.SIZE, bit % Byte.SIZE);
+
+                assertThatThrownBy(() -> write(log, index + 1, index + 1)).isInstanceOf(LogDamagedException.class);
+            }
+        }
+        assertThat(LogFixture.indices(LogImplementation.CHRONICLE, config)).hasSize(Integer.SIZE);
     }
 }

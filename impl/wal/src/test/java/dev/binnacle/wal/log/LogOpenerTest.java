@@ -101,13 +101,14 @@ class LogOpenerTest {
 
     @Test
     void a_start_deletes_spare_and_prepared_files_and_no_others() {
-        for (String name : List.of("spare-3", "spare-parts", "a.precreated", "notes")) {
+        for (String name : List.of("spare-3", "spare-parts", "19700101-000001W.precreated", "a.discard", "notes")) {
             storage.files.put(MemoryStorage.DIRECTORY.resolve(name), new byte[0]);
         }
 
         openAndClose();
 
-        assertThat(storage.names()).containsExactly("1.wal", "confirmed-1-1-2048", "identity", "notes", "spare-parts");
+        assertThat(storage.names())
+                .containsExactly("1.wal", "a.discard", "confirmed-1-1-2048", "identity", "notes", "spare-parts");
     }
 
     @Test

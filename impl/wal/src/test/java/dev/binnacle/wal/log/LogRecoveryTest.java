@@ -1,6 +1,7 @@
 package dev.binnacle.wal.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.binnacle.raft.Entry;
@@ -298,5 +299,34 @@ class LogRecoveryTest {
             log.recordSnapshot(SegmentWriter.snapshotAt(3), 3);
             assertThat(log.segmentCount()).isEqualTo(2);
         }
+    }
+
+    @Test
+    void the_segments_of_an_earlier_copy_before_a_gap_are_set_aside_and_its_confirmed_end_last() {
+        writer.segment(1).append(1).segment(2).append(2).segment(3).snapshot(2).append(3);
+        storage.files.remove(MemoryStorage.segment(2));
+        confirm(3, 7, 100);
+        assertDamaged(2, "is missing, although later segments exist");
+        assertThat(storage.changes).isEmpty();
+
+        confirm(1, 2, 100);
+        storage.files.put(MemoryStorage.DIRECTORY.resolve("confirmed-1-2-100.stale"), new byte[0]);
+
+        assertThat(recoveredIndexes()).containsExactly(3L);
+        assertThat(storage.changes)
+                .startsWith(
+                        "rename 1.wal 1.wal.stale",
+                        "force entry 1.wal.stale",
+                        "rename confirmed-1-2-100 confirmed-1-2-100-2.stale");
+    }
+
+    @Test
+    void copies_that_have_each_confirmed_records_of_their_own_are_refused() {
+        writer.segment(1).append(1).segment(2).append(2);
+        confirm(2, 4, 100);
+        confirm(1, 3, 100);
+
+        assertThatThrownBy(this::recoveredIndexes).hasMessageContainingAll("several copies", "confirmed-1-3-100");
+        assertThat(storage.changes).isEmpty();
     }
 }
