@@ -2,6 +2,7 @@ package dev.binnacle.backend;
 
 import dev.binnacle.backend.bolt.BucketSource;
 import dev.binnacle.backend.file.AppliedPosition;
+import dev.binnacle.backend.file.DirectoryLock;
 import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backend.file.KeyValueCodec;
 import dev.binnacle.backend.file.Revision;
@@ -84,14 +85,9 @@ public final class DataFileReader implements BucketSource {
 
     /** Keeps the member of the database {@code directory} from starting, unless the directory is only a copy. */
     public static Closeable lockMember(Path directory) throws IOException {
-        if (!Files.isWritable(directory.resolve(DatabaseLock.FILE))) {
-            return () -> {};
-        }
-        try {
-            return DatabaseLock.acquire(directory)::close;
-        } catch (BackendException e) {
-            throw new IOException("its member is running: use 'etcdctl snapshot save', or stop the member first", e);
-        }
+        return DirectoryLock.tryShared(directory)
+                .orElseThrow(() -> new IOException(
+                        "its member is running: use 'etcdctl snapshot save', or stop the member first"));
     }
 
     /** The size of the database on disk. */

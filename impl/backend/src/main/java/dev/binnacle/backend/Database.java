@@ -1,11 +1,12 @@
 package dev.binnacle.backend;
 
 import dev.binnacle.backend.RocksFiles.Family;
+import dev.binnacle.backend.file.DirectoryLock;
 import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backend.file.Revision;
+import dev.binnacle.store.Invariant;
 import dev.binnacle.store.storage.StorageBackend.Size;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -21,9 +22,6 @@ class Database {
     /** Above every record. */
     static final Revision END = new Revision(Long.MAX_VALUE, Integer.MAX_VALUE);
 
-    /** Reading this much takes about a tenth of a second. A larger database is checked while it serves. */
-    private static final long CHECKED_AT_START_BYTES_MAX = 64L << 20;
-
     private static final Logger LOG = LoggerFactory.getLogger(Database.class);
 
     private final DatabaseDirectory directory;
@@ -32,7 +30,7 @@ class Database {
     private final CompletableFuture<BackendException> failure;
     private final RocksFiles files;
     private final Housekeeping housekeeping;
-    private @Nullable DatabaseLock lock; // null once a snapshot has replaced this database
+    private @Nullable DirectoryLock lock; // null once a snapshot has replaced this database
 
     private volatile StoredState state;
     private volatile long flushedIndex;
@@ -52,7 +50,7 @@ class Database {
         this.failure = new CompletableFuture<>();
         try {
             durableFiles.createDirectories(path, DurableFiles.OWNER_ONLY_DIRECTORY);
-            lock = DatabaseLock.acquire(path);
+            lock = DirectoryLock.tryExclusive(path).orElseThrow(() -> ClosedDatabase.inUse(path));
             files = new RocksFiles(directory.prepare(config), config, RocksFiles.Mode.WRITE);
             state = recover(files);
         } catch (IOException | DiskFullException e) {
@@ -77,6 +75,8 @@ class Database {
         this.copies = replaced.copies;
         this.failure = replaced.failure;
         this.files = files;
+        Invariant.check(
+                !files.directory().equals(replaced.files.directory()), "a snapshot gets a directory of its own");
         state = recover(files);
         flushedIndex = state.applied().index();
         lock = replaced.lock;
@@ -88,10 +88,7 @@ class Database {
     /** Checks small files, and removes the records of an interrupted entry. Releases the files if that fails. */
     private static StoredState recover(RocksFiles files) {
         try {
-            if (files.fileBytes() <= CHECKED_AT_START_BYTES_MAX) {
-                new FileCheck(files, FileInspection.Source.CACHE).checkAll();
-            }
-            StoredState stored = files.state(files.get(Family.TABLES, StoredState.KEY));
+            StoredState stored = FileCheck.atStart(files);
             Revision first = stored.lastRecord().next();
             try (Commit commit = new Commit(files, stored.usedBytes());
                     RecordCursor incomplete = RangeCursor.records(files, null, Family.HEADS, first, END)) {
@@ -109,21 +106,6 @@ class Database {
     private Housekeeping startHousekeeping() {
         files.observeDamage(failure::complete);
         return new Housekeeping(files, () -> state.usedBytes(), copies);
-    }
-
-    /** Deletes what a crash left behind in {@code path}, unless a running member uses it. */
-    static void cleanUp(Path path) throws IOException {
-        if (Files.isDirectory(path)) {
-            DatabaseLock held;
-            try {
-                held = DatabaseLock.acquire(path);
-            } catch (BackendException e) {
-                return; // opening the log reports that the member is running
-            }
-            try (held) {
-                new DatabaseDirectory(path, DurableFiles.DISK).deleteLeftovers();
-            }
-        }
     }
 
     /** Completed by the first error after which nothing may be written. */
@@ -244,6 +226,7 @@ class Database {
     }
 
     private void deleteReplaced() {
+        Invariant.check(lock == null, "only a database that has a successor is deleted");
         try {
             DurableFiles.deleteTree(files.directory());
         } catch (IOException e) {
@@ -251,7 +234,7 @@ class Database {
         }
     }
 
-    private static void release(@Nullable DatabaseLock lock) {
+    private static void release(@Nullable DirectoryLock lock) {
         if (lock == null) {
             return;
         }

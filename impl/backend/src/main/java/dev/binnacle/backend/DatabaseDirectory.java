@@ -1,20 +1,23 @@
 package dev.binnacle.backend;
 
-import dev.binnacle.backend.RocksFiles.Family;
 import dev.binnacle.backend.file.AppliedPosition;
 import dev.binnacle.backend.file.DamagedFileException;
 import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backend.lmdb.LmdbFile;
+import dev.binnacle.store.Invariant;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The directory of a member's database. Only the holder of the {@link DatabaseLock} may change it.
+ * The directory of a member's database. Only the holder of the directory's lock may change it.
  *
  * <pre>
  * db-N        a directory of RocksDB; the highest number is the database
@@ -45,6 +48,8 @@ final class DatabaseDirectory {
     private static final int PROBE_BLOCK_BYTES = 1 << 20;
     private static final String PREFIX = "db-";
     private static final Pattern NUMBERED = Pattern.compile(PREFIX + "[0-9]{1,18}");
+    private static final Pattern TEMPORARY = Pattern.compile(
+            "unfinished|(new|received)\\.mdb(-lock)?|copy-[0-9]{15,20}(-lock)?|data\\.mdb-lock|" + PROBE);
     private static final String NOTE = """
             The database is the directory db-N beside this one. To copy it, use 'etcdctl snapshot save' or
             'binnacle export'. This directory keeps releases that read a file data.mdb from starting without data.
@@ -72,9 +77,13 @@ final class DatabaseDirectory {
     }
 
     private List<Path> numbered() throws IOException {
+        return entries(NUMBERED);
+    }
+
+    private List<Path> entries(Pattern name) throws IOException {
         try (Stream<Path> entries = Files.list(path)) {
-            return entries.filter(entry -> NUMBERED.matcher(String.valueOf(entry.getFileName()))
-                            .matches())
+            return entries.filter(entry ->
+                            name.matcher(String.valueOf(entry.getFileName())).matches())
                     .toList();
         } catch (UncheckedIOException e) {
             throw e.getCause();
@@ -85,16 +94,109 @@ final class DatabaseDirectory {
         return Long.parseLong(String.valueOf(numbered.getFileName()).substring(PREFIX.length()));
     }
 
-    /** Deletes what a crash left behind, also of earlier releases. */
-    void deleteLeftovers() throws IOException {
-        DurableFiles.deleteTree(unfinished());
-        DurableFiles.deleteAll(path, "{new.mdb*,received.mdb*,copy-*,data.mdb-lock," + PROBE + "}");
-        List<Path> oldestFirst = numbered().stream()
-                .sorted(Comparator.comparingLong(DatabaseDirectory::numberOf))
-                .toList();
-        for (int i = 0; i < oldestFirst.size() - 1; i++) {
+    /** Deletes the files that were being written at a crash, also by earlier releases. */
+    void deleteTemporaryFiles() throws IOException {
+        for (Path entry : entries(TEMPORARY)) {
+            DurableFiles.deleteTree(entry);
+        }
+    }
+
+    /** Also deletes the databases that the newest one has replaced. */
+    void deleteLeftovers(BackendConfig config) throws IOException {
+        List<Path> replaced = replaced(config);
+        deleteTemporaryFiles();
+        for (Path database : replaced) {
             files.forceDirectory(path); // the name of the newest one may not be durable yet
-            DurableFiles.deleteTree(oldestFirst.get(i));
+            DurableFiles.deleteTree(database);
+        }
+    }
+
+    /**
+     * The directories below the highest number. That number alone proves nothing, because an operator may have copied a
+     * directory here: it must also be a database, and no other one may be further.
+     */
+    private List<Path> replaced(BackendConfig config) throws IOException {
+        List<Path> older = new ArrayList<>(numbered());
+        if (older.size() < 2) {
+            return List.of();
+        }
+        older.sort(Comparator.comparingLong(DatabaseDirectory::numberOf));
+        Path newest = older.remove(older.size() - 1);
+        long newestIndex = positionOf(newest, config).index();
+        for (Path database : older) {
+            if (isAfter(database, newestIndex, config)) {
+                throw DatabaseDamagedException.of(
+                        path,
+                        "it has files of several copies: " + database.getFileName() + " has later writes than "
+                                + newest.getFileName(),
+                        null);
+            }
+        }
+        return older;
+    }
+
+    private static boolean isAfter(Path database, long index, BackendConfig config) {
+        try {
+            return positionOf(database, config).index() > index;
+        } catch (DatabaseDamagedException e) {
+            return false; // a crash has interrupted its deletion
+        }
+    }
+
+    /** Checks the database as an opening does, and returns its last entry. Changes no file. */
+    AppliedPosition check(BackendConfig config) throws IOException {
+        replaced(config);
+        Optional<Path> newest = newest();
+        AppliedPosition position = newest.isPresent() ? positionOf(newest.get(), config) : AppliedPosition.NONE;
+        Path dataFile = path.resolve(DATA_FILE);
+        if (hasFormat1()) {
+            try (LmdbFile old = new LmdbFile(dataFile)) {
+                return old.applied().index() > position.index() ? old.applied() : position;
+            } catch (DamagedFileException e) {
+                throw DatabaseDamagedException.of(dataFile, String.valueOf(e.getMessage()), e);
+            }
+        }
+        if (newest.isEmpty()) {
+            requireNeverCreated();
+        }
+        return position;
+    }
+
+    private boolean hasFormat1() throws IOException {
+        return DurableFiles.attributesOf(path.resolve(DATA_FILE))
+                .filter(BasicFileAttributes::isRegularFile)
+                .isPresent();
+    }
+
+    private void requireNeverCreated() throws IOException {
+        if (DurableFiles.exists(path.resolve(DATA_FILE))) {
+            throw DatabaseDamagedException.of(path, "its directory " + PREFIX + "N is missing", null);
+        }
+    }
+
+    /**
+     * Creates a database in {@code target} that can be opened and changed while this one stays as it is. The large
+     * files are only linked, because neither RocksDB nor a conversion writes to them.
+     */
+    void linkInto(Path target) throws IOException {
+        files.createDirectories(target, DurableFiles.OWNER_ONLY_DIRECTORY);
+        if (hasFormat1()) {
+            DurableFiles.linkOrCopy(path.resolve(DATA_FILE), target);
+        }
+        Optional<Path> newest = newest();
+        if (newest.isPresent()) {
+            Path copy = Files.createDirectory(target.resolve(PREFIX + 1));
+            try (DirectoryStream<Path> needed = Files.newDirectoryStream(newest.get(), "{*.sst,CURRENT,MANIFEST-*}")) {
+                for (Path file : needed) {
+                    if (file.toString().endsWith(".sst")) {
+                        DurableFiles.linkOrCopy(file, copy);
+                    } else {
+                        Files.copy(file, copy.resolve(file.getFileName()));
+                    }
+                }
+            } catch (DirectoryIteratorException e) {
+                throw e.getCause();
+            }
         }
     }
 
@@ -108,19 +210,16 @@ final class DatabaseDirectory {
     }
 
     private Path prepareOnce(BackendConfig config) throws IOException {
-        deleteLeftovers();
+        deleteLeftovers(config);
         Path dataFile = path.resolve(DATA_FILE);
-        if (DurableFiles.attributesOf(dataFile)
-                .filter(BasicFileAttributes::isRegularFile)
-                .isPresent()) {
+        if (hasFormat1()) {
             convert(dataFile, config);
             files.forceDirectory(path); // an earlier attempt may have failed just before this
+            Invariant.check(newest().isPresent(), "a file of format 1 is deleted only after its conversion");
             Files.delete(dataFile);
-            deleteLeftovers();
+            deleteLeftovers(config);
         } else if (newest().isEmpty()) {
-            if (DurableFiles.exists(dataFile)) {
-                throw DatabaseDamagedException.of(path, "its directory " + PREFIX + "N is missing", null);
-            }
+            requireNeverCreated();
             createEmpty(config);
         }
         if (!DurableFiles.exists(dataFile)) {
@@ -143,7 +242,8 @@ final class DatabaseDirectory {
             AppliedPosition applied = old.applied();
             // After a crash, both can exist, and an earlier release may have used the file since. Both are states of
             // the same log, so the later one has everything.
-            if (newest().isPresent() && appliedIndexOf(newest().orElseThrow(), config) >= applied.index()) {
+            if (newest().isPresent()
+                    && positionOf(newest().orElseThrow(), config).index() >= applied.index()) {
                 return;
             }
             LOG.atInfo().addKeyValue("size-bytes", Files.size(dataFile)).log("converting the database " + dataFile);
@@ -168,15 +268,12 @@ final class DatabaseDirectory {
         }
     }
 
-    private static long appliedIndexOf(Path directory, BackendConfig config) {
-        RocksFiles converted = new RocksFiles(directory, config, RocksFiles.Mode.READ);
+    private static AppliedPosition positionOf(Path directory, BackendConfig config) {
+        RocksFiles readOnly = new RocksFiles(directory, config, RocksFiles.Mode.READ);
         try {
-            return converted
-                    .state(converted.get(Family.TABLES, StoredState.KEY))
-                    .applied()
-                    .index();
+            return FileCheck.atStart(readOnly).applied();
         } finally {
-            converted.release();
+            readOnly.release();
         }
     }
 

@@ -16,6 +16,9 @@ final class FileCheck {
     static final long PAUSE_MS_MIN = 10_000;
 
     private static final long PAUSE_MS_MAX = TimeUnit.HOURS.toMillis(24);
+    /** Reading this much takes about a tenth of a second. A larger database is checked while it serves. */
+    private static final long CHECKED_AT_START_BYTES_MAX = 64L << 20;
+
     private static final long BYTES_PER_MS = 8_000;
 
     /** The pause after a pass is this many times as long as the pass. */
@@ -47,6 +50,14 @@ final class FileCheck {
         long stepMs = file == null ? 0 : check(file) / BYTES_PER_MS;
         passMs += stepMs;
         return remaining.isEmpty() ? Math.max(PAUSE_MS_MIN, Math.min(PAUSE_MS_MAX, PAUSE_FACTOR * passMs)) : stepMs;
+    }
+
+    /** Checks all files of a small database, and returns the stored state. */
+    static StoredState atStart(RocksFiles files) {
+        if (files.fileBytes() <= CHECKED_AT_START_BYTES_MAX) {
+            new FileCheck(files, FileInspection.Source.CACHE).checkAll();
+        }
+        return files.state(files.get(RocksFiles.Family.TABLES, StoredState.KEY));
     }
 
     /** Makes a whole pass without pauses. */

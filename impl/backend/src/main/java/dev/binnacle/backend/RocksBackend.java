@@ -7,6 +7,7 @@ import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backend.file.KeyValueCodec;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.backend.file.TableEntry;
+import dev.binnacle.store.Invariant;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.StorageBackend.Size;
 import dev.binnacle.store.storage.StorageBackend.Table;
@@ -392,11 +393,6 @@ public final class RocksBackend implements DurableBackend {
         return database.receiver();
     }
 
-    /** Deletes files that a crash left behind in {@code directory}, unless a running member uses it. */
-    public static void cleanUp(Path directory) throws IOException {
-        Database.cleanUp(directory);
-    }
-
     @Override
     public CompletableFuture<Void> defragment() {
         return flushAsync().thenCompose(flushedIndex -> database.housekeeping().defragment());
@@ -425,6 +421,11 @@ public final class RocksBackend implements DurableBackend {
         commits.checkOpen();
         commits.stop(false);
         RocksBackend replacement = open(config, database.replaceWithReceived());
+        Invariant.check(
+                replacement.appliedIndex() == snapshot.applied().index(),
+                "the new database is the snapshot that was received",
+                replacement.appliedIndex(),
+                snapshot.applied().index());
         replacement.observeCommits(commits.commitObserver());
         return replacement;
     }

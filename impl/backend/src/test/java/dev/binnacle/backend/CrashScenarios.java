@@ -80,8 +80,9 @@ class CrashScenarios {
 
     @Test
     void a_crash_during_a_replacement_leaves_the_old_or_the_new_database() throws IOException {
-        byte[] snapshot = writeWithSnapshotAt100();
         Path databaseDirectory = BackendFixtures.databaseDirectory(directory);
+        writeAndCopy(databaseDirectory, 100);
+        byte[] snapshot = writeAndCopy(directory.resolve("leader"), 600);
         CrashImages files = new CrashImages(databaseDirectory, directory);
         try (RocksBackend backend =
                 RocksBackend.open(commitOnFlush(), new Database(databaseDirectory, commitOnFlush(), files))) {
@@ -102,19 +103,17 @@ class CrashScenarios {
             assertThat(image.toFile().list()).hasSize(3);
         }
         // The copies are from before the rename, after it, and after its sync.
-        assertThat(indexes).containsExactly(600L, 100L, 100L);
+        assertThat(indexes).containsExactly(100L, 600L, 600L);
     }
 
-    private byte[] writeWithSnapshotAt100() throws IOException {
+    private static byte[] writeAndCopy(Path database, long lastIndex) throws IOException {
         ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
-        try (RocksBackend backend = RocksBackend.open(BackendFixtures.databaseDirectory(directory), commitOnFlush())) {
-            for (long index = 1; index <= 600; index++) {
+        try (RocksBackend backend = RocksBackend.open(database, commitOnFlush())) {
+            for (long index = 1; index <= lastIndex; index++) {
                 BackendFixtures.applyEntry(backend, index);
-                if (index == 100) {
-                    try (CopyStream copy = backend.openSnapshot(new byte[0]).join()) {
-                        copy.transferTo(snapshot);
-                    }
-                }
+            }
+            try (CopyStream copy = backend.openSnapshot(new byte[0]).join()) {
+                copy.transferTo(snapshot);
             }
         }
         return snapshot.toByteArray();

@@ -2,6 +2,7 @@ package dev.binnacle.datadir;
 
 import dev.binnacle.backend.DatabaseDamagedException;
 import dev.binnacle.wal.format.LogDamagedException;
+import dev.binnacle.wal.log.RecoveredLog;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -40,8 +41,14 @@ public final class DataLostException extends RuntimeException {
         this(Evidence.PEERS, finding, witnesses);
     }
 
-    static DataLostException ofFiles(String finding) {
+    public static DataLostException ofFiles(String finding) {
         return new DataLostException(Evidence.FILES, finding, List.of());
+    }
+
+    /** @param context begins the finding; may be empty */
+    public static DataLostException ofOldDatabase(String context, long appliedIndex, RecoveredLog log) {
+        return ofFiles(context + "the database is older than the log: it ends at entry " + appliedIndex
+                + ", and the log begins after entry " + log.snapshot().index());
     }
 
     public static DataLostException ofUnusedFiles(String finding, List<URI> witnesses) {

@@ -2,14 +2,12 @@ package dev.binnacle.datadir;
 
 import dev.binnacle.backend.BackendException;
 import dev.binnacle.backend.DatabaseDamagedException;
-import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.StartException;
 import dev.binnacle.datadir.MemberFiles.Part;
 import dev.binnacle.datadir.StartRules.PartState;
 import dev.binnacle.datadir.StartRules.RecordState;
 import dev.binnacle.store.ClusterMember;
-import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.WalException;
 import dev.binnacle.wal.format.WalIdentity;
@@ -146,8 +144,8 @@ public record Findings(
 
     /** The restore of an earlier release leaves only a database, in which no member has published itself. */
     private static boolean hasNeverRun(MemberFiles files) throws IOException {
-        try (DurableBackend backend = files.openDatabase()) {
-            return KeySpace.membersIn(backend).stream().noneMatch(ClusterMember::hasStarted);
+        try {
+            return files.readMembers().stream().noneMatch(ClusterMember::hasStarted);
         } catch (DatabaseDamagedException e) {
             return false;
         } catch (BackendException e) {

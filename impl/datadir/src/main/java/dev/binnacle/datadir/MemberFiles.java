@@ -2,9 +2,12 @@ package dev.binnacle.datadir;
 
 import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.config.StartException;
+import dev.binnacle.store.ClusterMember;
+import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.WriteAheadLog;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /** The data dir of a member. Log and database throw their own exceptions; see {@link MemberStorage}. */
@@ -15,17 +18,24 @@ public interface MemberFiles {
         DATABASE
     }
 
-    /** Creates the directories, deletes leftovers, and takes over the data if it is still etcd's. Comes first. */
+    /** Creates the directories, and takes over the data if it is still etcd's. Comes first. */
     void prepare() throws IOException, StartException;
 
     /** Whose log this is; empty if there is no log. */
     Optional<WalIdentity> identityOfLog() throws IOException;
 
-    /** Opens the log, or creates it. */
+    /** Opens the log, or creates it. If it finds that data is lost, it has changed no file. */
     WriteAheadLog openLog(WalIdentity identity) throws IOException;
 
     /** Opens the database, or creates it. */
     DurableBackend openDatabase();
+
+    /** The members in the existing database. Changes no file. */
+    default List<ClusterMember> readMembers() throws IOException {
+        try (DurableBackend backend = openDatabase()) {
+            return KeySpace.membersIn(backend);
+        }
+    }
 
     /** Of the disk of the log or that of the database, whichever is fuller. Thread-safe. */
     DiskSpace diskSpace();

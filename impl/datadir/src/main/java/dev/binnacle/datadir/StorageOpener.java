@@ -8,6 +8,7 @@ import dev.binnacle.datadir.DataDirRecord.Stage;
 import dev.binnacle.datadir.MemberFiles.Part;
 import dev.binnacle.datadir.StartRules.PartState;
 import dev.binnacle.datadir.StartRules.RecordState;
+import dev.binnacle.raft.Invariant;
 import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.wal.format.WalIdentity;
@@ -141,7 +142,7 @@ public final class StorageOpener {
     }
 
     /** A data dir that has had another log gets a new id first, so that the former log never counts again. */
-    private DataDirRecord recordForNewLog(Findings found, InitialState state) {
+    private DataDirRecord recordForNewLog(Findings found, InitialState state) throws IOException {
         DataDirRecord record = found.record();
         if (record != null && found.recordState() != RecordState.IN_USE) {
             return record;
@@ -151,9 +152,10 @@ public final class StorageOpener {
         if (found.database() == PartState.ABSENT) {
             return DataDirRecord.create(random, 0, Origin.EMPTY, urls).withHistory(state.history());
         }
+        // Reading comes first, so that a damaged database stays as it is.
+        ClusterMember self =
+                ClusterMember.find(files.readMembers(), state.identity().memberId());
         try (DurableBackend backend = files.openDatabase()) {
-            ClusterMember self = ClusterMember.find(
-                    KeySpace.membersIn(backend), state.identity().memberId());
             // A database without contents may also be this member's own, from before any member was published.
             boolean isRestored = forcesNewCluster() || RestoredHistory.hasContents(backend);
             return DataDirRecord.create(
@@ -167,6 +169,10 @@ public final class StorageOpener {
 
     /** Sets all files aside, and creates empty ones for the generation that the cluster has given this member. */
     public MemberStorage replace(InitialState state, int generation) throws IOException, StartException {
+        Invariant.check(state.entries().isEmpty(), "a replaced data dir gets its entries from the leader");
+        Invariant.check(
+                generation > 0 || state.history() != 0,
+                "files are replaced only for a new generation or a restored cluster");
         Findings lost = read();
         DataDirRecord former = lost.record();
         holdsNoData &= lost.log() != PartState.FOREIGN && lost.database() != PartState.FOREIGN;
@@ -177,6 +183,7 @@ public final class StorageOpener {
                 DataDirRecord.urlsOfOthers(state.members(), state.identity().memberId());
         DataDirRecord record =
                 DataDirRecord.create(random, generation, Origin.EMPTY, urls).withHistory(state.history());
+        Invariant.check(record.id() != lost.id(), "new files get a new id");
         files.writeRecord(record.withStage(Stage.REPLACING, 0).encode());
         files.setAside(!holdsNoData);
         holdsNoData = true;
@@ -232,13 +239,13 @@ public final class StorageOpener {
 
     private static void requireAllEntries(long appliedIndex, RecoveredLog log) {
         if (appliedIndex < log.snapshot().index()) {
-            throw DataLostException.ofFiles("the database is older than the log: it ends at entry " + appliedIndex
-                    + ", and the log begins after entry " + log.snapshot().index());
+            throw DataLostException.ofOldDatabase("", appliedIndex, log);
         }
     }
 
     /** Gives both parts the label of the record. A crash at any point leaves parts that the stored record owns. */
     private DataDirRecord complete(DataDirRecord record) throws IOException {
+        Invariant.check(record.stage() != Stage.REPLACING, "files that are being replaced never get the new id");
         if (record.stage() == Stage.COMPLETE) {
             return record;
         }
@@ -281,6 +288,11 @@ public final class StorageOpener {
         var state = new LogReconciliation.AppliedState(
                 backend.appliedIndex(), backend.appliedTerm(), () -> MembershipCodec.membershipOf(members));
         RecoveredLog reconciled = LogReconciliation.reconcile(wal, recovered, state);
+        Invariant.check(
+                reconciled.snapshot().index() <= state.appliedIndex() && state.appliedIndex() <= reconciled.lastIndex(),
+                "the log continues where the database ends");
+        Invariant.check(
+                reconciled.hardState().term() >= recovered.hardState().term(), "a reset of the log keeps the term");
         if (!reconciled.snapshot().equals(recovered.snapshot())) {
             LOG.atInfo()
                     .addKeyValue("applied-index", backend.appliedIndex())

@@ -194,8 +194,19 @@ public final class InspectCommand extends Subcommand {
             throw usageError("--at takes a revision, not '" + filters.at + "'; only a continuous backup has times");
         }
         atRevision = filters.at.isEmpty() ? Long.MAX_VALUE : Long.parseLong(filters.at);
+        requireSourceKept(view.redacted != null ? view.redacted : view.page);
         try (Source source = open(sourceName)) {
             return show(source, format);
+        }
+    }
+
+    private void requireSourceKept(@Nullable Path output) throws IOException {
+        if (output != null && sourceName != null && Files.exists(output) && Files.exists(Path.of(sourceName))) {
+            Path source = Path.of(sourceName).toRealPath();
+            Path data = Files.isDirectory(source.resolve("member")) ? source.resolve("member") : source;
+            if (output.toRealPath().startsWith(data)) {
+                throw usageError(output + " has the data that this command reads; choose another file for the output");
+            }
         }
     }
 

@@ -2,19 +2,16 @@ package dev.binnacle.inspect;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
-import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.backend.file.OutputFile;
 import dev.binnacle.inspect.keys.Folder;
 import dev.binnacle.inspect.keys.KeyIndex;
 import dev.binnacle.inspect.keys.StateSummary;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Base64;
 import java.util.zip.GZIPOutputStream;
 
@@ -45,11 +42,7 @@ final class InspectPage {
                 .replace("/*STYLE*/", resource("page.css"))
                 .replace("/*SCRIPT*/", resource("page.js"))
                 .replace("DATA", compress(new Gson().toJson(data)));
-        Path unfinished = file.toAbsolutePath().resolveSibling(file.getFileName() + ".part");
-        try (OutputStream out = DurableFiles.newPrivateFile(unfinished)) {
-            out.write(page.getBytes(StandardCharsets.UTF_8));
-        }
-        Files.move(unfinished, file.toAbsolutePath(), StandardCopyOption.REPLACE_EXISTING);
+        OutputFile.write(file, out -> out.write(page.getBytes(StandardCharsets.UTF_8)));
     }
 
     private static String compress(String text) throws IOException {

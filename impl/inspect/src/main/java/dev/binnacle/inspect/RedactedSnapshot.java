@@ -1,20 +1,15 @@
 package dev.binnacle.inspect;
 
 import dev.binnacle.backend.bolt.BoltWriter;
-import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.backend.file.OutputFile;
+import dev.binnacle.backend.file.TableEntry;
 import dev.binnacle.inspect.source.Source;
 import dev.binnacle.inspect.source.StoredRecord;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.store.storage.StorageBackend.Table;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Set;
 
@@ -31,20 +26,12 @@ final class RedactedSnapshot {
 
     /** Replaces {@code file} when the snapshot is complete. */
     static void write(Source source, Path file) throws IOException {
-        Path unfinished = file.toAbsolutePath().resolveSibling(file.getFileName() + ".part");
         BoltWriter.Layout layout = copy(source, new BoltWriter());
-        try {
-            try (OutputStream out = new BufferedOutputStream(DurableFiles.newPrivateFile(unfinished))) {
-                DigestOutputStream hashed = new DigestOutputStream(out, MessageDigest.getInstance("SHA-256"));
-                copy(source, new BoltWriter(hashed, layout));
-                out.write(hashed.getMessageDigest().digest()); // snapshots end with the hash of all bytes before it
-            }
-            Files.move(unfinished, file.toAbsolutePath(), StandardCopyOption.REPLACE_EXISTING);
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every Java platform has SHA-256", e);
-        } finally {
-            Files.deleteIfExists(unfinished);
-        }
+        OutputFile.write(file, out -> {
+            DigestOutputStream hashed = new DigestOutputStream(out, TableEntry.sha256());
+            copy(source, new BoltWriter(hashed, layout));
+            out.write(hashed.getMessageDigest().digest()); // snapshots end with the hash of all bytes before it
+        });
     }
 
     private static BoltWriter.Layout copy(Source source, BoltWriter out) throws IOException {

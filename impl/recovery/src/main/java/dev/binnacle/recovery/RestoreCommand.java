@@ -13,6 +13,7 @@ import dev.binnacle.config.log.LogSetup;
 import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.DataDirRecord;
 import dev.binnacle.datadir.InitialState;
+import dev.binnacle.datadir.disk.DataDirOwner;
 import dev.binnacle.datadir.disk.DiskFiles;
 import dev.binnacle.datadir.migration.DirectoryTree;
 import dev.binnacle.datadir.migration.EtcdGuard;
@@ -28,7 +29,6 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -178,9 +178,10 @@ public final class RestoreCommand extends DataDirCommand {
         InitialState initialState = InitialState.ofNewCluster(config);
         DataDir dataDir = DataDir.of(config);
         DataDir unfinished = dataDir.whileRestoring();
+        requireEmpty(dataDir.root(), unfinished.root());
+        requireEmpty(dataDir.wal(), unfinished.root());
+        DataDirOwner owner = new DataDirOwner(dataDir);
         DirectoryTree.delete(unfinished.root()); // of a restore that was killed
-        requireEmpty(dataDir.root());
-        requireEmpty(dataDir.wal());
         DiskFiles.createPrivateDirectory(dataDir.root());
         DiskFiles.createPrivateDirectory(unfinished.member());
         try {
@@ -196,17 +197,16 @@ public final class RestoreCommand extends DataDirCommand {
             return restored;
         } finally {
             DirectoryTree.delete(unfinished.root());
+            owner.giveFiles();
         }
     }
 
-    private static void requireEmpty(Path directory) throws IOException, StartException {
-        if (Files.exists(directory)) {
-            try (Stream<Path> entries = Files.list(directory)) {
-                if (entries.findAny().isPresent()) {
-                    throw new StartException("data dir " + directory
-                            + " is not empty: choose another with --data-dir, or move its files away");
-                }
-            }
+    /** The top of an empty volume has {@code lost+found}. */
+    private static void requireEmpty(Path directory, Path unfinished) throws IOException, StartException {
+        if (!DirectoryTree.list(directory, entry -> !entry.equals(unfinished) && !entry.endsWith("lost+found"))
+                .isEmpty()) {
+            throw new StartException(
+                    "data dir " + directory + " is not empty: choose another with --data-dir, or move its files away");
         }
     }
 }

@@ -4,18 +4,15 @@ import dev.binnacle.backend.CopyStream;
 import dev.binnacle.backend.DataFileReader;
 import dev.binnacle.backend.bolt.BoltReader;
 import dev.binnacle.backend.bolt.BucketSource;
-import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.backend.file.OutputFile;
 import dev.binnacle.backend.file.TableEntry;
 import dev.binnacle.config.StartException;
 import dev.binnacle.datadir.migration.EtcdDatabase;
 import dev.binnacle.store.storage.StorageBackend;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -29,21 +26,11 @@ record SnapshotFile(Path file, boolean skipsHashCheck) implements SnapshotRestor
 
     /** The file appears whole or not at all, and only its owner may read it. */
     static void write(CopyStream database, Path file) throws IOException {
-        Path unfinished = Path.of(file + ".part");
-        try {
-            Files.deleteIfExists(unfinished);
-            Files.createFile(
-                    unfinished, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            try (OutputStream out = Files.newOutputStream(unfinished)) {
-                DigestOutputStream hashed = new DigestOutputStream(out, TableEntry.sha256());
-                database.transferTo(hashed);
-                out.write(hashed.getMessageDigest().digest());
-            }
-            DurableFiles.DISK.force(unfinished);
-            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(unfinished);
-        }
+        OutputFile.write(file, out -> {
+            DigestOutputStream hashed = new DigestOutputStream(out, TableEntry.sha256());
+            database.transferTo(hashed);
+            out.write(hashed.getMessageDigest().digest());
+        });
     }
 
     static void requireAbsent(Path file) throws StartException {

@@ -118,6 +118,16 @@ public class DurableFiles {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
+    /** Makes {@code file} readable under its name in {@code directory}: as a symbolic link if possible. */
+    public static void linkOrCopy(Path file, Path directory) throws IOException {
+        Path link = directory.resolve(file.getFileName());
+        try {
+            Files.createSymbolicLink(link, file.toAbsolutePath());
+        } catch (IOException | UnsupportedOperationException e) {
+            Files.copy(file, link);
+        }
+    }
+
     /** Deletes a directory with everything in it, if it exists. */
     public static void deleteTree(Path directory) throws IOException {
         if (attributesOf(directory, LinkOption.NOFOLLOW_LINKS).isPresent()) {

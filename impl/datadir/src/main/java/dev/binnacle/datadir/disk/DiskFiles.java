@@ -1,6 +1,8 @@
 package dev.binnacle.datadir.disk;
 
 import dev.binnacle.backend.BackendConfig;
+import dev.binnacle.backend.ClosedDatabase;
+import dev.binnacle.backend.DataFileReader;
 import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.backend.file.DurableFiles;
@@ -14,6 +16,10 @@ import dev.binnacle.datadir.MemberFiles;
 import dev.binnacle.datadir.migration.DirectoryTree;
 import dev.binnacle.datadir.migration.EtcdGuard;
 import dev.binnacle.datadir.migration.EtcdMigration;
+import dev.binnacle.store.ClusterMember;
+import dev.binnacle.store.cluster.MemberJson;
+import dev.binnacle.store.storage.EtcdRecordCodec;
+import dev.binnacle.store.storage.StorageBackend.Table;
 import dev.binnacle.wal.chronicle.ChronicleLog;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.WalConfig;
@@ -23,6 +29,8 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** A data dir in the file system of the machine. */
@@ -34,17 +42,18 @@ public final class DiskFiles implements MemberFiles {
 
     private final MemberConfig config;
     private final DataDir dataDir;
+    private final ClosedDatabase database;
 
     public DiskFiles(MemberConfig config) {
         this.config = config;
         this.dataDir = DataDir.of(config);
+        this.database = new ClosedDatabase(dataDir.database());
     }
 
     @Override
     public void prepare() throws IOException, StartException {
         createPrivateDirectory(dataDir.root());
         createPrivateDirectory(dataDir.member());
-        deleteLeftovers(dataDir);
         EtcdMigration.prepare(config, backendConfig(config));
     }
 
@@ -52,13 +61,21 @@ public final class DiskFiles implements MemberFiles {
      * Deletes what interrupted transfers left behind. This comes before anything needs disk space, so that a member
      * starts again on a disk that they have filled.
      */
-    private static void deleteLeftovers(DataDir dataDir) throws IOException {
-        RocksBackend.cleanUp(dataDir.database());
+    private void deleteLeftovers() throws IOException {
+        database.deleteLeftovers(true);
         Path snapshots = dataDir.member().resolve("snapshots"); // of earlier releases
         if (Files.isDirectory(snapshots)) {
-            DurableFiles.deleteAll(snapshots, "*");
-            Files.delete(snapshots);
+            for (Path file : DirectoryTree.list(snapshots, DiskFiles::isOldSnapshot)) {
+                Files.delete(file);
+            }
+            if (DirectoryTree.list(snapshots, any -> true).isEmpty()) {
+                Files.delete(snapshots);
+            }
         }
+    }
+
+    private static boolean isOldSnapshot(Path file) {
+        return String.valueOf(file.getFileName()).matches("[0-9]{20}-[0-9]+\\.snap|.*\\.tmp");
     }
 
     @Override
@@ -70,7 +87,10 @@ public final class DiskFiles implements MemberFiles {
     public WriteAheadLog openLog(WalIdentity identity) throws IOException {
         Path logDirectory = dataDir.log();
         createPrivateDirectory(logDirectory);
-        WriteAheadLog log = ChronicleLog.open(WalConfig.of(logDirectory, identity));
+        WriteAheadLog log = ChronicleLog.openChecked(WalConfig.of(logDirectory, identity), found -> {
+            WholeState.require(found, database.check(), dataDir);
+            deleteLeftovers();
+        });
         try {
             EtcdGuard.install(dataDir);
             return log;
@@ -83,6 +103,19 @@ public final class DiskFiles implements MemberFiles {
     @Override
     public DurableBackend openDatabase() {
         return RocksBackend.open(dataDir.database(), backendConfig(config));
+    }
+
+    @Override
+    public List<ClusterMember> readMembers() throws IOException {
+        if (database.check().index() == 0 && !DataFileReader.accepts(dataDir.database())) {
+            return List.of(); // a crash has interrupted its creation
+        }
+        List<ClusterMember> members = new ArrayList<>();
+        try (DataFileReader reader = DataFileReader.open(dataDir.database())) {
+            reader.forEach(
+                    Table.MEMBERS.bucket(), (key, json) -> members.add(MemberJson.read(EtcdRecordCodec.text(json))));
+        }
+        return members;
     }
 
     @Override
@@ -147,6 +180,7 @@ public final class DiskFiles implements MemberFiles {
     @Override
     public void deleteSetAside() throws IOException {
         new SetAsideFiles(dataDir).deleteOlder();
+        database.deleteLeftovers(false);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.binnacle.datadir.disk;
 import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.migration.DirectoryTree;
+import dev.binnacle.raft.Invariant;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -27,6 +28,10 @@ final class SetAsideFiles {
     private final Part database;
 
     private record Part(Path directory, Path aside, Predicate<Path> isOwn) {
+        Part {
+            Invariant.check(!isOwn.test(aside), "the files that are set aside are not among those in use");
+        }
+
         List<Path> files() throws IOException {
             return DirectoryTree.list(directory, isOwn);
         }
@@ -64,8 +69,8 @@ final class SetAsideFiles {
                     database.aside,
                     log.aside);
         } else if (hasFiles) {
-            LOG.warn(
-                    "deleting the former files of this member, because the disk has no room for them beside the new ones");
+            LOG.warn("deleting the former files of this member, because the disk has no room for them"
+                    + " beside the new ones");
         }
         remove(log, isKept);
         remove(database, isKept);

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reads and writes a member as the JSON object in etcd's members table. Empty fields are omitted. */
-final class MemberJson {
+public final class MemberJson {
     private final String text;
     private int position;
 
@@ -44,7 +44,7 @@ final class MemberJson {
     }
 
     /** @throws IllegalArgumentException if the text is not a valid member */
-    static ClusterMember read(String text) {
+    public static ClusterMember read(String text) {
         MemberJson json = new MemberJson(text);
         json.readObject();
         return new ClusterMember(
