@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  */
 public record Label(long dataDirId, long history) {
     /** Stands for the missing label of files that an earlier release or the move from etcd has created. */
-    static final Label NONE = new Label(0, 0);
+    public static final Label NONE = new Label(0, 0);
 
     private static final Pattern TEXT =
             Pattern.compile("part of the binnacle data dir ([0-9a-f]{1,16})\nhistory ([0-9a-f]{1,16})\n");

@@ -69,7 +69,7 @@ public final class StorageOpener {
     public Optional<MemberStorage> open() throws IOException, StartException {
         files.prepare();
         holdsNoData = false;
-        Findings found = requireUsable(read());
+        Findings found = readUsable();
         WalIdentity identity = found.logIdentity();
         if (identity == null) {
             return Optional.empty();
@@ -87,7 +87,9 @@ public final class StorageOpener {
         return Optional.empty();
     }
 
-    private Findings requireUsable(Findings found) throws StartException {
+    /** As {@link #read}, but also fails if the member cannot run with these files. */
+    public Findings readUsable() throws IOException, StartException {
+        Findings found = read();
         StartRules.Action action = found.action(forcesNewCluster());
         DataDirRecord record = found.record();
         if (action == StartRules.Action.REFUSE) {
@@ -109,7 +111,7 @@ public final class StorageOpener {
      * Creates the files of a member for which {@link #open} has found none. A restored member already has a database.
      */
     public MemberStorage create(InitialState state) throws IOException, StartException {
-        Findings found = requireUsable(read());
+        Findings found = readUsable();
         DataDirRecord record = found.record();
         if (found.log() == PartState.ABSENT) {
             record = recordForNewLog(found, state);

@@ -11,6 +11,7 @@ import dev.binnacle.datadir.StartRules.Action;
 import dev.binnacle.datadir.disk.DiskFiles;
 import dev.binnacle.datadir.migration.DirectoryTree;
 import dev.binnacle.datadir.migration.EtcdDataDir;
+import dev.binnacle.wal.format.WalException;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -128,6 +129,18 @@ class MishapTest {
         assertThatThrownBy(() -> opener("m").open())
                 .isInstanceOf(DataLostException.class)
                 .hasMessageContaining("belongs to another data dir");
+    }
+
+    @Test
+    void a_second_member_on_the_same_files_is_refused_while_the_first_runs() throws Exception {
+        long id = start(opener("m"));
+        MemberStorage first = opener("m").open().orElseThrow();
+
+        assertThatThrownBy(() -> opener("m").open())
+                .isInstanceOf(WalException.class)
+                .hasMessageContainingAll(folder.resolve("m/member/wal/LOCK").toString(), "already running");
+        first.close();
+        assertThat(start(opener("m"))).isEqualTo(id);
     }
 
     @Test

@@ -10,9 +10,11 @@ import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.StartException;
 import dev.binnacle.config.log.LogSetup;
 import dev.binnacle.datadir.DataDir;
+import dev.binnacle.datadir.disk.DataDirOwner;
 import dev.binnacle.datadir.disk.StoppedMember;
 import dev.binnacle.datadir.migration.EtcdReturn;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
@@ -28,6 +30,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Writes the data of a stopped member into a snapshot, as 'etcdctl snapshot save' does with a running one.",
             "Both 'etcdutl snapshot restore' and 'binnacle restore' read it.",
+            "The data dir, of Binnacle or of etcd, stays as it is. A scratch folder beside FILE is used meanwhile.",
             "With --to-etcd, it turns the data dir itself into one of etcd.",
             ""
         },
@@ -73,10 +76,16 @@ public final class ExportCommand extends DataDirCommand {
             MemberConfig config = ConfigLoader.load(
                             FlagOptions.values(commandLine().getParseResult()), System.getenv())
                     .config();
+            DataDirOwner owner = new DataDirOwner(DataDir.of(config));
             if (target == null) {
-                returnToEtcd(config);
+                try {
+                    returnToEtcd(config);
+                } finally {
+                    owner.giveFiles();
+                }
             } else {
                 out().printf("exported revision %d into %s%n", export(config, target), target);
+                owner.give(target);
             }
             return ExitCodes.SUCCESS;
         } catch (ConfigException e) {
@@ -119,10 +128,15 @@ public final class ExportCommand extends DataDirCommand {
     /** Returns the revision of the snapshot. */
     private static long export(MemberConfig config, Path file) throws StartException, IOException {
         SnapshotFile.requireAbsent(file);
-        try (StoppedMember member = StoppedMember.open(config);
-                CopyStream database = member.openEtcdDatabase()) {
-            SnapshotFile.write(database, file);
-            return member.view().revision();
+        try (ScratchFolder scratch = new ScratchFolder(file.toAbsolutePath().resolveSibling(""))) {
+            return StoppedMember.read(config, scratch.path(), member -> {
+                try (CopyStream database = member.openEtcdDatabase()) {
+                    SnapshotFile.write(database, file);
+                }
+                return member.view().revision();
+            });
+        } catch (AccessDeniedException e) {
+            throw new IOException("cannot read " + e.getFile() + "; run this as the user of the member, or as root", e);
         }
     }
 }

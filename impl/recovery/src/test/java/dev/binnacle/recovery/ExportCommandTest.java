@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.binnacle.backend.BackendConfig;
 import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.cli.Main;
+import dev.binnacle.datadir.disk.DiskFiles;
 import dev.binnacle.datadir.disk.StoppedMember;
 import dev.binnacle.datadir.migration.EtcdDataDir;
 import dev.binnacle.store.ClusterMember;
@@ -19,8 +20,11 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The way back: a stopped member gives a snapshot with all committed entries. */
 class ExportCommandTest {
@@ -37,10 +41,15 @@ class ExportCommandTest {
         return exitCode;
     }
 
-    @Test
-    void a_snapshot_of_a_stopped_member_has_all_its_data() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_snapshot_of_a_stopped_member_has_all_its_data_and_changes_no_file(boolean isMoved) throws Exception {
         Path member = Files.createDirectory(directory.resolve("m1"));
         EtcdDataDir etcd = EtcdDataDir.unpack("etcd-3.4", member);
+        if (isMoved) {
+            new DiskFiles(etcd.config()).prepare();
+        }
+        Map<String, Integer> before = etcd.files();
         Path snapshot = directory.resolve("back.db");
 
         assertThat(run("export", snapshot.toString(), "--data-dir=" + member))
@@ -48,6 +57,8 @@ class ExportCommandTest {
                 .isZero();
 
         assertThat(output).isEqualTo("exported revision 39 into " + snapshot + System.lineSeparator());
+        assertThat(etcd.files()).isEqualTo(before);
+        assertThat(directory.toFile().list()).containsExactlyInAnyOrder("m1", "back.db");
         Path restored = directory.resolve("restored");
         assertThat(run("restore", snapshot.toString(), "--data-dir=" + restored))
                 .as(output)

@@ -5,6 +5,7 @@ import dev.binnacle.backend.ClosedDatabase;
 import dev.binnacle.backend.DataFileReader;
 import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.backend.RocksBackend;
+import dev.binnacle.backend.file.DirectoryLock;
 import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.MemoryLimits;
@@ -87,10 +88,11 @@ public final class DiskFiles implements MemberFiles {
     public WriteAheadLog openLog(WalIdentity identity) throws IOException {
         Path logDirectory = dataDir.log();
         createPrivateDirectory(logDirectory);
-        WriteAheadLog log = ChronicleLog.openChecked(WalConfig.of(logDirectory, identity), found -> {
-            WholeState.require(found, database.check(), dataDir);
-            deleteLeftovers();
-        });
+        WriteAheadLog log =
+                ChronicleLog.open(WalConfig.of(logDirectory, identity), DirectoryLock::tryExclusive, found -> {
+                    WholeState.require(found, database.check(), dataDir);
+                    deleteLeftovers();
+                });
         try {
             EtcdGuard.install(dataDir);
             return log;

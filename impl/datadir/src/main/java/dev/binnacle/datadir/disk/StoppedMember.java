@@ -1,11 +1,15 @@
 package dev.binnacle.datadir.disk;
 
 import dev.binnacle.backend.BackendException;
+import dev.binnacle.backend.ClosedDatabase;
 import dev.binnacle.backend.CopyStream;
+import dev.binnacle.backend.DurableBackend;
+import dev.binnacle.backend.file.DirectoryLock;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.StartException;
 import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.DataLostException;
+import dev.binnacle.datadir.Label;
 import dev.binnacle.datadir.MemberStorage;
 import dev.binnacle.datadir.ProposalHeader;
 import dev.binnacle.datadir.StorageOpener;
@@ -18,10 +22,15 @@ import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.storage.StorageBackend;
+import dev.binnacle.wal.chronicle.ChronicleLog;
 import dev.binnacle.wal.format.WalException;
 import dev.binnacle.wal.format.WalIdentity;
+import dev.binnacle.wal.log.FoundLog;
 import dev.binnacle.wal.log.RecoveredLog;
+import dev.binnacle.wal.log.WalConfig;
+import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
@@ -32,21 +41,77 @@ import java.util.concurrent.CompletionException;
  * entries that the database does not have yet, as a start of the member does.
  */
 public final class StoppedMember implements AutoCloseable {
-    private final MemberStorage storage;
+    private final RecoveredLog log;
+    private final DurableBackend backend;
+    private final Label label;
+    private final Runnable closeLog;
     private final KeySpace keySpace;
 
-    private StoppedMember(MemberStorage storage) {
-        this.storage = storage;
-        this.keySpace = KeySpace.open(storage.backend(), new StoreConfig(Integer.MAX_VALUE));
+    private StoppedMember(RecoveredLog log, DurableBackend backend, Label label, Runnable closeLog) {
+        this.log = log;
+        this.backend = backend;
+        this.label = label;
+        this.closeLog = closeLog;
+        this.keySpace = KeySpace.open(backend, new StoreConfig(Integer.MAX_VALUE));
     }
 
+    /** Uses a member that is closed afterwards. */
+    public interface Reading<T> {
+        T apply(StoppedMember member) throws IOException;
+    }
+
+    /**
+     * Reads the data dir of a member of Binnacle or etcd, which stays as it is and may be read-only.
+     *
+     * @param scratch an empty directory, which gets the changes
+     */
+    public static <T> T read(MemberConfig config, Path scratch, Reading<T> reading) throws IOException, StartException {
+        DataDir dataDir = DataDir.of(config);
+        try {
+            if (!EtcdMigration.hasStarted(dataDir)) {
+                throw noData(config);
+            } else if (EtcdMigration.isOfEtcd(dataDir)) {
+                DataDir converted = DataDir.at(scratch.resolve("etcd"));
+                EtcdMigration.copy(config, DiskFiles.backendConfig(config), converted);
+                return read(config, converted, scratch, reading);
+            }
+            openerOf(config).readUsable();
+            return read(config, dataDir, scratch, reading);
+        } catch (WalException | BackendException | DataLostException e) {
+            throw StartException.of("", e);
+        }
+    }
+
+    private static <T> T read(MemberConfig config, DataDir dataDir, Path scratch, Reading<T> reading)
+            throws IOException, StartException {
+        WalIdentity identity = ChronicleLog.identityOf(dataDir.log()).orElseThrow(() -> noData(config));
+        Closeable lock = DirectoryLock.tryShared(dataDir.log())
+                .orElseThrow(() -> new StartException("a member is already running on " + dataDir.root()
+                        + "; use 'etcdctl snapshot save', or stop the member first"));
+        try (lock) {
+            FoundLog found = ChronicleLog.read(WalConfig.of(dataDir.log(), identity));
+            if (found.content().lastIndex() == 0) {
+                throw noData(config);
+            }
+            ClosedDatabase database = new ClosedDatabase(dataDir.database());
+            WholeState.require(found, database.check(), dataDir);
+            try (DurableBackend copy = database.openCopyIn(scratch.resolve("kv"), DiskFiles.backendConfig(config))) {
+                StoppedMember member = new StoppedMember(found.content(), copy, Label.NONE, () -> {});
+                member.applyCommitted();
+                return reading.apply(member);
+            }
+        }
+    }
+
+    /** Opens the files as a start does, and so changes them. */
     public static StoppedMember open(MemberConfig config) throws StartException {
         return of(openStorage(config));
     }
 
     /** Takes over the open files, and closes them at the end. */
     public static StoppedMember of(MemberStorage storage) {
-        StoppedMember member = new StoppedMember(storage);
+        StoppedMember member = new StoppedMember(
+                storage.recovered(), storage.backend(), storage.dataDir().label(), storage.wal()::close);
         try {
             member.applyCommitted();
             return member;
@@ -57,12 +122,11 @@ public final class StoppedMember implements AutoCloseable {
     }
 
     private static MemberStorage openStorage(MemberConfig config) throws StartException {
-        StorageOpener opener = new StorageOpener(config, new DiskFiles(config), new SecureRandom());
+        StorageOpener opener = openerOf(config);
         try {
             Optional<MemberStorage> storage =
                     EtcdMigration.hasStarted(DataDir.of(config)) ? opener.open() : Optional.empty();
-            return storage.orElseThrow(() -> new StartException("there is no data of a member in "
-                    + config.directories().dataDir() + "; pass the flags --data-dir and --wal-dir of the member"));
+            return storage.orElseThrow(() -> noData(config));
         } catch (IOException e) {
             throw opener.explain(e);
         } catch (WalException | BackendException | DataLostException e) {
@@ -70,9 +134,20 @@ public final class StoppedMember implements AutoCloseable {
         }
     }
 
+    private static StorageOpener openerOf(MemberConfig config) {
+        return new StorageOpener(config, new DiskFiles(config), new SecureRandom());
+    }
+
+    private static StartException noData(MemberConfig config) {
+        return new StartException("there is no data of a member in "
+                + config.directories().dataDir() + "; pass the flags --data-dir and --wal-dir of the member");
+    }
+
     private void applyCommitted() {
-        storage.backend().clear(StorageBackend.Table.BACKUP_JOURNAL);
-        RecoveredLog log = storage.recovered();
+        backend.clear(StorageBackend.Table.BACKUP_JOURNAL);
+        if (!log.hasEntry(backend.appliedIndex(), backend.appliedTerm())) {
+            return; // the database is a snapshot that has replaced this log
+        }
         for (Entry entry : log.entries()) {
             // The entries may change the voters, so this is decided for each of them.
             boolean isNext = entry.index() == keySpace.appliedIndex() + 1;
@@ -80,7 +155,7 @@ public final class StoppedMember implements AutoCloseable {
                 apply(entry);
             }
         }
-        storage.backend().flush();
+        backend.flush();
     }
 
     /** Then its own disk is a majority, so that every entry there is committed. */
@@ -89,7 +164,7 @@ public final class StoppedMember implements AutoCloseable {
                 .filter(member -> !member.isLearner())
                 .map(ClusterMember::memberId)
                 .toList();
-        return voters.equals(List.of(storage.identity().memberId()));
+        return voters.equals(List.of(log.identity().memberId()));
     }
 
     private void apply(Entry entry) {
@@ -102,7 +177,7 @@ public final class StoppedMember implements AutoCloseable {
     }
 
     public WalIdentity identity() {
-        return storage.identity();
+        return log.identity();
     }
 
     public View view() {
@@ -111,13 +186,13 @@ public final class StoppedMember implements AutoCloseable {
 
     /** @throws StartException if the member must first run again */
     public EtcdReturn.RaftState raftStateForEtcd() throws StartException {
-        return EtcdReturn.RaftState.of(storage.recovered(), storage.dataDir().label(), keySpace);
+        return EtcdReturn.RaftState.of(log, label, keySpace);
     }
 
     /** The state as a database file of etcd. */
     public CopyStream openEtcdDatabase() throws IOException {
         try {
-            return storage.backend().openEtcdDatabase().join();
+            return backend.openEtcdDatabase().join();
         } catch (CompletionException e) {
             throw new IOException("cannot read the database: " + e.getMessage(), e);
         }
@@ -125,6 +200,7 @@ public final class StoppedMember implements AutoCloseable {
 
     @Override
     public void close() {
-        storage.close();
+        backend.close();
+        closeLog.run();
     }
 }

@@ -31,7 +31,7 @@ final class WholeState {
             return;
         }
         // Otherwise a start resets such a log, because only a crash can then have caused the difference.
-        if (database.index() > log.lastIndex() || log.termAt(database.index()) != database.term()) {
+        if (!log.hasEntry(database.index(), database.term())) {
             throw DataLostException.ofFiles(
                     mixture + ", and the log lacks entry " + database.index() + ", with which the database ends");
         }

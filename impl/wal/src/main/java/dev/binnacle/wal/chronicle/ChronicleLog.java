@@ -1,6 +1,7 @@
 package dev.binnacle.wal.chronicle;
 
 import dev.binnacle.wal.disk.FileSystemStorage;
+import dev.binnacle.wal.format.DirectoryLocks;
 import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.WalException;
 import dev.binnacle.wal.format.WalIdentity;
@@ -23,10 +24,9 @@ public final class ChronicleLog {
 
     /**
      * Opens the log in {@code config.directory()}, or creates it if there is none. When this returns, all recovered
-     * records are durable and {@link WriteAheadLog#recovered()} returns them.
+     * records are durable and {@link WriteAheadLog#recovered()} returns them. It takes no lock.
      *
-     * @throws WalException if the directory is locked, belongs to another member, is damaged, or cannot be read and
-     *     written
+     * @throws WalException if the directory belongs to another member, is damaged, or cannot be read and written
      */
     public static WriteAheadLog open(WalConfig config) {
         return open(config, new FileSystemStorage());
@@ -50,10 +50,10 @@ public final class ChronicleLog {
         }
     }
 
-    /** As {@link #open(WalConfig)}, but changes no file unless {@code check} accepts what was read. */
-    public static WriteAheadLog openChecked(WalConfig config, FoundLog.Check check) {
+    /** As {@link #open(WalConfig)}, but with a lock. Changes no file unless {@code check} accepts what was read. */
+    public static WriteAheadLog open(WalConfig config, DirectoryLocks locks, FoundLog.Check check) {
         return LogDamagedException.ifSeenTwice(
-                () -> opener(config, new FileSystemStorage()).open(check));
+                () -> opener(config, new FileSystemStorage(locks)).open(check));
     }
 
     /** Reads an existing log, which no member may have open, and changes no file. */

@@ -1,5 +1,6 @@
 package dev.binnacle.wal.disk;
 
+import dev.binnacle.wal.format.DirectoryLocks;
 import dev.binnacle.wal.format.WalStorage;
 import java.io.Closeable;
 import java.io.IOException;
@@ -52,6 +53,17 @@ public final class FileSystemStorage implements WalStorage {
             new ArrayBlockingQueue<>(WAITING_FILES_MAX),
             task -> new Thread(task, "wal-delete"),
             new ThreadPoolExecutor.CallerRunsPolicy());
+
+    private final DirectoryLocks locks;
+
+    /** Takes no locks. */
+    public FileSystemStorage() {
+        this(DirectoryLocks.NONE);
+    }
+
+    public FileSystemStorage(DirectoryLocks locks) {
+        this.locks = locks;
+    }
 
     @Override
     public StorageFile open(Path file) throws IOException {
@@ -153,7 +165,7 @@ public final class FileSystemStorage implements WalStorage {
 
     @Override
     public Closeable lock(Path directory) throws IOException {
-        return WalDirectoryLock.acquire(directory);
+        return locks.lock(directory);
     }
 
     static final class ChannelFile implements StorageFile {

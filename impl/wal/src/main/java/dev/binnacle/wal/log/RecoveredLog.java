@@ -30,4 +30,9 @@ public record RecoveredLog(HardState hardState, SnapshotMeta snapshot, List<Entr
                 ? snapshot.term()
                 : entries.get((int) (index - snapshot.index() - 1)).term();
     }
+
+    /** Whether the log has this entry, or its snapshot ends with it. */
+    public boolean hasEntry(long index, long term) {
+        return snapshot.index() <= index && index <= lastIndex() && termAt(index) == term;
+    }
 }

@@ -10,7 +10,6 @@ import dev.binnacle.wal.format.WalException;
 import dev.binnacle.wal.format.WalException.Reason;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.WalConfig;
-import dev.binnacle.wal.log.WriteAheadLog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A directory belongs to one process, one member and one format. */
+/** A directory belongs to one member and one format. */
 class LogOwnershipTest {
     @TempDir
     Path temp;
@@ -33,24 +32,6 @@ class LogOwnershipTest {
                 .hasMessageContainingAll(words)
                 .message()
                 .doesNotContain("\n");
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void a_second_writer_is_refused_and_the_first_continues(LogImplementation implementation) {
-        WalConfig config = singleSegmentConfig(temp);
-        try (WriteAheadLog log = implementation.open(config)) {
-            assertRefused(
-                    () -> implementation.open(config),
-                    Reason.LOCKED,
-                    temp.resolve("LOCK").toString(),
-                    "already running");
-
-            log.append(null, LogFixture.entries(1, 3));
-            log.force();
-        }
-
-        assertThat(indices(implementation, config)).hasSize(3);
     }
 
     @ParameterizedTest

@@ -1,17 +1,12 @@
 package dev.binnacle.wal.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.wal.format.WalStorage.StorageFile;
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -124,29 +119,5 @@ class FileSystemStorageTest {
         assertThat(storage.reservesSpace(temp)).isEqualTo(isKnown);
         assertThat(storage.reservesSpace(Path.of("/proc"))).isFalse();
         assertThat(storage.reservesSpace(temp.resolve("missing"))).isFalse();
-    }
-
-    @Test
-    void a_lock_that_fails_with_an_exception_leaves_no_file_open() throws IOException {
-        try (FileChannel other = FileChannel.open(Files.createFile(temp.resolve("LOCK")), StandardOpenOption.WRITE)) {
-            other.lock();
-
-            assertThatThrownBy(() -> storage.lock(temp)).isInstanceOf(OverlappingFileLockException.class);
-
-            assertThat(ProcessResources.openFiles(temp)).hasSize(1);
-        }
-    }
-
-    @Test
-    void closing_a_lock_again_does_not_release_that_of_the_next_owner() throws IOException {
-        Closeable first = storage.lock(temp);
-        first.close();
-        Closeable second = storage.lock(temp);
-
-        first.close();
-
-        assertThatThrownBy(() -> storage.lock(temp)).hasMessageStartingWith("another process has locked");
-        assertThat(ProcessResources.openFiles(temp)).hasSize(1);
-        second.close();
     }
 }
