@@ -78,7 +78,7 @@ record Operator(BackupTarget target, VirtualTime time, BackupKey key) {
         Verifier.Result result = verify(catalog, folder, sinceMs);
         if (result.problems().isEmpty() && !result.matches().isEmpty()) {
             Point newest = result.matches().get(result.matches().size() - 1);
-            folder.writeEmpty(new BackupFile.Verification(newest, time.nowMs()).name());
+            folder.noteVerification(new BackupFile.Verification(newest, time.nowMs()));
         }
         return result;
     }

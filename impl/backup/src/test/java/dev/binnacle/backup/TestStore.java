@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.Snapshot;
 
 /** One run of a member with a shipper, in virtual time. It leads unless it is told to follow. */
 final class TestStore implements BackupSource {
@@ -76,6 +77,11 @@ final class TestStore implements BackupSource {
         next.isRestored = isRestored;
         next.writerIds = writerIds;
         return next;
+    }
+
+    /** One of several alternative next runs, which must not change the data. */
+    TestStore restartIn(VirtualTime otherTime, ShippingSetup newSetup) {
+        return new TestStore(otherTime, id, newSetup, database, 0);
     }
 
     /** A new cluster with the state of a backup. */

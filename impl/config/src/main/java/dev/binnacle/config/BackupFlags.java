@@ -2,6 +2,7 @@ package dev.binnacle.config;
 
 import dev.binnacle.backup.console.Times;
 import dev.binnacle.backup.location.BackupUrl;
+import dev.binnacle.backup.location.ServerSideEncryption;
 import dev.binnacle.backup.ship.RetentionPolicy;
 import dev.binnacle.backup.ship.ShippingPolicy;
 import java.time.Duration;
@@ -13,7 +14,7 @@ final class BackupFlags {
     static MemberConfig.BackupSettings read(FlagValues values) throws ConfigException {
         try {
             return new MemberConfig.BackupSettings(
-                    BackupUrl.parse(values.text("backup-url")),
+                    withEncryption(BackupUrl.parse(values.text("backup-url")), values),
                     values.text("backup-key-file"),
                     duration(values, "backup-interval", ShippingPolicy.INTERVAL_MIN),
                     duration(values, "backup-base-interval", ShippingPolicy.DURATION_MIN),
@@ -24,6 +25,15 @@ final class BackupFlags {
                             count(values, "backup-keep-monthly")));
         } catch (IllegalArgumentException e) {
             throw new ConfigException(ConfigException.USAGE, "invalid value for --backup-url: " + e.getMessage());
+        }
+    }
+
+    private static BackupUrl withEncryption(BackupUrl url, FlagValues values) throws ConfigException {
+        try {
+            return url.with(
+                    ServerSideEncryption.parse(values.text("backup-sse"), values.text("backup-sse-kms-key-id")));
+        } catch (IllegalArgumentException e) {
+            throw new ConfigException(ConfigException.USAGE, String.valueOf(e.getMessage()));
         }
     }
 

@@ -11,6 +11,7 @@ import dev.binnacle.backup.read.StateBuilder;
 import dev.binnacle.config.StartException;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,9 @@ final class BackupRestore {
     @Option(names = "--timeline", paramLabel = "<n>", description = OpenBackup.TIMELINE_HELP)
     private String timeline = "";
 
+    @Option(names = "--retry-for", paramLabel = "<duration>", description = OpenBackup.RETRY_HELP)
+    private String retryFor = "";
+
     boolean selectsPoint() {
         return time != null || revision != null || point != null || !timeline.isEmpty();
     }
@@ -56,7 +60,8 @@ final class BackupRestore {
     SnapshotRestore.Copied restore(
             String url, RestoreCommand.Output output, String keyFile, PrintStream out, PrintStream err)
             throws StartException {
-        try (OpenBackup backup = new OpenBackup(url, keyFile, err)) {
+        try (OpenBackup backup = new OpenBackup(
+                OpenBackup.urlOf(url), List.of(OpenBackup.keyOf(keyFile)), OpenBackup.retryLimitOf(retryFor), err)) {
             Moment moment = moment();
             Catalog catalog = backup.readCatalog();
             Replay replay = backup.find(catalog, moment, timeline);

@@ -2,9 +2,11 @@ package dev.binnacle.recovery;
 
 import dev.binnacle.backup.console.OpenBackup;
 import dev.binnacle.backup.format.BackupFile;
+import dev.binnacle.backup.format.BackupKey;
 import dev.binnacle.backup.format.FileKind;
 import dev.binnacle.backup.format.Timeline;
 import dev.binnacle.backup.format.TimelineFolder;
+import dev.binnacle.backup.location.BackupUrl;
 import dev.binnacle.backup.read.Catalog;
 import dev.binnacle.backup.read.Moment;
 import dev.binnacle.backup.read.Run;
@@ -16,10 +18,19 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code binnacle backup list}. */
-@Command(name = "list", description = "Shows what can be restored, and when that was last verified.")
+@Command(name = "list", description = "Shows what can be restored, with which keys, and when that was last verified.")
 final class ListCommand extends BackupTask {
+    @Option(names = "--retry-for", paramLabel = "<duration>", description = OpenBackup.RETRY_HELP)
+    private String retryFor = "";
+
+    @Override
+    OpenBackup open(BackupUrl url, List<BackupKey> keys, PrintStream err) throws IOException {
+        return new OpenBackup(url, keys, OpenBackup.retryLimitOf(retryFor), err);
+    }
+
     @Override
     int run(OpenBackup backup, PrintStream out, PrintStream err) throws IOException {
         Catalog catalog = backup.readCatalog();
@@ -45,6 +56,7 @@ final class ListCommand extends BackupTask {
                                     + last.point().describe())
                             .orElse("never verified"));
         }
+        printNeededKeys(catalog, out);
         return ExitCodes.SUCCESS;
     }
 

@@ -2,7 +2,9 @@ package dev.binnacle.recovery;
 
 import dev.binnacle.backup.console.OpenBackup;
 import dev.binnacle.backup.console.Times;
+import dev.binnacle.backup.format.BackupKey;
 import dev.binnacle.backup.journal.ChangeJournal;
+import dev.binnacle.backup.location.BackupUrl;
 import dev.binnacle.backup.ship.KnownTimeline;
 import dev.binnacle.backup.ship.RefusedTargetException;
 import dev.binnacle.backup.ship.RetentionPolicy;
@@ -29,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code binnacle backup run}. */
@@ -88,6 +91,17 @@ final class RunCommand extends BackupTask {
 
     @ArgGroup(exclusive = false, heading = "%nConnection, also from the variables ETCDCTL_...:%n")
     private ConnectionOptions connection = new ConnectionOptions();
+
+    @Mixin
+    private EncryptionOptions encryption = new EncryptionOptions();
+
+    @Override
+    OpenBackup open(BackupUrl url, List<BackupKey> keys, PrintStream err) throws IOException {
+        if (keys.size() > 1) {
+            throw new IOException("a backup is written with one key; give --backup-key-file once");
+        }
+        return new OpenBackup(encryption.applyTo(url), keys, Duration.ZERO, err); // the shipper tries again itself
+    }
 
     @Override
     int run(OpenBackup backup, PrintStream out, PrintStream err) throws IOException, InterruptedException {

@@ -3,7 +3,11 @@ package dev.binnacle.recovery;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.backup.format.BackupFile;
 import dev.binnacle.backup.format.BackupKey;
+import dev.binnacle.backup.format.EffectCodec;
+import dev.binnacle.backup.format.EffectWriter;
+import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.Timeline;
 import dev.binnacle.backup.format.TimelineFolder;
 import dev.binnacle.backup.location.BackupTarget;
@@ -19,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -181,11 +186,74 @@ class BackupCommandTest {
     @CsvSource({
         "--backup-retention=3M, can mean minutes or months",
         "--backup-interval=1ms, is too short",
-        "--backup-keep-daily=-1, cannot be negative"
+        "--backup-keep-daily=-1, cannot be negative",
+        "--backup-sse=kms, must be AES256",
+        "--backup-sse=AES256, work only with S3",
+        "--backup-sse-kms-key-id=a b, the alias of one key",
+        "--backup-key-file=, give --backup-key-file once"
     })
     void run_refuses_an_unclear_option_before_it_connects(String option, String message) {
         assertThat(run("backup", "run", option)).isNotZero();
 
         assertThat(output).contains(message);
+    }
+
+    /** Adds a timeline that ended in 1970 with one empty base, and returns the file of its key. */
+    private Path addTimelineWithFormerKey() throws IOException {
+        Path file = Files.writeString(directory.resolve("former"), "f".repeat(32));
+        BackupKey key = BackupKey.read(file.toString());
+        try (BackupTarget target = BackupUrl.parse(backup().toString()).open()) {
+            Timeline former = new Timeline("000000-00000000", 1, false, 0, key.id());
+            former.write(target);
+            new EffectWriter(new TimelineFolder(target, former, key), 1, 1, new EffectCodec(), new Random(1))
+                    .finish(new BackupFile.Base(new Point(1, 1, 1), 0, 0));
+        }
+        return file;
+    }
+
+    @Test
+    void list_names_the_keys_that_are_still_needed() throws IOException {
+        addTimelineWithFormerKey();
+
+        assertThat(run("backup", "list")).as(output).isZero();
+
+        assertThat(output)
+                .containsPattern("key [0-9a-f]{16} is still needed for timeline 0, .*; it was not given")
+                .containsPattern("is still needed for timeline 1, through revision 34 .*; it is in .*key");
+    }
+
+    @Test
+    void a_backup_is_verified_only_with_the_keys_of_all_selected_states() throws IOException {
+        Path former = addTimelineWithFormerKey();
+
+        assertThat(verify()).as(output).isEqualTo(2);
+        assertThat(output).contains("UNKNOWN: add the key of timeline 0").doesNotContain("VERIFIED");
+
+        for (String option : List.of("--backup-key-file=" + former, "--timeline=1", "--since=2001-01-01T00:00:00Z")) {
+            assertThat(run("backup", "verify", "--scratch-dir=" + directory, option))
+                    .as(output)
+                    .isZero();
+        }
+    }
+
+    @Test
+    void changes_after_a_gap_are_not_verified_until_they_have_a_base_and_a_hash() throws IOException {
+        Path start = backup().resolve(TIMELINE)
+                .resolve(BackupFile.Changes.startAt(new Point(99, 99, 1), 0).name());
+        Files.createFile(start);
+
+        assertThat(verify()).as(output).isEqualTo(2);
+    }
+
+    @Test
+    void verify_writes_nothing_if_it_is_told_so() throws IOException {
+        List<Path> before = files("");
+
+        assertThat(run("backup", "verify", "--read-only", "--scratch-dir=" + directory))
+                .as(output)
+                .isZero();
+
+        assertThat(files("")).isEqualTo(before);
+        assertThat(backup().resolve(".unfinished")).doesNotExist();
     }
 }

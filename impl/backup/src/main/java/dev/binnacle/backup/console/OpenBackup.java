@@ -4,6 +4,7 @@ import dev.binnacle.backup.format.BackupKey;
 import dev.binnacle.backup.format.Timeline;
 import dev.binnacle.backup.location.BackupTarget;
 import dev.binnacle.backup.location.BackupUrl;
+import dev.binnacle.backup.location.Retries;
 import dev.binnacle.backup.read.Catalog;
 import dev.binnacle.backup.read.Moment;
 import dev.binnacle.backup.read.ReadOptions;
@@ -12,11 +13,14 @@ import dev.binnacle.backup.read.StateFinder;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /** A backup that a command reads, with the threads for that. */
 public final class OpenBackup implements AutoCloseable {
@@ -26,10 +30,15 @@ public final class OpenBackup implements AutoCloseable {
     /** The description of the option {@code --timeline}. */
     public static final String TIMELINE_HELP = "Timeline of the backup, if several have that point.";
 
+    /** The description of the option {@code --retry-for}. */
+    public static final String RETRY_HELP =
+            "How long a request to the backup is repeated while it fails (default: 5m).";
+
+    private static final Duration RETRY_LIMIT = Duration.ofMinutes(5);
     private static final int THREAD_COUNT = 8;
 
     private final BackupTarget target;
-    private final BackupKey key;
+    private final List<BackupKey> keys;
     private final ExecutorService threads;
     private final ReadOptions options;
     private final PrintStream messages;
@@ -39,16 +48,26 @@ public final class OpenBackup implements AutoCloseable {
      * @param progress gets a line now and then while files are read, and warnings
      */
     public OpenBackup(String url, String keyFile, PrintStream progress) throws IOException {
+        this(urlOf(url), List.of(keyOf(keyFile)), RETRY_LIMIT, progress);
+    }
+
+    /**
+     * @param keys at least one
+     * @param retryLimit how long each request is repeated after errors that may pass
+     */
+    public OpenBackup(BackupUrl url, List<BackupKey> keys, Duration retryLimit, PrintStream progress) {
+        LongSupplier clockMs = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+        this.keys = List.copyOf(keys);
         messages = progress;
-        key = keyOf(keyFile);
-        target = urlOf(url).open();
+        target = url.open(
+                System.getenv(),
+                retryLimit.isZero() ? Retries.NONE : new ConsoleRetries(retryLimit, progress, clockMs, Thread::sleep));
         threads = Executors.newFixedThreadPool(THREAD_COUNT, task -> {
             Thread thread = new Thread(task, "backup-reader");
             thread.setDaemon(true);
             return thread;
         });
-        options = new ReadOptions(
-                threads, new ConsoleProgress(progress, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime())));
+        options = new ReadOptions(threads, new ConsoleProgress(progress, clockMs));
     }
 
     public static BackupKey keyOf(String file) throws IOException {
@@ -83,12 +102,24 @@ public final class OpenBackup implements AutoCloseable {
         }
     }
 
+    /** @param text of the option {@code --retry-for}; empty for the default */
+    public static Duration retryLimitOf(String text) throws IOException {
+        try {
+            return text.isEmpty()
+                    ? RETRY_LIMIT
+                    : text.equals("0") ? Duration.ZERO : Times.parseDuration(text, Duration.ZERO);
+        } catch (IllegalArgumentException e) {
+            throw new IOException("--retry-for: " + e.getMessage(), e);
+        }
+    }
+
     public BackupTarget target() {
         return target;
     }
 
+    /** The first of the given keys. */
     public BackupKey key() {
-        return key;
+        return keys.get(0);
     }
 
     public ReadOptions options() {
@@ -96,7 +127,7 @@ public final class OpenBackup implements AutoCloseable {
     }
 
     public Catalog readCatalog() throws IOException {
-        return Catalog.read(target, key);
+        return Catalog.read(target, keys);
     }
 
     /** Finds a state, and prints the warnings about it. */

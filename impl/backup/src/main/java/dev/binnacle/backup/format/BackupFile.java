@@ -1,5 +1,8 @@
 package dev.binnacle.backup.format;
 
+import java.util.Comparator;
+import java.util.List;
+
 /**
  * A file of a timeline, as far as its name describes it. So a listing tells what can be restored, and no such file is
  * ever changed. A name is the folder of its kind, then numbers with underscores between them; the first three are a
@@ -38,6 +41,17 @@ public sealed interface BackupFile {
         /** The empty file that begins a run. */
         public static Changes startAt(Point point, long fingerprint) {
             return new Changes(point, 0, point.index(), point.index(), fingerprint, false);
+        }
+
+        /** The last index to which these files lead from {@code index} without a gap. */
+        public static long reach(List<Changes> files, long index) {
+            long reached = index;
+            for (Changes file : files.stream()
+                    .sorted(Comparator.comparingLong(Changes::fromIndex))
+                    .toList()) {
+                reached = file.fromIndex <= reached ? Math.max(reached, file.point.index()) : reached;
+            }
+            return reached;
         }
 
         @Override

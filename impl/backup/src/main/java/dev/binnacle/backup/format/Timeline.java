@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
@@ -48,7 +50,9 @@ public record Timeline(String name, long clusterId, boolean isOfEtcd, long creat
 
     /** The names of the timelines that have any file in their folder, the oldest first. */
     public static List<String> folderNames(BackupTarget target) throws IOException {
-        return target.topFolders("0").stream().filter(Timeline::isName).toList();
+        Set<String> names = new TreeSet<>(target.topFolders("0"));
+        names.addAll(target.topFolders("0")); // one incomplete listing must not hide the newest timeline
+        return names.stream().filter(Timeline::isName).toList();
     }
 
     public static boolean isName(String text) {
@@ -60,9 +64,9 @@ public record Timeline(String name, long clusterId, boolean isOfEtcd, long creat
         return FOLDER + name;
     }
 
-    /** @throws java.nio.file.NoSuchFileException if it has no description */
+    /** @throws MissingFileException if it has no description */
     static Timeline read(BackupTarget target, String name) throws IOException {
-        ByteBuffer bytes = Envelope.open(FOLDER + name, target.get(FOLDER + name), BackupKey.NONE);
+        ByteBuffer bytes = Envelope.open(FOLDER + name, CheckedRead.of(target, FOLDER + name), BackupKey.NONE);
         if (bytes.remaining() != SIZE_BYTES) {
             throw new DamagedBackupException(FOLDER + name, "describes no timeline");
         }

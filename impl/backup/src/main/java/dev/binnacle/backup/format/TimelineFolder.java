@@ -3,13 +3,17 @@ package dev.binnacle.backup.format;
 import dev.binnacle.backup.location.BackupTarget;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -22,7 +26,7 @@ public final class TimelineFolder {
     /** Stands for the key of a timeline without a description, if the given key does not open its files. */
     private static final long OTHER_KEY_ID = 2;
 
-    private static final List<FileKind<?>> KINDS_BEFORE_PARTS =
+    private static final List<FileKind<?>> KINDS_OF_CATALOG =
             List.of(FileKind.BASES, FileKind.CHANGES, FileKind.HASHES, FileKind.KEPT, FileKind.MERGED);
 
     private final BackupTarget target;
@@ -54,10 +58,10 @@ public final class TimelineFolder {
             throws IOException {
         try {
             return new TimelineFolder(target, Timeline.read(target, name), key);
+        } catch (MissingFileException e) {
+            return withoutDescription(target, name, key);
         } catch (DamagedBackupException e) {
             onDamage.accept(e);
-            return withoutDescription(target, name, key);
-        } catch (NoSuchFileException e) {
             return withoutDescription(target, name, key);
         }
     }
@@ -65,7 +69,7 @@ public final class TimelineFolder {
     private static TimelineFolder withoutDescription(BackupTarget target, String name, BackupKey key)
             throws IOException {
         TimelineFolder unknown = new TimelineFolder(target, new Timeline(name, 0, false, 0, key.id()), key);
-        for (BackupFile.Base base : unknown.list(FileKind.BASES)) {
+        for (BackupFile.Base base : unknown.listTwice(FileKind.BASES)) {
             try {
                 long keyId = unknown.keyIdOf(base);
                 return new TimelineFolder(target, new Timeline(name, 0, false, 0, keyId), key);
@@ -99,6 +103,13 @@ public final class TimelineFolder {
 
     public boolean hasKey() {
         return key.id() == timeline.keyId();
+    }
+
+    /** Names the key of an encrypted timeline, and reveals nothing about its secret. */
+    public String describeKey() {
+        return timeline.keyId() == OTHER_KEY_ID
+                ? "an unknown key"
+                : "key " + HexFormat.of().toHexDigits(timeline.keyId());
     }
 
     public void requireKey() throws IOException {
@@ -150,6 +161,20 @@ public final class TimelineFolder {
         return files;
     }
 
+    /** The files that either of two listings has, for a caller that acts on the absence of a file. */
+    public <F extends BackupFile> List<F> listTwice(FileKind<F> kind) throws IOException {
+        return listTwice(kind, file -> true);
+    }
+
+    /** Holds only the wanted files in memory. */
+    public <F extends BackupFile> List<F> listTwice(FileKind<F> kind, Predicate<F> isWanted) throws IOException {
+        Set<F> files = new TreeSet<>(Comparator.comparing(BackupFile::name));
+        Consumer<F> visitor = file -> Optional.of(file).filter(isWanted).ifPresent(files::add);
+        forEachInAnyOrder(kind, visitor);
+        forEachInAnyOrder(kind, visitor);
+        return List.copyOf(files);
+    }
+
     /** The last file whose point has at least this index. */
     public <F extends BackupFile> Optional<F> last(FileKind<F> kind, long index) throws IOException {
         List<F> last = new ArrayList<>();
@@ -160,14 +185,11 @@ public final class TimelineFolder {
         return last.stream().findAny();
     }
 
-    /**
-     * Visits what a restore needs, in one listing. Files of changes come before the merged ones, so a file that is
-     * merged meanwhile is visited in one form at least.
-     */
+    /** Visits the files that tell what can be restored, with one listing and in any order. */
     public void forEachFile(Consumer<BackupFile> visitor) throws IOException {
-        forEachName("", "", name -> {
-            KINDS_BEFORE_PARTS.forEach(kind -> kind.parse(name).ifPresent(visitor));
-            return name.compareTo(PartFolder.PARENT) < 0;
+        target.listInAnyOrder(prefix, path -> {
+            String name = path.substring(prefix.length());
+            KINDS_OF_CATALOG.forEach(kind -> kind.parse(name).ifPresent(visitor));
         });
     }
 
@@ -179,8 +201,11 @@ public final class TimelineFolder {
         Optional<BackupFile.Base> base = last(FileKind.BASES, 0);
         long baseIndex = base.map(each -> each.point().index()).orElse(0L);
         Optional<BackupFile.Changes> newest = last(FileKind.CHANGES, baseIndex);
-        if (newest.isEmpty() && baseIndex > 0) {
-            newest = last(FileKind.CHANGES, 0);
+        // A second listing confirms that nothing follows.
+        Optional<BackupFile.Changes> later = last(
+                FileKind.CHANGES, newest.map(each -> each.point().index() + 1).orElse(0L));
+        if (later.isPresent()) {
+            return later;
         }
         if (newest.isEmpty()) {
             newest = last(FileKind.MERGED, baseIndex);
@@ -195,9 +220,11 @@ public final class TimelineFolder {
         return next.stream().filter(file -> file.fromIndex() <= index).findFirst();
     }
 
-    /** The ids of the data dirs that have this history. */
+    /** The ids of the data dirs that have this history, from two listings: any cluster may follow one that has none. */
     public Set<Long> writers() throws IOException {
-        return target.firstNames(prefix + WRITERS, "", BackupTarget.PAGE_SIZE).stream()
+        Set<String> names = new HashSet<>(target.firstNames(prefix + WRITERS, "", BackupTarget.PAGE_SIZE));
+        names.addAll(target.firstNames(prefix + WRITERS, "", BackupTarget.PAGE_SIZE));
+        return names.stream()
                 .map(name -> name.substring(prefix.length()))
                 .filter(WRITER.asMatchPredicate())
                 .map(name -> Long.parseUnsignedLong(name.substring(WRITERS.length()), 16))
@@ -213,6 +240,26 @@ public final class TimelineFolder {
     /** Writes a file that says all with its name. */
     public void writeEmpty(String name) throws IOException {
         target.put(prefix + name, Envelope.sealNote(prefix + name, ByteBuffer.allocate(0)));
+    }
+
+    /** Replaces the earlier notes, once the new one can be read. Retention keeps only a point that has a note. */
+    public void noteVerification(BackupFile.Verification note) throws IOException {
+        List<BackupFile.Verification> earlier = list(FileKind.VERIFICATIONS);
+        writeEmpty(note.name());
+        readBack(note);
+        delete(earlier.stream()
+                .map(BackupFile::name)
+                .filter(name -> !name.equals(note.name()))
+                .toList());
+    }
+
+    /** Fails unless a file that was just written is intact. */
+    public void readBack(BackupFile file) throws IOException {
+        try {
+            CheckedRead.of(target, pathOf(file.name()));
+        } catch (DamagedBackupException e) {
+            throw new IOException("the target has confirmed a write, but " + e.getMessage(), e);
+        }
     }
 
     public void writeHeartbeat(Heartbeat heartbeat) throws IOException {
@@ -270,7 +317,6 @@ public final class TimelineFolder {
         String path = prefix + file.name();
         byte[] bytes = get(file.name());
         if (!file.isMerged()) {
-            Envelope.afterName(path, bytes);
             return List.of(new SealedChanges(file, bytes));
         }
         List<SealedChanges> files = new ArrayList<>();
@@ -297,11 +343,7 @@ public final class TimelineFolder {
     }
 
     private byte[] get(String name) throws IOException {
-        try {
-            return target.get(prefix + name);
-        } catch (NoSuchFileException e) {
-            throw new MissingFileException(prefix + name);
-        }
+        return CheckedRead.of(target, prefix + name);
     }
 
     /** The folders of the parts of a base or of a file of changes, which it reads for that. */

@@ -8,6 +8,10 @@ import java.util.function.Consumer;
 /**
  * Keeps files by name. A name is a relative path of ASCII characters. Thread-safe. Every method may wait for a disk or
  * a network; the message of an exception names the cause, and never a credential.
+ *
+ * <p>The section "What a target must do" of {@code docs/continuous-backup.md} lists all that the backup assumes of a
+ * target, and how each assumption is checked. An implementation throws if an answer is visibly incomplete. An answer
+ * can also be wrong without showing it, so callers ask twice before they act on a missing or damaged file.
  */
 public interface BackupTarget extends AutoCloseable {
     /** What S3 returns for one listing, and deletes with one request. */
@@ -46,7 +50,7 @@ public interface BackupTarget extends AutoCloseable {
      */
     void list(String folder, String startAfter, NameVisitor visitor) throws IOException;
 
-    /** Visits all files in a folder and below it. It is quicker than {@link #list} where the target keeps no order. */
+    /** Visits all files in a folder and below it, each at least once. It does not rely on any order of the target. */
     default void listInAnyOrder(String folder, Consumer<String> visitor) throws IOException {
         list(folder, "", name -> {
             visitor.accept(name);

@@ -13,14 +13,19 @@ import java.util.regex.Pattern;
  *
  * @param bucket empty for a directory
  * @param path of the directory, or the prefix without a slash at either end
+ * @param encryption of the files that are written there; it is no part of the text
  */
-public record BackupUrl(String bucket, String path) {
+public record BackupUrl(String bucket, String path, ServerSideEncryption encryption) {
     private static final Pattern SCHEME = Pattern.compile("(?i)(s3://|file:/).*", Pattern.DOTALL);
     private static final Pattern BUCKET = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{1,254}");
     private static final Pattern ESCAPE = Pattern.compile("%[0-9A-Fa-f]{2}");
 
     /** S3 limits a key to 1,024 bytes, and the names of a backup need some of them. */
     private static final int PREFIX_BYTES_MAX = 800;
+
+    public BackupUrl(String bucket, String path) {
+        this(bucket, path, ServerSideEncryption.NONE);
+    }
 
     /** Whether the text is meant as such a URL, valid or not. */
     public static boolean isUrl(String text) {
@@ -77,14 +82,27 @@ public record BackupUrl(String bucket, String path) {
         return new BackupUrl(bucket, prefix);
     }
 
+    /** @throws IllegalArgumentException for a directory, whose files would stay unencrypted */
+    public BackupUrl with(ServerSideEncryption wanted) {
+        if (bucket.isEmpty() && !wanted.equals(ServerSideEncryption.NONE)) {
+            throw new IllegalArgumentException("--backup-sse and --backup-sse-kms-key-id work only with S3; to encrypt"
+                    + " a backup in a directory, use --backup-key-file");
+        }
+        return new BackupUrl(bucket, path, wanted);
+    }
+
     /** Returns at once: the first request connects. */
     public BackupTarget open() {
         return open(System.getenv());
     }
 
-    /** @param variables of the environment; the SDK of AWS reads those that it knows from the process */
     BackupTarget open(Map<String, String> variables) {
-        return bucket.isEmpty() ? new DirectoryTarget(this) : S3Target.at(this, variables);
+        return open(variables, Retries.NONE);
+    }
+
+    /** @param variables of the environment; the SDK of AWS reads those that it knows from the process */
+    public BackupTarget open(Map<String, String> variables, Retries retries) {
+        return bucket.isEmpty() ? new DirectoryTarget(this, retries) : S3Target.at(this, variables, retries);
     }
 
     @Override

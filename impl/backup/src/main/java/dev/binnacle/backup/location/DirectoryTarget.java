@@ -8,7 +8,9 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
@@ -17,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -37,12 +40,14 @@ final class DirectoryTarget implements BackupTarget {
 
     private final BackupUrl url;
     private final Path root;
+    private final Retries retries;
     private volatile boolean hasExisted;
     private volatile boolean hasWritten;
 
-    DirectoryTarget(BackupUrl url) {
+    DirectoryTarget(BackupUrl url, Retries retries) {
         this.url = url;
         this.root = Path.of(url.path());
+        this.retries = retries;
     }
 
     @Override
@@ -57,13 +62,38 @@ final class DirectoryTarget implements BackupTarget {
 
     /** A directory that disappears is most likely a disk that is no longer mounted, so it is not created again. */
     private void requireRoot() throws IOException {
-        if (Files.isDirectory(root)) {
+        if (isFolder("")) {
             hasExisted = true;
         } else if (Files.exists(root)) {
             throw new IOException(root + " is not a directory");
         } else if (hasExisted) {
             throw new IOException("the directory " + root + " is gone; mount or create it again");
         }
+    }
+
+    /** {@link Files#isDirectory} says no if its call fails, and a listing would then lack the whole folder. */
+    private boolean isFolder(String name) throws IOException {
+        return attributesOf(name).filter(BasicFileAttributes::isDirectory).isPresent();
+    }
+
+    private Optional<BasicFileAttributes> attributesOf(String name) throws IOException {
+        return read(name, () -> DurableFiles.attributesOf(root.resolve(name)));
+    }
+
+    /** A network file system can fail for a moment. */
+    private <T> T read(String name, Retries.Attempt<T> call) throws IOException {
+        return retries.run(() -> {
+            try {
+                return call.run();
+            } catch (NoSuchFileException e) {
+                throw e;
+            } catch (AccessDeniedException | NotDirectoryException e) {
+                throw explain("read", e);
+            } catch (IOException e) {
+                String reason = e instanceof FileSystemException failure ? failure.getReason() : e.getMessage();
+                throw new TransientTargetException("cannot read " + root.resolve(name) + ": " + reason, true);
+            }
+        });
     }
 
     /** A disk that is unmounted leaves its mount point behind, without the folders that writes have created. */
@@ -116,13 +146,7 @@ final class DirectoryTarget implements BackupTarget {
     @Override
     public byte[] get(String name) throws IOException {
         requireRoot();
-        try {
-            return Files.readAllBytes(root.resolve(name));
-        } catch (NoSuchFileException e) {
-            throw e;
-        } catch (FileSystemException e) {
-            throw explain("read", e);
-        }
+        return read(name, () -> Files.readAllBytes(root.resolve(name)));
     }
 
     @Override
@@ -134,16 +158,20 @@ final class DirectoryTarget implements BackupTarget {
     @Override
     public void listInAnyOrder(String folder, Consumer<String> visitor) throws IOException {
         requireRoot();
-        List<String> folders = new ArrayList<>();
+        Set<String> others = new TreeSet<>(); // changes come first, so a file that is merged meanwhile is not missed
         forEachEntry(folder, name -> {
-            if (!Files.isDirectory(root.resolve(name))) {
+            if (Files.isRegularFile(root.resolve(name))) {
                 visitor.accept(name);
             } else if (!name.equals(UNFINISHED)) {
-                folders.add(name + "/");
+                others.add(name);
             }
         });
-        for (String each : folders) {
-            listInAnyOrder(each, visitor);
+        for (String name : others) {
+            if (isFolder(name)) {
+                listInAnyOrder(name + "/", visitor);
+            } else {
+                visitor.accept(name);
+            }
         }
     }
 
@@ -159,7 +187,9 @@ final class DirectoryTarget implements BackupTarget {
                             && (name.compareTo(startAfter) > 0 || startAfter.startsWith(name)));
             // The slash counts for the order: "a-b" comes before "a/b".
             NavigableSet<String> names = new TreeSet<>();
-            entries.forEach(name -> names.add(Files.isDirectory(root.resolve(name)) ? name + "/" : name));
+            for (String name : entries) {
+                names.add(isFolder(name) ? name + "/" : name);
+            }
             for (String name : names) {
                 boolean goesOn = name.endsWith("/")
                         ? name.equals(UNFINISHED + "/") || visitFolder(name, startAfter, visitor)
@@ -185,24 +215,31 @@ final class DirectoryTarget implements BackupTarget {
     }
 
     private void forEachEntry(String folder, Consumer<String> visitor) throws IOException {
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(root.resolve(folder))) {
-            entries.forEach(entry -> visitor.accept(folder + entry.getFileName()));
-        } catch (NoSuchFileException e) {
+        boolean exists = read(folder, () -> {
+            try (DirectoryStream<Path> entries = Files.newDirectoryStream(root.resolve(folder))) {
+                entries.forEach(entry -> visitor.accept(folder + entry.getFileName()));
+                return true;
+            } catch (NoSuchFileException e) {
+                return false;
+            } catch (DirectoryIteratorException e) {
+                throw e.getCause();
+            }
+        });
+        if (!exists) {
             requireRoot(); // otherwise the folder has no files yet, or no more
-        } catch (FileSystemException e) {
-            throw explain("read", e);
-        } catch (DirectoryIteratorException e) {
-            throw e.getCause();
         }
     }
 
     @Override
     public List<String> topFolders(String start) throws IOException {
         requireRoot();
-        return firstEntries("", name -> name.startsWith(start) && !name.equals(UNFINISHED)).stream()
-                .filter(name -> Files.isDirectory(root.resolve(name)))
-                .limit(PAGE_SIZE)
-                .toList();
+        List<String> folders = new ArrayList<>();
+        for (String name : firstEntries("", each -> each.startsWith(start) && !each.equals(UNFINISHED))) {
+            if (folders.size() < PAGE_SIZE && isFolder(name)) {
+                folders.add(name);
+            }
+        }
+        return folders;
     }
 
     @Override
@@ -231,7 +268,9 @@ final class DirectoryTarget implements BackupTarget {
     private void deleteUnfinished() throws IOException {
         long limitMs = System.currentTimeMillis() - UNFINISHED_AGE_MAX.toMillis();
         for (String name : firstNames(UNFINISHED + "/", "", PAGE_SIZE)) {
-            if (root.resolve(name).toFile().lastModified() < limitMs) {
+            if (attributesOf(name)
+                    .filter(file -> file.lastModifiedTime().toMillis() < limitMs)
+                    .isPresent()) {
                 Files.deleteIfExists(root.resolve(name));
             }
         }

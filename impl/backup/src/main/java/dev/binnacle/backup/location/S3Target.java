@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -16,10 +15,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.ResponseBytes;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -29,11 +28,13 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.LegacyMd5Plugin;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Error;
-import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
  * A prefix in a bucket of S3, with the settings of the AWS command line. Every file is small enough for one request,
@@ -48,18 +49,28 @@ final class S3Target implements BackupTarget {
     private final BackupUrl url;
     private final String prefix;
     private final Map<String, String> variables;
+    private final Retries retries;
+    private final S3Listing listing;
     private volatile @Nullable S3Client client;
+    private volatile boolean hasAnswered;
     private volatile boolean hasBatchDelete = true;
 
-    private S3Target(BackupUrl url, Map<String, String> variables) {
+    /** A request, and the checks of its response. */
+    private interface S3Call<T> {
+        T send(S3Client s3) throws IOException;
+    }
+
+    private S3Target(BackupUrl url, Map<String, String> variables, Retries retries) {
         this.url = url;
         this.prefix = url.path().isEmpty() ? "" : url.path() + "/";
         this.variables = variables;
+        this.retries = retries;
+        this.listing = new S3Listing(prefix, this::fetchPage);
     }
 
     /** Its result type keeps the JVM from loading this class for a directory. */
-    static BackupTarget at(BackupUrl url, Map<String, String> variables) {
-        return new S3Target(url, variables);
+    static BackupTarget at(BackupUrl url, Map<String, String> variables, Retries retries) {
+        return new S3Target(url, variables, retries);
     }
 
     /** The SDK takes a second to load, and may ask the network for its region. */
@@ -102,14 +113,21 @@ final class S3Target implements BackupTarget {
     }
 
     /** @param action as a policy of AWS names it */
-    private <T> T call(String action, Function<S3Client, T> request) throws IOException {
-        try {
-            return request.apply(client());
-        } catch (NoSuchKeyException e) {
-            throw new NoSuchFileException(url());
-        } catch (SdkException | UncheckedIOException | IllegalArgumentException | IllegalStateException e) {
-            throw explain(action, e);
-        }
+    private <T> T call(String action, S3Call<T> request) throws IOException {
+        return retries.run(() -> {
+            try {
+                T response = request.send(client());
+                hasAnswered = true;
+                return response;
+            } catch (NoSuchKeyException e) {
+                throw new NoSuchFileException(url());
+            } catch (AwsServiceException e) {
+                hasAnswered = true;
+                throw S3Failures.ofRefusal(e, action, url);
+            } catch (SdkException | UncheckedIOException | IllegalArgumentException | IllegalStateException e) {
+                throw S3Failures.ofClient(e, hasAnswered);
+            }
+        });
     }
 
     @Override
@@ -125,18 +143,17 @@ final class S3Target implements BackupTarget {
     /** A bucket with Object Lock requires the checksum. */
     @Override
     public long put(String name, byte[] bytes) throws IOException {
-        String md5 = md5Of(bytes);
-        return timeOf(call(
-                        "PutObject",
-                        s3 -> s3.putObject(
-                                request -> request.bucket(url.bucket())
-                                        .key(prefix + name)
-                                        .contentMD5(md5),
-                                RequestBody.fromContentProvider(
-                                        () -> new ByteArrayInputStream(bytes),
-                                        bytes.length,
-                                        "application/octet-stream")))
-                .sdkHttpResponse());
+        ServerSideEncryption encryption = url.encryption();
+        PutObjectRequest request = PutObjectRequest.builder()
+                .bucket(url.bucket())
+                .key(prefix + name)
+                .contentMD5(md5Of(bytes))
+                .serverSideEncryption(encryption.algorithm().isEmpty() ? null : encryption.algorithm())
+                .ssekmsKeyId(encryption.kmsKeyId().isEmpty() ? null : encryption.kmsKeyId())
+                .build();
+        RequestBody body = RequestBody.fromContentProvider(
+                () -> new ByteArrayInputStream(bytes), bytes.length, "application/octet-stream");
+        return timeOf(call("PutObject", s3 -> s3.putObject(request, body)).sdkHttpResponse());
     }
 
     private static String md5Of(byte[] bytes) {
@@ -159,51 +176,41 @@ final class S3Target implements BackupTarget {
         }
     }
 
+    /** The HTTP client of Java 17 and 21 does not report a body that ends early. */
     @Override
     public byte[] get(String name) throws IOException {
-        return call(
-                        "GetObject",
-                        s3 -> s3.getObjectAsBytes(
-                                request -> request.bucket(url.bucket()).key(prefix + name)))
-                .asByteArrayUnsafe();
+        return call("GetObject", s3 -> {
+            ResponseBytes<GetObjectResponse> file =
+                    s3.getObjectAsBytes(request -> request.bucket(url.bucket()).key(prefix + name));
+            byte[] bytes = file.asByteArrayUnsafe();
+            Long sizeBytes = file.response().contentLength();
+            if (sizeBytes != null && sizeBytes != bytes.length) {
+                throw new TransientTargetException(
+                        "the download of " + name + " has ended after " + bytes.length + " of " + sizeBytes + " bytes",
+                        false);
+            }
+            return bytes;
+        });
+    }
+
+    private ListObjectsV2Response fetchPage(ListObjectsV2Request request) throws IOException {
+        ListObjectsV2Request inBucket = request.copy(next -> next.bucket(url.bucket()));
+        return call("ListBucket", s3 -> S3Listing.requireComplete(s3.listObjectsV2(inBucket)));
     }
 
     @Override
     public void list(String folder, String startAfter, NameVisitor visitor) throws IOException {
-        String nextPage = null;
-        do {
-            String page = nextPage;
-            ListObjectsV2Response response = call(
-                    "ListBucket",
-                    s3 -> s3.listObjectsV2(request -> request.bucket(url.bucket())
-                            .prefix(prefix + folder)
-                            .startAfter(startAfter.isEmpty() || page != null ? null : prefix + startAfter)
-                            .continuationToken(page)));
-            for (S3Object file : response.contents()) {
-                String name = file.key().substring(prefix.length());
-                if (name.compareTo(startAfter) > 0 && !name.endsWith("/") && !visitor.visit(name)) {
-                    return;
-                }
-            }
-            nextPage = Boolean.TRUE.equals(response.isTruncated()) ? response.nextContinuationToken() : null;
-        } while (nextPage != null);
+        listing.list(folder, startAfter, visitor);
     }
 
-    /** A page may have fewer entries than it could, also none. */
+    @Override
+    public void listInAnyOrder(String folder, Consumer<String> visitor) throws IOException {
+        listing.listInAnyOrder(folder, visitor);
+    }
+
     @Override
     public List<String> topFolders(String start) throws IOException {
-        List<String> folders = new ArrayList<>();
-        return call("ListBucket", s3 -> {
-            s3
-                    .listObjectsV2Paginator(request ->
-                            request.bucket(url.bucket()).prefix(prefix + start).delimiter("/"))
-                    .commonPrefixes()
-                    .stream()
-                    .limit(PAGE_SIZE)
-                    .forEach(folder -> folders.add(folder.prefix()
-                            .substring(prefix.length(), folder.prefix().length() - 1)));
-            return folders;
-        });
+        return listing.topFolders(start);
     }
 
     @Override
@@ -241,7 +248,7 @@ final class S3Target implements BackupTarget {
         for (S3Error error : errors) {
             if (!"NoSuchKey".equals(error.code())) {
                 throw new IOException("S3 does not delete " + error.key() + ": " + error.code()
-                        + remedy(String.valueOf(error.code()), "DeleteObject"));
+                        + S3Failures.remedy(String.valueOf(error.code()), "DeleteObject", url));
             }
         }
         return isSupported;
@@ -254,50 +261,12 @@ final class S3Target implements BackupTarget {
                 s3.deleteObject(request -> request.bucket(url.bucket()).key(prefix + name));
                 return true;
             } catch (AwsServiceException e) {
-                if (codeOf(e).equals("NoSuchKey")) {
+                if (S3Failures.codeOf(e).equals("NoSuchKey")) {
                     return false;
                 }
                 throw e;
             }
         });
-    }
-
-    private static String codeOf(AwsServiceException refusal) {
-        AwsErrorDetails details = refusal.awsErrorDetails();
-        return details == null || details.errorCode() == null ? "an error" : details.errorCode();
-    }
-
-    /** The text of an error of S3 can quote the request with its token, so only the code is passed on. */
-    private IOException explain(String action, RuntimeException failure) {
-        if (failure instanceof AwsServiceException refusal) {
-            return new IOException("S3 answers " + action + " with " + codeOf(refusal) + " (HTTP "
-                    + refusal.statusCode() + ")" + remedy(codeOf(refusal), action));
-        }
-        String remedy = "";
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof AwsLogin.FailedException) {
-                return new IOException(cause.getMessage());
-            }
-            if (cause instanceof CertificateException) {
-                remedy = "; if a private authority has signed its certificate, name that in AWS_CA_BUNDLE";
-            }
-        }
-        return new IOException("cannot reach S3: " + failure.getMessage() + remedy);
-    }
-
-    private String remedy(String code, String action) {
-        return switch (code) {
-            case "NoSuchBucket" -> "; create the bucket " + url.bucket();
-            case "AccessDenied" -> "; allow s3:" + action + " for these credentials";
-            case "InvalidAccessKeyId", "SignatureDoesNotMatch", "ExpiredToken", "InvalidToken" ->
-                "; check the credentials";
-            case "RequestTimeTooSkewed" -> "; set the clock of this machine";
-            case "PermanentRedirect", "AuthorizationHeaderMalformed" -> "; set AWS_REGION to that of the bucket";
-            case "InvalidObjectState" -> "; bring the files back from the archive storage class";
-            case "SecondLevelDomainForbidden", "PathStyleDomainForbidden" ->
-                "; run 'aws configure set s3.addressing_style virtual'";
-            default -> "";
-        };
     }
 
     @Override

@@ -4,29 +4,39 @@ import dev.binnacle.backup.format.BackupFile;
 import dev.binnacle.backup.format.BackupKey;
 import dev.binnacle.backup.format.DamagedBackupException;
 import dev.binnacle.backup.format.FileKind;
+import dev.binnacle.backup.format.Heartbeat;
+import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.Timeline;
 import dev.binnacle.backup.format.TimelineFolder;
 import dev.binnacle.backup.location.BackupTarget;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a target can restore, from the names of whatever files it has. */
 public final class Catalog {
+    private static final Comparator<BackupFile> ORDER =
+            Comparator.comparingLong((BackupFile file) -> file.point().index()).thenComparing(BackupFile::name);
+
     private final String url;
     private final Map<TimelineFolder, Listing> listings = new LinkedHashMap<>();
     private final List<DamagedBackupException> unreadable = new ArrayList<>();
 
-    /** @param keptFromIndex what is missing before it was deleted on purpose; -1 if retention has deleted nothing */
-    private record Listing(List<Run> runs, List<BackupFile.Hash> hashes, long keptFromIndex) {
-        static Listing of(TimelineFolder folder) throws IOException {
-            List<BackupFile> files = new ArrayList<>();
-            folder.forEachFile(files::add);
+    /**
+     * @param keptFromIndex what is missing before it was deleted on purpose; -1 if retention has deleted nothing
+     * @param alive the point of the heartbeat before the listing began
+     */
+    private record Listing(List<Run> runs, List<BackupFile.Hash> hashes, long keptFromIndex, Optional<Point> alive) {
+        static Listing of(TimelineFolder folder, Set<BackupFile> files, Optional<Point> alive) {
             long keptFromIndex = only(BackupFile.KeptFrom.class, files).stream()
                     .mapToLong(note -> note.point().index())
                     .max()
@@ -38,21 +48,27 @@ public final class Catalog {
                             only(BackupFile.Changes.class, files),
                             keptFromIndex),
                     only(BackupFile.Hash.class, files),
-                    keptFromIndex);
+                    keptFromIndex,
+                    alive);
         }
 
-        private static <F> List<F> only(Class<F> type, List<BackupFile> files) {
-            return files.stream().filter(type::isInstance).map(type::cast).toList();
+        private static <F extends BackupFile> List<F> only(Class<F> type, Set<BackupFile> files) {
+            return files.stream()
+                    .filter(type::isInstance)
+                    .sorted(ORDER)
+                    .map(type::cast)
+                    .toList();
         }
 
         long endIndex() {
             return runs.isEmpty() ? 0 : runs.get(runs.size() - 1).last().index();
         }
 
-        Optional<BackupFile.Hash> hashAfterEnd() {
-            return hashes.stream()
-                    .reduce((older, newer) -> newer)
-                    .filter(hash -> hash.point().index() > Math.max(endIndex(), keptFromIndex));
+        /** A hash and a heartbeat are written only after the changes through their point. */
+        Optional<Point> pointAfterEnd() {
+            return Stream.concat(hashes.stream().map(BackupFile::point), alive.stream())
+                    .max(Comparator.comparingLong(Point::index))
+                    .filter(point -> point.index() > Math.max(endIndex(), keptFromIndex));
         }
 
         List<BackupFile.Hash> hashesWithoutBase() {
@@ -66,7 +82,7 @@ public final class Catalog {
         }
 
         boolean lacksFiles() {
-            return hashAfterEnd().isPresent()
+            return pointAfterEnd().isPresent()
                     || !hashesWithoutBase().isEmpty()
                     || runs.stream().anyMatch(run -> run.missingFiles().isPresent());
         }
@@ -78,9 +94,18 @@ public final class Catalog {
 
     /** @throws IOException if the target cannot be read, or holds no backup */
     public static Catalog read(BackupTarget target, BackupKey key) throws IOException {
+        return read(target, List.of(key));
+    }
+
+    /** @param keys at least one; each timeline gets its own, if that is among them */
+    public static Catalog read(BackupTarget target, List<BackupKey> keys) throws IOException {
         Catalog catalog = new Catalog(target.url());
         for (String name : Timeline.folderNames(target)) {
-            catalog.add(TimelineFolder.open(target, name, key, catalog.unreadable::add));
+            TimelineFolder folder = TimelineFolder.open(target, name, keys.get(0), catalog.unreadable::add);
+            for (int i = 1; i < keys.size() && !folder.hasKey(); i++) {
+                folder = TimelineFolder.open(target, name, keys.get(i), damage -> {});
+            }
+            catalog.add(folder);
         }
         if (catalog.listings.isEmpty()) {
             throw new IOException("there is no backup at " + target.url() + "; give the URL that the members have as"
@@ -89,21 +114,28 @@ public final class Catalog {
         return catalog;
     }
 
-    /** Files that are written during a listing may seem to be missing, so a second listing must confirm that. */
+    /**
+     * A listing may lack files, because the target has answered wrongly or because they were written meanwhile. So the
+     * second listing counts only if it has all files of the first and shows no gap. Otherwise a third one completes it.
+     */
     private void add(TimelineFolder folder) throws IOException {
-        Listing listing = Listing.of(folder);
-        if (listing.lacksFiles()) {
-            Listing again = Listing.of(folder);
-            long hashedIndex = listing.hashes.stream()
-                    .mapToLong(hash -> hash.point().index())
-                    .max()
-                    .orElse(-1);
-            listing = new Listing(
-                    again.runs,
-                    again.hashes.stream()
-                            .filter(hash -> hash.point().index() <= hashedIndex)
-                            .toList(),
-                    again.keptFromIndex);
+        Optional<Point> alive = folder.readHeartbeat().map(Heartbeat::point);
+        Set<BackupFile> unconfirmed = new HashSet<>();
+        folder.forEachFile(unconfirmed::add);
+        Set<BackupFile> files = new HashSet<>();
+        folder.forEachFile(file -> {
+            unconfirmed.remove(file);
+            files.add(file);
+        });
+        Listing listing = Listing.of(folder, files, alive);
+        if (!unconfirmed.isEmpty() || listing.lacksFiles()) {
+            folder.forEachFile(file -> {
+                // A new hash may be ahead of the changes that this listing has seen.
+                if (!(file instanceof BackupFile.Hash) || unconfirmed.contains(file)) {
+                    files.add(file);
+                }
+            });
+            listing = Listing.of(folder, files, alive);
         }
         if (folder.timeline().isDescribed() || !listing.runs.isEmpty()) {
             listings.put(folder, listing);
@@ -127,12 +159,12 @@ public final class Catalog {
         return listingOf(timeline).keptFromIndex;
     }
 
-    /** If a hash shows that the last files of a timeline are missing, a sentence that says so. */
+    /** If a hash or the heartbeat shows that the last files of a timeline are missing, a sentence that says so. */
     Optional<String> missingEnd(TimelineFolder timeline) {
         Listing listing = listingOf(timeline);
-        return listing.hashAfterEnd()
-                .map(hash -> "the files after " + timeline.pathOf(FileKind.CHANGES.prefix(listing.endIndex()))
-                        + "_* are missing, through " + hash.point().describe());
+        return listing.pointAfterEnd()
+                .map(point -> "the files after " + timeline.pathOf(FileKind.CHANGES.prefix(listing.endIndex()))
+                        + "_* are missing, through " + point.describe());
     }
 
     public String url() {

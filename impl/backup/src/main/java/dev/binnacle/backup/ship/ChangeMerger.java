@@ -8,6 +8,7 @@ import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.SealedChanges;
 import dev.binnacle.backup.format.TimelineFolder;
 import dev.binnacle.backup.location.BackupTarget;
+import dev.binnacle.store.Invariant;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,10 +146,22 @@ final class ChangeMerger {
             sizeBytes += file.bytes().length;
         }
         if (!group.isEmpty()) {
-            folder.writeMerged(group);
-            folder.delete(group.stream().map(file -> file.file().name()).toList());
+            Invariant.check(next < files.size(), "the newest file of changes is not merged");
+            replace(group);
         }
         return next;
+    }
+
+    /** The merged file becomes the only copy of its changes, so it is read back before the others are deleted. */
+    private void replace(List<SealedChanges> group) throws IOException {
+        List<BackupFile.Changes> files = group.stream().map(SealedChanges::file).toList();
+        BackupFile.Changes merged = folder.writeMerged(group);
+        Invariant.check(
+                BackupFile.Changes.reach(files, merged.fromIndex())
+                        == merged.point().index(),
+                "a merged file has exactly the changes that its name states");
+        folder.readBack(merged);
+        folder.delete(files.stream().map(BackupFile::name).toList());
     }
 
     /** A reader sees only the time at the end of a merged file, so a file at which the clock steps back stays alone. */

@@ -5,6 +5,7 @@ import dev.binnacle.backup.format.FileKind;
 import dev.binnacle.backup.format.Heartbeat;
 import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.TimelineFolder;
+import dev.binnacle.store.Invariant;
 import java.io.IOException;
 import java.time.DayOfWeek;
 import java.time.Instant;
@@ -72,7 +73,7 @@ final class Retention {
         this.ownNames = ownNames;
         bases.clear();
         for (TimelineFolder folder : timelines) {
-            bases.put(folder, folder.list(FileKind.BASES));
+            bases.put(folder, folder.listTwice(FileKind.BASES));
         }
         List<String> names =
                 timelines.stream().map(folder -> folder.timeline().name()).toList();
@@ -98,6 +99,10 @@ final class Retention {
             if (!folder.equals(current) && hasEnded(timelines, i, limitMs)) {
                 trim.keepOnly(basesOf(folder), kept, point.filter(each -> lastVerified.equals(Optional.of(folder))));
             } else if (first >= 0 && ownNames.contains(folder.timeline().name())) {
+                Invariant.check(
+                        basesOf(folder).get(first).point().timeMs()
+                                <= nowMs - policy.window().toMillis(),
+                        "the base from which retention keeps all is not within the window");
                 trim.keepFrom(basesOf(folder), first, kept, point);
             }
         }
@@ -240,7 +245,7 @@ final class Retention {
     private static Map<TimelineFolder, Point> lastVerified(List<TimelineFolder> timelines) throws IOException {
         Map<TimelineFolder, Point> points = new LinkedHashMap<>();
         for (TimelineFolder folder : timelines) {
-            folder.last(FileKind.VERIFICATIONS, 0).ifPresent(note -> points.put(folder, note.point()));
+            folder.listTwice(FileKind.VERIFICATIONS).forEach(note -> points.put(folder, note.point()));
         }
         return points;
     }

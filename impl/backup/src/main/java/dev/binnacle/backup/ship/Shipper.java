@@ -2,6 +2,7 @@ package dev.binnacle.backup.ship;
 
 import dev.binnacle.backup.format.BackupFile;
 import dev.binnacle.backup.format.FileKind;
+import dev.binnacle.backup.format.IoFutures;
 import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.TimelineFolder;
 import dev.binnacle.store.Invariant;
@@ -35,6 +36,7 @@ public final class Shipper {
     private final TimelineChooser chooser;
     private final SurveySchedule surveys;
     private final ShippingStatus status;
+    private final StallTimer stall;
     private final long intervalMs;
 
     /** After this time without progress, a member that does not lead looks at the target, and then writes itself. */
@@ -47,7 +49,6 @@ public final class Shipper {
     private @Nullable TimelineWriter timeline; // null only while searching or refused
     private @Nullable CompletableFuture<byte[]> question;
     private volatile byte[] report = {};
-    private long progressMs; // since then, changes have waited for a target that answers
     private long nextFileMs;
     private long nextQuestionMs;
 
@@ -70,9 +71,9 @@ public final class Shipper {
         long patienceMs = 2 * Math.max(ROUND_MS, intervalMs) + ROUND_MS;
         this.takeOverMs = patienceMs + random.nextInt((int) ROUND_MS);
         this.gapMs = 2 * patienceMs + ROUND_MS;
-        this.progressMs = clock.nowMs();
-        this.nextFileMs = progressMs;
-        this.nextQuestionMs = progressMs;
+        this.stall = new StallTimer(clock::nowMs);
+        this.nextFileMs = clock.nowMs();
+        this.nextQuestionMs = nextFileMs;
     }
 
     public ShippingStatus status() {
@@ -117,7 +118,7 @@ public final class Shipper {
         if (timeline != null && !next.hasTimeline()) {
             timeline.bases().cancel();
             timeline = null;
-            progressMs = context.nowMs();
+            stall.reset();
         }
         if (timeline != null && next == ShippingState.FOLLOWING && state != next) {
             timeline.onRoleChange();
@@ -149,7 +150,7 @@ public final class Shipper {
     }
 
     private long awaitData() {
-        progressMs = context.nowMs();
+        stall.reset();
         return QUICK_ROUND_MS;
     }
 
@@ -166,8 +167,14 @@ public final class Shipper {
         return context.source().isLeader() || state == ShippingState.STANDING_IN;
     }
 
-    private long stalledMs() {
-        return context.nowMs() - progressMs;
+    /** A target that fails may also have failed for the other members, so they get their whole time again. */
+    private <T> T readTarget(IoFutures.Task<T> read) throws IOException {
+        try {
+            return read.run();
+        } catch (IOException | RuntimeException e) {
+            stall.reset();
+            throw e;
+        }
     }
 
     private long work(Point newest, boolean isLast) throws IOException {
@@ -200,7 +207,7 @@ public final class Shipper {
     }
 
     private long createTimeline() throws IOException {
-        if (!context.source().isLeader() && stalledMs() < gapMs + takeOverMs) {
+        if (!context.source().isLeader() && stall.elapsedMs() < gapMs + takeOverMs) {
             return ROUND_MS;
         }
         chooser.create();
@@ -209,13 +216,13 @@ public final class Shipper {
 
     /** Reads what else may have changed in the target. */
     private void survey(Point newest) throws IOException {
-        long stalledSinceMs = progressMs;
-        long startMs = context.nowMs();
-        progressMs = startMs; // the time in which the target fails does not count
         surveys.onSurvey(newest);
-        Optional<TimelineFolder> folder = chooser.find();
-        // The first request is as slow for the leader, so it is no reason to begin a timeline in its place.
-        progressMs = stalledSinceMs + (timeline == null ? context.nowMs() - startMs : 0);
+        if (timeline == null) {
+            // The first request is as slow for the leader, so it is no reason to begin a timeline in its place.
+            stall.pause();
+        }
+        Optional<TimelineFolder> folder = readTarget(chooser::find);
+        stall.resume();
         if (timeline == null || !folder.equals(Optional.of(timeline.folder()))) {
             become(ShippingState.SEARCHING);
         }
@@ -224,7 +231,7 @@ public final class Shipper {
         }
         if (timeline == null) {
             timeline = new TimelineWriter(context, folder.get(), chooser, status, slowExecutor);
-            progressMs = context.nowMs();
+            stall.reset();
             become(ShippingState.CHECKING);
         }
         if (chooser.lacksDescription(folder.get())) {
@@ -270,7 +277,7 @@ public final class Shipper {
         current.bases().adopt(leader.base());
         status.setVerifiedMs(leader.verifiedMs());
         if (relation != ChangeChain.Relation.UNCHANGED) {
-            progressMs = context.nowMs();
+            stall.reset();
         }
         become(ShippingState.FOLLOWING);
     }
@@ -280,11 +287,11 @@ public final class Shipper {
         BackupFile.Changes head = current.chain().head();
         boolean hasChanges = head == null || head.point().index() < newest.index();
         if (!hasChanges && state != ShippingState.BEHIND) {
-            progressMs = context.nowMs();
+            stall.reset();
         }
         return switch (state) {
             case WRITING -> false;
-            case FOLLOWING -> hasChanges && (head == null || stalledMs() >= takeOverMs);
+            case FOLLOWING -> hasChanges && (head == null || stall.elapsedMs() >= takeOverMs);
             case STANDING_IN -> hasChanges && context.nowMs() >= nextFileMs;
             default -> true;
         };
@@ -292,9 +299,11 @@ public final class Shipper {
 
     /** Finds the head in the target, and with it the next state. */
     private void check(TimelineWriter current, Point newest) throws IOException {
-        long stalledSinceMs = progressMs;
-        progressMs = context.nowMs(); // the time in which the target fails does not count
-        ChangeChain.Relation relation = current.chain().follow(newest);
+        ChangeChain.Relation relation = readTarget(() -> current.chain().follow(newest));
+        boolean isUnchanged = relation == ChangeChain.Relation.UNCHANGED;
+        if (!isUnchanged) {
+            stall.reset();
+        }
         if (relation == ChangeChain.Relation.SHRUNK) {
             surveys.requestNow();
             become(ShippingState.SEARCHING); // it may have lost the whole timeline
@@ -305,9 +314,7 @@ public final class Shipper {
         } else if (relation == ChangeChain.Relation.AHEAD) {
             become(ShippingState.BEHIND);
         } else {
-            boolean isUnchanged = relation == ChangeChain.Relation.UNCHANGED;
-            progressMs = isUnchanged ? stalledSinceMs : progressMs;
-            boolean standsIn = isUnchanged && (state == ShippingState.STANDING_IN || stalledMs() >= takeOverMs);
+            boolean standsIn = isUnchanged && (state == ShippingState.STANDING_IN || stall.elapsedMs() >= takeOverMs);
             become(
                     context.source().isLeader()
                             ? ShippingState.WRITING
@@ -330,7 +337,7 @@ public final class Shipper {
             long startMs = context.nowMs();
             hasMore = current.chain().shipNext(newest);
             nextFileMs = hasMore ? startMs : startMs + intervalMs - intervalMs / 20;
-            progressMs = context.nowMs();
+            stall.reset();
         }
         current.advance(isWriter(), newest);
         if (current.restorableHead() != null) {
@@ -346,8 +353,8 @@ public final class Shipper {
         if (state == ShippingState.WRITING) {
             become(ShippingState.WITHOUT_CHANGES);
         }
-        if (stalledMs() >= patienceMs && current.bases().startRun()) {
-            progressMs = context.nowMs();
+        if (stall.elapsedMs() >= patienceMs && current.bases().startRun()) {
+            stall.reset();
             if (before != null) {
                 status.onGap(before.point(), newest);
             }

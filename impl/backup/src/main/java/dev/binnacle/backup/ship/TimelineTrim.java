@@ -6,13 +6,14 @@ import dev.binnacle.backup.format.FileKind;
 import dev.binnacle.backup.format.PartFolder;
 import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.TimelineFolder;
+import dev.binnacle.store.Invariant;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -20,13 +21,16 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Deletes the old end of one timeline, as {@link Retention} has decided. Files go in an order in which an interruption
- * leaves nothing that looks damaged, and the next attempt deletes the rest.
+ * leaves nothing that looks damaged, and the next attempt deletes the rest. It reads all that it needs to know
+ * before it deletes anything, and a file that it cannot read keeps all parts that it might need.
  */
 final class TimelineTrim {
     private static final Logger LOG = LoggerFactory.getLogger(TimelineTrim.class);
+    private static final List<FileKind<BackupFile.Changes>> KINDS_OF_CHANGES =
+            List.of(FileKind.CHANGES, FileKind.MERGED);
 
     private final TimelineFolder folder;
-    private final Set<PartFolder> verifiedParts = new HashSet<>();
+    private NeededParts verifiedParts = NeededParts.NONE;
     private Span partsReadFor = Span.NONE;
     private long finishedIndex = -1;
     private boolean isDeleted; // the list of timelines has it until the next survey
@@ -41,6 +45,19 @@ final class TimelineTrim {
 
         boolean needs(BackupFile.Changes file) {
             return file.point().index() > baseIndex && file.fromIndex() < index && baseIndex < index;
+        }
+    }
+
+    /** @param unknownFromIndex all parts from this index on may be needed, too */
+    private record NeededParts(Set<PartFolder> known, long unknownFromIndex) {
+        static final NeededParts NONE = new NeededParts(Set.of(), Long.MAX_VALUE);
+
+        boolean isExact() {
+            return unknownFromIndex == Long.MAX_VALUE;
+        }
+
+        boolean has(PartFolder parts) {
+            return known.contains(parts) || parts.index() >= unknownFromIndex;
         }
     }
 
@@ -99,32 +116,19 @@ final class TimelineTrim {
                 .filter(base -> !oldSet.contains(base))
                 .map(base -> base.point().index())
                 .collect(Collectors.toSet());
-        Set<PartFolder> oldParts = partsOf(old.stream()
-                .filter(base -> keptIndexes.contains(base.point().index()))
-                .toList());
+        Invariant.check(
+                first == bases.size() || keptIndexes.contains(from.index()), "the kept changes keep their base");
+        Invariant.check(
+                span.equals(Span.NONE) || keptIndexes.contains(span.baseIndex), "the verified point keeps its base");
+        Predicate<PartFolder> isOldPart = findOldParts(old, keptIndexes, from.index(), span);
 
         Deletion deletion = new Deletion(folder);
         boolean isNoted = tryToNote(from);
         deleteNotes(from, span, deletion);
-        for (BackupFile.Base base : old) {
-            deletion.add(base.name());
-        }
-        deletion.flush();
-        if (!old.isEmpty()) {
-            LOG.atInfo()
-                    .addKeyValue("timeline", folder.timeline().number())
-                    .addKeyValue("base-count", old.size())
-                    .addKeyValue("from", old.get(0).point().describe())
-                    .addKeyValue("through", old.get(old.size() - 1).point().describe())
-                    .log("retention deletes old bases of the backup, and their changes");
-        }
-        LongPredicate hasKeptBase =
-                index -> keptIndexes.stream().anyMatch(each -> index <= each && each < from.index());
-        List<BackupFile.Changes> leading = deleteChanges(from.index(), span, deletion).stream()
-                .filter(file -> hasKeptBase.test(file.fromIndex()))
-                .toList();
-        Predicate<PartFolder> isNeeded = parts -> keptIndexes.contains(parts.index());
-        deleteParts(from.index(), isNeeded.or(neededBy(span)).or(neededBy(leading)), oldParts, deletion);
+        deleteBases(old, from.index(), deletion);
+        deleteChanges(from.index(), span, deletion);
+        deleteChanges(from.index(), span, deletion); // a file that one listing lacks would stay without its parts
+        deleteParts(from.index(), isOldPart, deletion);
         if (!isNoted) {
             note(from);
         }
@@ -175,51 +179,37 @@ final class TimelineTrim {
         deletion.flush();
     }
 
-    /** Returns the first files that stay, which may begin before this index. */
-    private List<BackupFile.Changes> deleteChanges(long fromIndex, Span span, Deletion deletion) throws IOException {
-        List<BackupFile.Changes> first = new ArrayList<>();
-        boolean readsParts = !span.equals(partsReadFor) && folder.hasKey();
-        if (readsParts) {
-            verifiedParts.clear();
+    private void deleteBases(List<BackupFile.Base> old, long fromIndex, Deletion deletion) throws IOException {
+        for (BackupFile.Base base : old) {
+            Invariant.check(base.point().index() <= fromIndex, "no base within the kept changes is deleted");
+            deletion.add(base.name());
         }
-        for (FileKind<BackupFile.Changes> kind : List.of(FileKind.CHANGES, FileKind.MERGED)) {
+        deletion.flush();
+        if (!old.isEmpty()) {
+            LOG.atInfo()
+                    .addKeyValue("timeline", folder.timeline().number())
+                    .addKeyValue("base-count", old.size())
+                    .addKeyValue("from", old.get(0).point().describe())
+                    .addKeyValue("through", old.get(old.size() - 1).point().describe())
+                    .log("retention deletes old bases of the backup, and their changes");
+        }
+    }
+
+    private void deleteChanges(long fromIndex, Span span, Deletion deletion) throws IOException {
+        for (FileKind<BackupFile.Changes> kind : KINDS_OF_CHANGES) {
             folder.forEach(kind, 0, file -> {
-                if (span.needs(file) && readsParts) {
-                    verifiedParts.addAll(partsOf(List.of(file)));
-                } else if (!span.needs(file) && file.point().index() < fromIndex) {
+                if (!span.needs(file) && file.point().index() < fromIndex) {
                     deletion.add(file.name());
-                }
-                if (file.point().index() >= fromIndex) {
-                    first.add(file);
                 }
                 return file.point().index() < fromIndex;
             });
         }
         deletion.flush();
-        partsReadFor = readsParts ? span : partsReadFor;
-        return first;
     }
 
-    /** Without the key, it is unknown which parts the verified point needs, so all after its base stay. */
-    private Predicate<PartFolder> neededBy(Span span) {
-        if (span.equals(Span.NONE)) {
-            return parts -> false;
-        }
-        return span.equals(partsReadFor) ? verifiedParts::contains : parts -> parts.index() >= span.baseIndex;
-    }
-
-    private Predicate<PartFolder> neededBy(List<BackupFile.Changes> files) throws IOException {
-        return folder.hasKey()
-                ? partsOf(files)::contains
-                : parts -> files.stream().anyMatch(file -> parts.index() > file.fromIndex());
-    }
-
-    /** @param isNeeded is asked about the parts before this index */
-    private void deleteParts(
-            long fromIndex, Predicate<PartFolder> isNeeded, Set<PartFolder> oldParts, Deletion deletion)
-            throws IOException {
+    private void deleteParts(long fromIndex, Predicate<PartFolder> isOld, Deletion deletion) throws IOException {
         folder.forEachPart((parts, name) -> {
-            if ((parts.index() < fromIndex && !isNeeded.test(parts)) || oldParts.contains(parts)) {
+            if (isOld.test(parts)) {
                 deletion.add(name);
             }
             return parts.index() <= fromIndex;
@@ -227,16 +217,75 @@ final class TimelineTrim {
         deletion.flush();
     }
 
-    /** The bases of an idle store have the same index, so only their contents tell their parts apart. */
-    private Set<PartFolder> partsOf(List<? extends BackupFile> files) throws IOException {
-        Set<PartFolder> parts = new HashSet<>();
-        for (BackupFile file : folder.hasKey() ? files : List.<BackupFile>of()) {
-            try {
-                parts.addAll(folder.partsOf(file));
-            } catch (DamagedBackupException e) {
-                LOG.warn("the backup has a damaged file: {}", e.getMessage());
+    // ---- which parts stay
+
+    private Predicate<PartFolder> findOldParts(
+            List<BackupFile.Base> old, Set<Long> keptIndexes, long fromIndex, Span span) throws IOException {
+        NeededParts ofVerified = neededBy(span);
+        long keptIndex = keptIndexes.stream().filter(index -> index < fromIndex).reduce(-1L, Math::max);
+        // A file that stays can reach back to a kept base, whose later states then stay restorable.
+        NeededParts ofLeading = keptIndex < 0
+                ? NeededParts.NONE
+                : partsOf(findChanges(
+                        file -> file.fromIndex() <= keptIndex && file.point().index() >= fromIndex));
+        // Where the index does not tell, as for the bases of an idle store, an old base itself names its parts.
+        long unknownFromIndex = Math.min(ofVerified.unknownFromIndex, ofLeading.unknownFromIndex);
+        List<BackupFile.Base> unclear = old.stream()
+                .filter(base -> keptIndexes.contains(base.point().index())
+                        || base.point().index() >= unknownFromIndex)
+                .toList();
+        Set<PartFolder> ofOldBases = partsOf(unclear).known;
+        Invariant.check(Collections.disjoint(ofOldBases, ofVerified.known), "the verified point keeps its parts");
+        return parts -> ofOldBases.contains(parts)
+                || (parts.index() < fromIndex
+                        && !keptIndexes.contains(parts.index())
+                        && !ofVerified.has(parts)
+                        && !ofLeading.has(parts));
+    }
+
+    private NeededParts neededBy(Span span) throws IOException {
+        if (span.baseIndex == span.index) {
+            return NeededParts.NONE;
+        }
+        if (!span.equals(partsReadFor) || !verifiedParts.isExact()) {
+            List<BackupFile.Changes> files = findChanges(span::needs);
+            verifiedParts = BackupFile.Changes.reach(files, span.baseIndex) >= span.index
+                    ? partsOf(files)
+                    : new NeededParts(Set.of(), span.baseIndex);
+            partsReadFor = span;
+        }
+        return verifiedParts;
+    }
+
+    /** Lists twice, because a file that is overlooked loses its parts. */
+    private List<BackupFile.Changes> findChanges(Predicate<BackupFile.Changes> isWanted) throws IOException {
+        List<BackupFile.Changes> files = new ArrayList<>();
+        for (FileKind<BackupFile.Changes> kind : KINDS_OF_CHANGES) {
+            files.addAll(folder.listTwice(kind, isWanted));
+        }
+        return files;
+    }
+
+    /** Of a file that cannot be read, it is only known that its parts have no earlier index than its first change. */
+    private NeededParts partsOf(List<? extends BackupFile> files) throws IOException {
+        Set<PartFolder> known = new HashSet<>();
+        long unknownFromIndex = Long.MAX_VALUE;
+        for (BackupFile file : files) {
+            Optional<List<PartFolder>> parts = tryToReadParts(file);
+            parts.ifPresent(known::addAll);
+            if (parts.isEmpty() && file instanceof BackupFile.Changes changes) {
+                unknownFromIndex = Math.min(unknownFromIndex, changes.fromIndex() + 1);
             }
         }
-        return parts;
+        return new NeededParts(known, unknownFromIndex);
+    }
+
+    private Optional<List<PartFolder>> tryToReadParts(BackupFile file) throws IOException {
+        try {
+            return folder.hasKey() ? Optional.of(folder.partsOf(file)) : Optional.empty();
+        } catch (DamagedBackupException e) {
+            LOG.warn("the backup has a damaged file, and keeps all parts that it might need: {}", e.getMessage());
+            return Optional.empty();
+        }
     }
 }

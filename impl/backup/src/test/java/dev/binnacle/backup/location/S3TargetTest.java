@@ -3,9 +3,12 @@ package dev.binnacle.backup.location;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -16,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** The requests that a target in S3 sends, and how it explains refusals. */
 @Isolated
@@ -25,6 +30,7 @@ class S3TargetTest {
     private final BackupTarget target;
 
     S3TargetTest() throws IOException {
+        System.setProperty("aws.maxAttempts", "1"); // the retries of the SDK would sleep
         server = new FakeS3(null);
         target = BackupUrl.parse("s3://bucket/a").open(server.variables());
     }
@@ -66,7 +72,11 @@ class S3TargetTest {
     void a_refusal_is_reported_with_its_code_and_the_remedy() {
         Map<String, String> remedies = Map.ofEntries(
                 Map.entry("NoSuchBucket", "; create the bucket bucket"),
-                Map.entry("AccessDenied", "; allow s3:PutObject for these credentials"),
+                Map.entry(
+                        "AccessDenied",
+                        "; allow s3:PutObject for these credentials; if the policy of the bucket requires"
+                                + " server-side encryption, set --backup-sse and --backup-sse-kms-key-id to what it"
+                                + " requires"),
                 Map.entry("InvalidAccessKeyId", "; check the credentials"),
                 Map.entry("SignatureDoesNotMatch", "; check the credentials"),
                 Map.entry("ExpiredToken", "; check the credentials"),
@@ -113,7 +123,8 @@ class S3TargetTest {
                 200,
                 Stream.of("1", "2", "3/", "4")
                         .map(name -> "<Contents><Key>a/" + name + "</Key></Contents>")
-                        .collect(Collectors.joining("", "<ListBucketResult>", "</ListBucketResult>")));
+                        .collect(Collectors.joining(
+                                "", "<ListBucketResult><IsTruncated>false</IsTruncated>", "</ListBucketResult>")));
 
         assertThat(target.firstNames("", "2", 9)).containsExactly("4");
     }
@@ -159,5 +170,104 @@ class S3TargetTest {
         assertThatIOException()
                 .isThrownBy(() -> target.delete(List.of("1")))
                 .withMessage("S3 answers DeleteObject with Busy (HTTP 409)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', '', ,", "aes256, '', AES256,", "'', alias/a, aws:kms, alias/a", "aws:kms:dsse, 1, aws:kms:dsse, 1"
+    })
+    void a_write_asks_for_the_chosen_encryption(String algorithm, String key, String header, String keyHeader)
+            throws IOException {
+        BackupUrl url = BackupUrl.parse("s3://bucket/a").with(ServerSideEncryption.parse(algorithm, key));
+        try (BackupTarget encrypting = url.open(server.variables())) {
+            encrypting.put("file", new byte[1]);
+        }
+
+        assertThat(server.lastHeader("x-amz-server-side-encryption")).isEqualTo(header);
+        assertThat(server.lastHeader("x-amz-server-side-encryption-aws-kms-key-id"))
+                .isEqualTo(keyHeader);
+    }
+
+    @Test
+    void a_download_that_ends_early_is_a_failure_that_may_pass() throws IOException {
+        target.put("file", new byte[100]);
+        server.spoil(request -> S3Fault.CUT_BODY);
+
+        assertThatThrownBy(() -> target.get("file"))
+                .isInstanceOfSatisfying(
+                        TransientTargetException.class,
+                        e -> assertThat(e.isLikelyPermanent()).isFalse());
+    }
+
+    @Test
+    void a_server_that_has_never_answered_is_likely_the_wrong_one() {
+        server.spoil(request -> S3Fault.NO_RESPONSE);
+
+        assertThatThrownBy(() -> target.get("file"))
+                .isInstanceOfSatisfying(
+                        TransientTargetException.class,
+                        e -> assertThat(e.isLikelyPermanent()).isTrue());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "500, X, true",
+        "504, X, true",
+        "408, X, true",
+        "429, X, true",
+        "400, RequestTimeout, true",
+        "501, X, false",
+        "403, X, false",
+        "404, NoSuchBucket, false"
+    })
+    void only_some_refusals_may_pass(int status, String code, boolean mayPass) {
+        server.answerAll("GET", status, "<Error><Code>" + code + "</Code></Error>");
+
+        assertThatIOException()
+                .isThrownBy(() -> target.get("file"))
+                .matches(e -> (e instanceof TransientTargetException) == mayPass);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', incomplete page",
+        "<IsTruncated>false</IsTruncated><KeyCount>1</KeyCount>, incomplete page",
+        "<IsTruncated>true</IsTruncated>, without a token",
+        "<IsTruncated>true</IsTruncated><NextContinuationToken>t</NextContinuationToken>, does not end",
+        "<IsTruncated>false</IsTruncated><Contents><Key>b/1</Key></Contents>, outside the prefix a/"
+    })
+    void a_listing_that_cannot_be_complete_is_refused(String page, String reason) {
+        server.answerAll("GET", 200, "<ListBucketResult>" + page + "</ListBucketResult>");
+
+        assertThatIOException().isThrownBy(() -> target.firstNames("", "", 1)).withMessageContaining(reason);
+    }
+
+    @Test
+    void a_later_page_out_of_order_fails_the_listing_and_the_next_one_is_sorted() throws IOException {
+        List<String> names = names(BackupTarget.PAGE_SIZE + 1);
+        names.forEach(name -> server.add("a/" + name));
+        server.listIn(Comparator.comparing(name -> name.replace(names.get(0), "last")), BackupTarget.PAGE_SIZE);
+
+        assertThatIOException()
+                .isThrownBy(() -> target.firstNames("", "", Integer.MAX_VALUE))
+                .withMessageContaining("not sorted");
+
+        assertThat(target.firstNames("", "", Integer.MAX_VALUE)).isEqualTo(names);
+    }
+
+    @Test
+    void an_unsorted_listing_is_complete_beyond_the_names_that_are_sorted_at_once() throws IOException {
+        List<String> names = names((1 << 15) + 1);
+        ListObjectsV2Response page = ListObjectsV2Response.builder()
+                .isTruncated(false)
+                .contents(names.stream()
+                        .sorted(Comparator.reverseOrder())
+                        .map(name -> S3Object.builder().key(name).build())
+                        .toList())
+                .build();
+        List<String> visited = new ArrayList<>();
+
+        new S3Listing("", request -> page).list("", "", visited::add);
+
+        assertThat(visited).isEqualTo(names);
     }
 }

@@ -33,9 +33,9 @@ class CatalogTest {
         return Catalog.read(target, BackupKey.NONE);
     }
 
-    private void beforeSecondListing(RecordingTarget.Hook action) {
+    private void beforeThirdListing(RecordingTarget.Hook action) {
         target.onRequest(request -> {
-            if (request.equals("list " + timeline.name() + "/") && ++listingCount == 2) {
+            if (request.equals("list " + timeline.name() + "/") && ++listingCount == 3) {
                 action.before(request);
             }
         });
@@ -54,14 +54,14 @@ class CatalogTest {
     }
 
     @Test
-    void a_complete_timeline_is_listed_once() throws IOException {
+    void a_complete_timeline_is_listed_twice() throws IOException {
         BackupFile.Hash hash = timeline.note(new BackupFile.Hash(pointAt(3), 1));
         target.forgetRequests();
 
         Catalog catalog = read();
 
         TimelineFolder folder = catalog.timelines().get(0);
-        assertThat(target.takeRequests("^list")).hasSize(1);
+        assertThat(target.takeRequests("^list")).hasSize(2);
         assertThat(catalog.url()).isEqualTo("memory:backup");
         assertThat(catalog.runsOf(folder)).map(Run::last).containsExactly(pointAt(3));
         assertThat(catalog.hashesOf(folder)).containsExactly(hash);
@@ -99,7 +99,7 @@ class CatalogTest {
         BackupFile.Hash hash = timeline.note(new BackupFile.Hash(pointAt(5), 2));
         BackupFile file = late.equals("a base") ? base : late.equals("the last file") ? fifth : fourth;
         timeline.lose(file);
-        beforeSecondListing(request -> {
+        beforeThirdListing(request -> {
             timeline.note(file);
             timeline.note(new BackupFile.Hash(pointAt(6), 6));
         });

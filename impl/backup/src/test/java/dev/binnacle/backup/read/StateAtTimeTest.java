@@ -149,14 +149,31 @@ class StateAtTimeTest {
                 "3 | 10000 | 1a:3",
                 "3 | 80000 | 1a:3 the backup is known to be complete only until 08:00:10Z" + UNSURE,
                 "3 | 80001 | timeline 1 ends at 08:00:10Z, and has nothing of what its cluster did later; its last"
-                        + " state is revision 3 (08:00:03Z)",
-                "4 | 3001 | the cluster has made changes after revision 3 (08:00:03Z), whose files are missing or were"
-                        + " written just now; try again, or choose that point"
+                        + " state is revision 3 (08:00:03Z)"
             })
     void after_the_last_change_the_heartbeat_tells_how_long_the_state_has_lasted(
             long index, long timeMs, String outcome) throws IOException {
         TestBackup.beat(backup.add(1, 0, 3_000), pointAt(index, 10_000));
 
         assertThat(at(timeMs)).isEqualTo(outcome);
+    }
+
+    @Test
+    void a_heartbeat_shows_that_the_last_files_are_missing() throws IOException {
+        TestBackup.beat(backup.add(1, 0, 3_000), pointAt(4, 10_000));
+
+        assertThat(at(3_001)).contains("are missing, through revision 4", "the last state before is revision 3");
+    }
+
+    @Test
+    void a_heartbeat_shows_changes_that_were_written_after_the_listing() throws IOException {
+        TestTimeline timeline = backup.add(1, 0, 3_000);
+        backup.target().onRequest(request -> {
+            if (request.startsWith("list")) {
+                TestBackup.beat(timeline, pointAt(4, 10_000));
+            }
+        });
+
+        assertThat(at(3_001)).startsWith("the cluster has made changes after revision 3");
     }
 }

@@ -106,7 +106,7 @@ class ChangeMergerTest {
 
         merger.merge();
 
-        assertThat(target.takeRequests("^get")).hasSize(readCount);
+        assertThat(target.takeRequests("^get .*/changes/")).hasSize(readCount);
         assertThat(files()).isEqualTo("[2, 5] [6]");
     }
 
@@ -151,7 +151,7 @@ class ChangeMergerTest {
         target.forgetRequests();
         assertThat(merger.merge()).isZero();
 
-        assertThat(target.takeRequests("^get")).hasSize(3);
+        assertThat(target.takeRequests("^get .*/changes/")).hasSize(3);
         assertThat(files()).isEqualTo("[2, 3, 7, 10] [4, 11]");
     }
 

@@ -64,12 +64,12 @@ class RetentionWindowTest {
     }
 
     @Test
-    void a_backup_costs_one_listing_until_its_first_base_is_a_window_old() throws IOException {
+    void a_backup_costs_two_listings_until_its_first_base_is_a_window_old() throws IOException {
         basesAt(0, 4);
         member.target.forgetRequests();
 
         assertThat(keptAt(8 * HOUR_MS - 1)).hasSize(2);
-        assertThat(member.target.takeRequests("")).as("with that of the test").hasSize(2);
+        assertThat(member.target.takeRequests("")).as("with that of the test").hasSize(3);
 
         assertThat(keptAt(new Retention(context), 8 * HOUR_MS)).hasSize(2);
         assertThat(timeline.indexesOf(FileKind.KEPT)).containsExactly(1L);

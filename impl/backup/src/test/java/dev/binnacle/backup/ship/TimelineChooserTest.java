@@ -103,7 +103,7 @@ class TimelineChooserTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 2, false, 0", "2, 1, true, 0", "2, 1, false, 1"})
+    @CsvSource({"1, 2, false, 0", "2, 1, true, 0", "2, 1, false, 2"})
     void the_writers_of_a_foreign_timeline_are_read_again_only_while_it_may_turn_out_to_be_the_own(
             int foreignNumber, int ownNumber, boolean isRemembered, int readCount) throws IOException {
         TestTimeline foreign = timeline(foreignNumber, 9);

@@ -214,12 +214,41 @@ class TimelineTrimTest {
     }
 
     @Test
-    void a_damaged_file_does_not_stop_the_trim() throws IOException {
+    void a_damaged_file_of_the_verified_point_keeps_all_later_parts_but_those_of_old_bases() throws IOException {
         target.damage(files.get(0).name());
 
         keepFromLastBase(trim, 0, 5);
 
         assertThat(timeline.indexesOf(FileKind.CHANGES)).containsExactly(5L, 11L, 13L);
+        assertThat(timeline.partIndexes()).containsExactly(3L, 5L, 7L, 9L, 11L, 11L, 13L);
+    }
+
+    @Test
+    void a_file_of_the_verified_point_that_no_listing_has_keeps_its_parts() throws IOException {
+        timeline.lose(files.get(0));
+
+        keepFromLastBase(trim, 0, 5);
+
+        assertThat(timeline.partIndexes()).contains(5L);
+    }
+
+    @Test
+    void a_damaged_file_that_continues_a_kept_base_keeps_its_parts() throws IOException {
+        target.damage(timeline.merge(files.subList(2, 4)).name());
+
+        keepFromLastBase(trim, 7, 0);
+
+        assertThat(timeline.partIndexes()).contains(9L);
+    }
+
+    @Test
+    void nothing_is_deleted_while_a_needed_file_cannot_be_read() throws IOException {
+        List<String> before = target.namesWith("");
+        target.refuse("^get");
+
+        assertThatIOException().isThrownBy(() -> keepFromLastBase(trim, 0, 5));
+
+        assertThat(target.namesWith("")).isEqualTo(before);
     }
 
     @Test
