@@ -9,7 +9,7 @@ import java.util.function.Consumer;
  * Keeps files by name. A name is a relative path of ASCII characters. Thread-safe. Every method may wait for a disk or
  * a network; the message of an exception names the cause, and never a credential.
  *
- * <p>The section "What a target must do" of {@code docs/continuous-backup.md} lists all that the backup assumes of a
+ * <p>The section "What a target must do" of this module's README lists all that the backup assumes of a
  * target, and how each assumption is checked. An implementation throws if an answer is visibly incomplete. An answer
  * can also be wrong without showing it, so callers ask twice before they act on a missing or damaged file.
  */
