@@ -130,9 +130,6 @@ final class ClusterFlags {
     }
 
     private Optional<DiscoverySettings> discovery() throws ConfigException {
-        if (values.choice("discovery-fallback").equals("proxy")) {
-            throw invalid("v2 proxy is deprecated, and --discovery-fallback can't be configured as \"proxy\"");
-        }
         String domain = values.text("discovery-srv");
         List<String> endpoints = values.list("discovery-endpoints");
         String token = values.text("discovery-token");

@@ -1,5 +1,6 @@
 package dev.binnacle.config;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,8 +38,24 @@ public final class ConfigLoader {
                 ? new FlagValues(normalized(mergeEnvironment(flags, environment, warnings)), false)
                 : new FlagValues(normalized(readFile(Path.of(file), flags, environment, warnings)), true);
         MemberConfig config = MemberConfigBuilder.build(values, warnings);
+        if (file.isEmpty()) {
+            rejectV2Bootstrap(flags, config);
+        }
         warnIfWithoutEffect(values, warnings);
         return new LoadedConfig(config, warnings);
+    }
+
+    /** A member with data ignores these flags, as etcd does. One without data would found a cluster of its own. */
+    private static void rejectV2Bootstrap(Map<String, String> flags, MemberConfig config) throws ConfigException {
+        boolean isProxy = !flags.getOrDefault("proxy", "off").equals("off");
+        if ((isProxy || !flags.getOrDefault("discovery", "").isEmpty())
+                && !Files.isDirectory(config.directories().dataDir().resolve("member"))) {
+            throw new ConfigException(
+                    ConfigException.USAGE,
+                    isProxy
+                            ? "--proxy: there is no v2 proxy; let the clients connect to the members"
+                            : "--discovery: there is no v2 discovery; give a new member --initial-cluster");
+        }
     }
 
     private static Map<String, String> readFile(

@@ -41,6 +41,9 @@ final class FlagValues {
     /** Whether the flag has another value than its default. */
     boolean isChanged(Flag flag) {
         String value = values.get(flag.name());
+        if (value != null && flag.kind() == Flag.Kind.BOOL) {
+            return !parseBool(value).equals(parseBool(flag.defaultValue()));
+        }
         return value != null && (flag.kind() == Flag.Kind.ANYTHING || !value.equals(flag.defaultValue()));
     }
 

@@ -80,15 +80,18 @@ public record TlsSettings(
                 suites);
     }
 
+    public boolean isSelfSigned() {
+        return isAuto && certFile == null;
+    }
+
     /**
      * Returns null if the port does not use TLS.
      *
      * @param selfSignedDirectory where {@code --auto-tls} finds or creates its certificate
      */
     public @Nullable TlsFiles files(Path selfSignedDirectory, List<URI> listenUrls) throws IOException {
-        boolean isSelfSigned = isAuto && certFile == null;
         KeyPairFiles server = keyPair(certFile, keyFile);
-        if (isSelfSigned) {
+        if (isSelfSigned()) {
             List<String> hosts = listenUrls.stream()
                     .map(PeerUrl::host)
                     .map(host -> host.isEmpty() ? "localhost" : host) // of a unix socket
@@ -97,7 +100,7 @@ public record TlsSettings(
             server = SelfSignedCertificates.loadOrCreate(
                     selfSignedDirectory, hosts, OffsetDateTime.now(ZoneOffset.UTC), selfSignedYears);
         }
-        TrustPolicy policy = isSelfSigned ? TrustPolicy.ALL_SERVERS : trust;
+        TrustPolicy policy = isSelfSigned() ? TrustPolicy.ALL_SERVERS : trust;
         return server == null ? null : new TlsFiles(server, keyPair(clientCertFile, clientKeyFile), policy, protocols);
     }
 

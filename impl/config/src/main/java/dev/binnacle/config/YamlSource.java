@@ -28,7 +28,6 @@ final class YamlSource {
 
     /** Keys that etcd accepts and that have no effect here, with the reason. */
     static final Map<String, String> KEYS_WITHOUT_EFFECT = new TreeMap<>(Map.of(
-            "discovery-fallback", "etcd ignores it in a file, too.",
             "grpc-additional-server-options", "It is for Go programs that embed etcd.",
             "client-transport-security.skip-client-san-verification",
                     "The address of a client is never compared with its certificate.",

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.binnacle.config.ConfigLoader.LoadedConfig;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -303,10 +305,10 @@ class ConfigLoaderTest {
 
     @Test
     void an_unknown_flag_is_a_usage_error() {
-        ConfigException error = loadError(Map.of(), "--enable-v2");
+        ConfigException error = loadError(Map.of(), "--enable-v1");
 
         assertThat(error.exitCode()).isEqualTo(2);
-        assertThat(error).hasMessageContaining("flag provided but not defined: --enable-v2");
+        assertThat(error).hasMessageContaining("flag provided but not defined: --enable-v1");
     }
 
     @Test
@@ -319,7 +321,6 @@ class ConfigLoaderTest {
             {"--initial-cluster=n=127.0.0.1", "must be http, https"},
             {"--initial-cluster=http://127.0.0.1:2380", "not of the form name=URL"},
             {"--discovery-token=t", "both --discovery-token and --discovery-endpoints"},
-            {"--discovery-fallback=proxy", "v2 proxy is deprecated"},
             {"--feature-gates=LeaseCheckpointPersist=true", "requires LeaseCheckpoint"},
             {"--compact-hash-check-time=0", "must be >0"},
             {"--enable-log-rotation", "requires a single file path"},
@@ -361,5 +362,31 @@ class ConfigLoaderTest {
                 "--feature-gates=Magic=true")) {
             assertThat(loadError(Map.of(), arg).exitCode()).as(arg).isEqualTo(2);
         }
+    }
+
+    @Test
+    void flags_of_old_releases_are_accepted_and_reported_if_they_ask_for_something() throws ConfigException {
+        assertThat(TestConfig.load(Map.of(), "--enable-v2=False", "--proxy=off", "--debug=false", "--discovery=")
+                        .warnings())
+                .isEmpty();
+        assertThat(TestConfig.load(Map.of("ETCD_ENABLE_V2", "true"), "--discovery-fallback=proxy")
+                        .warnings())
+                .containsExactly(
+                        "--enable-v2 has no effect: There is no v2 API.",
+                        "--discovery-fallback has no effect: There is no v2 proxy or v2 discovery.");
+    }
+
+    @Test
+    void only_a_member_with_data_ignores_the_v2_proxy_and_discovery(@TempDir Path dataDir) throws Exception {
+        String place = "--data-dir=" + dataDir;
+        assertThat(loadError(Map.of(), place, "--proxy=on")).hasMessageContaining("no v2 proxy");
+        assertThat(loadError(Map.of(), place, "--discovery=http://127.0.0.1:1"))
+                .hasMessageContaining("no v2 discovery");
+
+        Files.createDirectory(dataDir.resolve("member"));
+
+        assertThat(TestConfig.load(Map.of(), place, "--proxy=on", "--discovery=http://127.0.0.1:1")
+                        .warnings())
+                .hasSize(2);
     }
 }

@@ -61,9 +61,13 @@ class ConfigurationPageTest {
         page.append("\n## Keys of a file within maps\n\n| key | flag |\n|---|---|\n");
         YamlSource.KEYS.forEach((key, flag) -> page.append(row(code(key), code("--" + flag))));
         page.append("\n## Accepted without effect\n\n| flag, or key of a file | reason |\n|---|---|\n");
-        flags(Flag::hasNoEffect).forEach(flag -> page.append(row(code("--" + flag.name()), flag.help())));
+        Map<String, String> namesByReason = new LinkedHashMap<>();
+        flags(Flag::hasNoEffect)
+                .forEach(flag -> namesByReason.merge(
+                        flag.help(), code("--" + flag.name()), (names, name) -> names + ", " + name));
+        namesByReason.forEach((reason, names) -> page.append(row(names, reason)));
         YamlSource.KEYS_WITHOUT_EFFECT.forEach((key, reason) -> page.append(row(code(key), reason)));
-        page.append("\n## Old names\n\nThese flags of etcd 3.5 and 3.6 are still accepted.\n\n")
+        page.append("\n## Old names\n\nThese flags of etcd 3.4 to 3.6 are still accepted.\n\n")
                 .append("| old flag | current flag |\n|---|---|\n");
         flags(Flag::isAlias).forEach(flag -> page.append(row(code("--" + flag.name()), code("--" + flag.group()))));
         return page.toString();

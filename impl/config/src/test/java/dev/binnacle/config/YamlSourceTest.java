@@ -104,8 +104,9 @@ class YamlSourceTest {
 
     @Test
     void a_key_without_effect_gives_a_warning_with_the_reason() throws IOException, ConfigException {
-        assertThat(load("discovery-fallback: proxy").warnings())
-                .containsExactly("the key discovery-fallback has no effect: etcd ignores it in a file, too.");
+        assertThat(load("grpc-additional-server-options: x").warnings())
+                .containsExactly(
+                        "the key grpc-additional-server-options has no effect: It is for Go programs that embed etcd.");
     }
 
     @Test
