@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.backend.bolt.BoltReader;
+import dev.binnacle.backend.bolt.LiveBoltReader;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.store.storage.StorageBackend.Table;
@@ -75,8 +76,12 @@ class EtcdDatabaseEncoderTest {
                 + hex(EtcdRecordCodec.encodeKeyValue(new MvccKeyValue(bytes("gone"), 0, RECORDS, 0, new byte[0], 0))));
         backend.markApplied(42, 7);
 
-        assertThat(bucket(BackendFixtures.export(backend, directory.resolve("copy.db")), "key"))
-                .isEqualTo(expected);
+        Path copy = BackendFixtures.export(backend, directory.resolve("copy.db"));
+        List<String> readInParts = new ArrayList<>();
+        new LiveBoltReader(copy).forEach("key", (key, value) -> readInParts.add(hex(key) + "=" + hex(value)));
+
+        assertThat(bucket(copy, "key")).isEqualTo(expected);
+        assertThat(readInParts).isEqualTo(expected);
     }
 
     @Test

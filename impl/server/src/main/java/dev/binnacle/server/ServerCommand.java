@@ -2,10 +2,12 @@ package dev.binnacle.server;
 
 import dev.binnacle.cli.Subcommand;
 import dev.binnacle.config.FlagOptions;
+import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
 /**
@@ -33,6 +35,12 @@ import picocli.CommandLine.ParameterException;
             "  binnacle server --config-file member.yaml"
         })
 public final class ServerCommand extends Subcommand {
+    @Option(
+            names = "--dry-run",
+            description = "Change nothing, but say whether the move from etcd will work with these flags,"
+                    + " and how much disk and heap it needs. etcd may still run. There is no variable for this.")
+    private boolean isDryRun;
+
     @Override
     protected CommandLine createCommandLine() {
         CommandLine commandLine = super.createCommandLine();
@@ -53,6 +61,7 @@ public final class ServerCommand extends Subcommand {
 
     @Override
     public Integer call() throws InterruptedException {
-        return MemberProcess.run(FlagOptions.values(commandLine().getParseResult()), out(), err());
+        Map<String, String> flags = FlagOptions.values(commandLine().getParseResult());
+        return isDryRun ? DryRun.run(flags, out(), err()) : MemberProcess.run(flags, out(), err());
     }
 }

@@ -43,26 +43,35 @@ final class SocketNetwork implements Network {
     SocketNetwork(MemberConfig config) throws StartException {
         this.config = config;
         DataDir dataDir = DataDir.of(config);
+        this.peerTls = readPeerTls(config, dataDir);
+        var unused = AuthenticationFactory.create(config);
+        this.serverConfig = readClientTls(config, dataDir);
+        PortCheck.requireFree(config);
+    }
+
+    static @Nullable PeerTls readPeerTls(MemberConfig config, DataDir dataDir) throws StartException {
         try {
-            TlsFiles files = config.peerTls()
-                    .files(dataDir.certificates("peer"), config.urls().listenPeer());
-            this.peerTls =
+            List<URI> urls = config.urls().listenPeer();
+            TlsFiles files = config.peerTls().files(dataDir.certificates("peer"), urls);
+            PeerTls tls =
                     files == null ? null : new PeerTls(files, config.peerTls().checksAddress());
-            var unused =
-                    transportConfig(0, 0, config.urls().listenPeer()); // rejects an https URL without a certificate
+            // This rejects an https URL without a certificate.
+            var unused = new TransportConfig(
+                    0, 0, urls, tls, TransportConfig.Limits.DEFAULT, TransportConfig.Timing.DEFAULT);
+            return tls;
         } catch (IOException | IllegalArgumentException e) {
             throw StartException.of("peer port: ", e);
         }
-        var unused = AuthenticationFactory.create(config);
+    }
+
+    static ServerConfig readClientTls(MemberConfig config, DataDir dataDir) throws StartException {
         try {
             TlsFiles files = config.clientTls()
                     .files(dataDir.certificates("client"), config.urls().listenClient());
-            this.serverConfig =
-                    config.clientPort().withTls(files == null ? null : files.serverContext(EtcdServer.ALPN));
+            return config.clientPort().withTls(files == null ? null : files.serverContext(EtcdServer.ALPN));
         } catch (IOException | IllegalArgumentException e) {
             throw StartException.of("client port: ", e);
         }
-        PortCheck.requireFree(config);
     }
 
     private TransportConfig transportConfig(long memberId, long clusterId, List<URI> listenUrls) {

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.binnacle.cli.Main;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -34,7 +36,7 @@ class ServerCommandTest {
     void the_help_has_flags_in_groups_and_examples(String flag) {
         assertThat(run(flag)).isZero();
         assertThat(out.toString(UTF_8))
-                .contains("Usage: binnacle server", "Clustering:", "--initial-cluster=<text>", "Examples:")
+                .contains("Usage: binnacle server", "--dry-run", "Clustering:", "--initial-cluster=<text>", "Examples:")
                 .doesNotContain("--memory-mlock", "--experimental");
     }
 
@@ -69,5 +71,25 @@ class ServerCommandTest {
                 1,
                 "expected IP in URL for binding (http://example.com:2380)",
                 "--listen-peer-urls=http://example.com:2380");
+    }
+
+    @Test
+    void a_dry_run_names_every_problem_and_creates_no_file(@TempDir Path folder) {
+        int exitCode = run(
+                "--dry-run",
+                "--data-dir=" + folder.resolve("data"),
+                "--log-outputs=" + folder.resolve("log"),
+                "--auto-tls",
+                "--listen-peer-urls=https://127.0.0.1:2380",
+                "--enable-v2");
+
+        assertThat(exitCode).isEqualTo(1);
+        assertThat(out.toString(UTF_8))
+                .contains(
+                        "flags: --enable-v2 has no effect",
+                        "problem: there is no data of etcd",
+                        "problem: peer port: ",
+                        "will not work");
+        assertThat(folder).isEmptyDirectory();
     }
 }

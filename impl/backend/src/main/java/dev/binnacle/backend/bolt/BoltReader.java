@@ -7,6 +7,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the buckets of a bbolt file. Any inconsistency causes an {@link IOException} that describes it. */
@@ -36,8 +40,17 @@ public final class BoltReader implements BucketSource {
 
     /** Receives each element of a leaf page. */
     @FunctionalInterface
-    private interface ElementVisitor {
+    interface ElementVisitor {
         void visit(boolean isBucket, byte[] key, byte[] value) throws IOException;
+
+        /** Whether the elements before this key are of no interest. */
+        default boolean skipsTo(byte[] key) {
+            return false;
+        }
+
+        default boolean isDone() {
+            return false;
+        }
     }
 
     /** @param sizeBytes size of the database, which may be followed by other data in the file */
@@ -119,9 +132,40 @@ public final class BoltReader implements BucketSource {
 
     @Override
     public void forEach(String bucket, Visitor visitor) throws IOException {
+        walk(bucket, (isNested, key, value) -> visitor.visit(key, value));
+    }
+
+    /** The entries after {@code afterKey}, up to the one with which they reach {@code sizeBytesMax}. */
+    List<Map.Entry<byte[], byte[]>> readAfter(String bucket, byte[] afterKey, int sizeBytesMax) throws IOException {
+        List<Map.Entry<byte[], byte[]>> entries = new ArrayList<>();
+        walk(bucket, new ElementVisitor() {
+            private long readBytes;
+
+            @Override
+            public void visit(boolean isBucket, byte[] key, byte[] value) {
+                if (!skipsTo(key)) {
+                    entries.add(Map.entry(key, value));
+                    readBytes += (long) key.length + value.length;
+                }
+            }
+
+            @Override
+            public boolean skipsTo(byte[] key) {
+                return Arrays.compareUnsigned(key, afterKey) <= 0;
+            }
+
+            @Override
+            public boolean isDone() {
+                return readBytes >= sizeBytesMax;
+            }
+        });
+        return entries;
+    }
+
+    private void walk(String bucket, ElementVisitor visitor) throws IOException {
         walk(page(meta.root), HEIGHT_MAX, (isBucket, name, header) -> {
             if (isBucket && new String(name, UTF_8).equals(bucket)) {
-                walk(rootOf(header), HEIGHT_MAX, (isNested, key, value) -> visitor.visit(key, value));
+                walk(rootOf(header), HEIGHT_MAX, visitor);
             }
         });
     }
@@ -157,13 +201,15 @@ public final class BoltReader implements BucketSource {
         if (heightMax == 0 || (kind != BoltFormat.LEAF && kind != BoltFormat.BRANCH)) {
             throw damaged("a page is neither a leaf nor a branch");
         }
-        for (int index = 0; index < count; index++) {
+        if (BoltFormat.PAGE_HEADER_BYTES + count * BoltFormat.ELEMENT_BYTES > page.limit()) {
+            throw damaged("a page has more elements than fit into it");
+        }
+        for (int index = 0; index < count && !visitor.isDone(); index++) {
             int at = BoltFormat.PAGE_HEADER_BYTES + index * BoltFormat.ELEMENT_BYTES;
-            if (at + BoltFormat.ELEMENT_BYTES > page.limit()) {
-                throw damaged("a page has more elements than fit into it");
-            }
             if (kind == BoltFormat.BRANCH) {
-                walk(page(page.getLong(at + 2 * Integer.BYTES)), heightMax - 1, visitor);
+                if (index + 1 == count || !visitor.skipsTo(branchKey(page, at + BoltFormat.ELEMENT_BYTES))) {
+                    walk(page(page.getLong(at + 2 * Integer.BYTES)), heightMax - 1, visitor);
+                }
             } else {
                 int keyOffset = at + page.getInt(at + Integer.BYTES);
                 int keySizeBytes = page.getInt(at + 2 * Integer.BYTES);
@@ -172,6 +218,10 @@ public final class BoltReader implements BucketSource {
                 visitor.visit((page.getInt(at) & 1) != 0, key, value);
             }
         }
+    }
+
+    private static byte[] branchKey(ByteBuffer page, int at) throws IOException {
+        return slice(page, at + page.getInt(at), page.getInt(at + Integer.BYTES));
     }
 
     private static byte[] slice(ByteBuffer page, int offset, int length) throws IOException {

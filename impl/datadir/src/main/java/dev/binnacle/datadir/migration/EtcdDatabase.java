@@ -59,6 +59,16 @@ public final class EtcdDatabase implements AutoCloseable {
         return number("term");
     }
 
+    BucketSource source() {
+        return source;
+    }
+
+    /** Of the newest compaction that was begun; 0 if there was none. */
+    long compactRevision() {
+        byte[] revision = meta.getOrDefault("scheduledCompactRev", meta.get("finishedCompactRev"));
+        return revision == null ? 0 : EtcdRecordCodec.mainRevision(revision);
+    }
+
     /** By member id; see {@link #GENERATIONS_KEY}. */
     Map<Long, Integer> generations() {
         Map<Long, Integer> generations = new HashMap<>();

@@ -1,6 +1,7 @@
 package dev.binnacle.datadir.migration;
 
 import dev.binnacle.backend.bolt.BoltReader;
+import dev.binnacle.backend.bolt.LiveBoltReader;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.ReturnNote;
@@ -31,7 +32,7 @@ record EtcdMemberData(EtcdDatabase database, LogTranslator.Source source, Transl
     /** {@code wal} must stay open while the result is used. */
     static EtcdMemberData read(MemberConfig config, EtcdWalFiles wal) throws IOException {
         Path directory = DataDir.of(config).etcdSnap();
-        EtcdDatabase main = openDatabase(directory.resolve(DATABASE_FILE));
+        EtcdDatabase main = openDatabase(directory.resolve(DATABASE_FILE), wal);
         try {
             for (Path file : snapshotFiles(directory)) {
                 Optional<SnapshotPosition> snapshot =
@@ -53,9 +54,10 @@ record EtcdMemberData(EtcdDatabase database, LogTranslator.Source source, Transl
         }
     }
 
-    private static EtcdDatabase openDatabase(Path file) throws IOException {
+    private static EtcdDatabase openDatabase(Path file, EtcdWalFiles wal) throws IOException {
         try {
-            EtcdDatabase database = new EtcdDatabase(new BoltReader(file, Files.size(file)));
+            EtcdDatabase database =
+                    new EtcdDatabase(wal.isInUse() ? new LiveBoltReader(file) : new BoltReader(file, Files.size(file)));
             try {
                 database.requireKnownFormat();
                 return database;
@@ -100,7 +102,7 @@ record EtcdMemberData(EtcdDatabase database, LogTranslator.Source source, Transl
             if (!Files.exists(received)) {
                 return Optional.empty();
             }
-            database = openDatabase(received);
+            database = openDatabase(received, wal);
         }
         Optional<EtcdMemberData> data = Optional.empty();
         try {

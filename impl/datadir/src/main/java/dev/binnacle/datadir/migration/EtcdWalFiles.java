@@ -26,7 +26,8 @@ final class EtcdWalFiles implements Closeable {
     /** Number of the file, and index of its first entry. */
     private static final Pattern NAME = Pattern.compile("([0-9a-f]{16})-([0-9a-f]{16})\\.wal");
 
-    private final List<WalFile> files;
+    private final List<WalFile> files = new ArrayList<>();
+    private final Lock lock;
 
     /** @param firstIndex the entries from this index on are in this file and the later ones */
     record WalFile(Path path, long number, long firstIndex, FileChannel channel) {}
@@ -41,8 +42,8 @@ final class EtcdWalFiles implements Closeable {
         NONE
     }
 
-    private EtcdWalFiles(List<WalFile> files) {
-        this.files = files;
+    private EtcdWalFiles(Lock lock) {
+        this.lock = lock;
     }
 
     /** The paths of the files in {@code directory}, in order; none if it does not exist. */
@@ -60,10 +61,10 @@ final class EtcdWalFiles implements Closeable {
 
     /** @param paths at least one */
     static EtcdWalFiles open(List<Path> paths, Lock lock) throws IOException {
-        EtcdWalFiles opened = new EtcdWalFiles(new ArrayList<>());
+        EtcdWalFiles opened = new EtcdWalFiles(lock);
         try {
             for (Path path : paths) {
-                opened.add(path, lock);
+                opened.add(path);
             }
             if (lock != Lock.NONE && opened.tryLock(lock == Lock.SHARED) == null) {
                 throw new IOException(
@@ -76,7 +77,7 @@ final class EtcdWalFiles implements Closeable {
         }
     }
 
-    private void add(Path path, Lock lock) throws IOException {
+    private void add(Path path) throws IOException {
         Matcher name = NAME.matcher(String.valueOf(path.getFileName()));
         if (!name.matches()) {
             throw new IllegalArgumentException(path + " is not a file of etcd's write-ahead log");
@@ -92,10 +93,13 @@ final class EtcdWalFiles implements Closeable {
         files.add(new WalFile(path, number, Long.parseUnsignedLong(name.group(2), 16), channel));
     }
 
-    /** Whether etcd runs on these files. Only for {@link Lock#NONE}. */
+    /** Whether etcd runs on these files. */
     boolean isInUse() throws IOException {
-        try (FileLock lock = tryLock(true)) {
-            return lock == null;
+        if (lock != Lock.NONE) {
+            return false;
+        }
+        try (FileLock probe = tryLock(true)) {
+            return probe == null;
         }
     }
 

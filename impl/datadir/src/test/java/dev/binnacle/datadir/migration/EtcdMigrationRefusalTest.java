@@ -36,7 +36,16 @@ class EtcdMigrationRefusalTest {
         etcd = EtcdDataDir.unpack("etcd-3.7", directory);
     }
 
-    private void assertRefused(String... reasons) throws IOException {
+    private void assertRefused(String... reasons) throws Exception {
+        assertThat(forecast().obstacles()).singleElement().asString().contains(reasons);
+        assertStartIsRefused(reasons);
+    }
+
+    private MoveForecast forecast() throws Exception {
+        return new MoveForecast(etcd.config(), MoveForecastTest.AMPLE);
+    }
+
+    private void assertStartIsRefused(String... reasons) throws IOException {
         Map<String, Integer> before = etcd.files();
 
         assertThatExceptionOfType(StartException.class)
@@ -97,7 +106,7 @@ class EtcdMigrationRefusalTest {
     }
 
     @Test
-    void a_damaged_record_is_refused() throws IOException {
+    void a_damaged_record_is_refused() throws Exception {
         byte[] wal = Files.readAllBytes(etcd.wal());
         wal[3000] ^= 1;
         Files.write(etcd.wal(), wal);
@@ -106,7 +115,7 @@ class EtcdMigrationRefusalTest {
     }
 
     @Test
-    void a_log_that_lost_its_end_is_refused() throws IOException {
+    void a_log_that_lost_its_end_is_refused() throws Exception {
         cutWalTo(3000);
 
         assertRefused(
@@ -114,7 +123,7 @@ class EtcdMigrationRefusalTest {
     }
 
     @Test
-    void an_encrypted_log_is_refused() throws IOException {
+    void an_encrypted_log_is_refused() throws Exception {
         byte[] encrypted = new byte[(int) Files.size(etcd.wal())];
         new Random(1).nextBytes(encrypted);
         Files.write(etcd.wal(), encrypted);
@@ -123,14 +132,14 @@ class EtcdMigrationRefusalTest {
     }
 
     @Test
-    void data_of_a_newer_etcd_is_refused() throws IOException {
+    void data_of_a_newer_etcd_is_refused() throws Exception {
         writeDatabase(etcd.database(), "3.8.0");
 
         assertRefused("it is data of etcd 3.8.0, but this release of Binnacle knows only etcd 3.4 to 3.7");
     }
 
     @Test
-    void a_damaged_database_is_refused() throws IOException {
+    void a_damaged_database_is_refused() throws Exception {
         byte[] database = Files.readAllBytes(etcd.database());
         Arrays.fill(database, 8192, database.length, (byte) 7);
         Files.write(etcd.database(), database);
@@ -139,14 +148,14 @@ class EtcdMigrationRefusalTest {
     }
 
     @Test
-    void data_of_the_v2_api_only_is_refused() throws IOException {
+    void data_of_the_v2_api_only_is_refused() throws Exception {
         Files.delete(etcd.database());
 
         assertRefused("there is no " + etcd.database(), "v2 API only");
     }
 
     @Test
-    void keys_of_the_v2_api_are_refused() throws IOException {
+    void keys_of_the_v2_api_are_refused() throws Exception {
         RaftSnapshot snapshot = RaftSnapshot.parseFrom(
                 SnapshotFile.parseFrom(Files.readAllBytes(etcd.snapshot())).getData());
         String tree = snapshot.getV2StoreJson()
@@ -172,18 +181,20 @@ class EtcdMigrationRefusalTest {
     }
 
     @Test
-    void a_missing_write_ahead_log_is_refused() throws IOException {
+    void a_missing_write_ahead_log_is_refused() throws Exception {
         Files.delete(etcd.wal());
 
         assertRefused("there is no write-ahead log in " + directory.resolve("member/wal"), "--wal-dir");
     }
 
     @Test
-    void a_running_etcd_is_refused() throws IOException {
+    void a_running_etcd_is_refused() throws Exception {
         try (FileChannel channel = FileChannel.open(etcd.wal(), StandardOpenOption.WRITE);
                 FileLock lock = channel.lock()) {
             assertThat(lock.isValid()).isTrue();
-            assertRefused(etcd.wal() + " is locked: etcd is still running on this data dir; stop it first");
+            assertThat(forecast().obstacles()).isEmpty();
+            assertThat(forecast().facts()).anyMatch(fact -> fact.contains("etcd is still running"));
+            assertStartIsRefused(etcd.wal() + " is locked: etcd is still running on this data dir; stop it first");
         }
     }
 

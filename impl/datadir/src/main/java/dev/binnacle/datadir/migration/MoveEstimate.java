@@ -1,0 +1,111 @@
+package dev.binnacle.datadir.migration;
+
+import dev.binnacle.backend.bolt.BucketSource;
+import dev.binnacle.config.MemoryLimits;
+import dev.binnacle.datadir.ProposalHeader;
+import dev.binnacle.raft.Entry;
+import dev.binnacle.raft.EntryKind;
+import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.command.Command;
+import dev.binnacle.store.command.CommandCodec;
+import dev.binnacle.store.command.TxnOp;
+import dev.binnacle.store.storage.EtcdRecordCodec;
+import dev.binnacle.store.storage.StorageBackend.Table;
+import dev.binnacle.wal.log.WalConfig;
+import java.io.IOException;
+import java.util.stream.Stream;
+
+/** Estimates from above what etcd's data takes in a member. It keeps no key, so it works in any heap. */
+final class MoveEstimate {
+    // The heap that the index of the key space takes for each of these.
+    private static final int KEY_BYTES = 90;
+    private static final int FURTHER_REVISION_BYTES = 32;
+    private static final int LEASED_KEY_BYTES = 16;
+    private static final int LEASE_BYTES = 450;
+
+    private static final int RECORD_DISK_BYTES = 48;
+    private static final long HEAP_BYTES_MIN = 64L << 20;
+    private static final long HEAP_STEP_BYTES = 16L << 20;
+
+    private long recordCount;
+    private long dataBytes;
+    private long indexBytes;
+    private long logBytes;
+
+    /** Reads and verifies every record that the move would copy. */
+    MoveEstimate(EtcdMemberData data) throws IOException {
+        BucketSource database = data.database().source();
+        long compactRevision = data.database().compactRevision();
+        database.forEach(
+                EtcdRecordCodec.RECORDS, (key, value) -> add(EtcdDatabase.recordOf(key, value), compactRevision));
+        for (Table table : Table.REPLICATED) {
+            database.forEach(table.bucket(), (key, value) -> {
+                dataBytes += (long) key.length + value.length;
+                indexBytes += table == Table.LEASE ? LEASE_BYTES : 0;
+            });
+        }
+        data.forEachEntryBeforeLog(this::addUnapplied);
+        for (Entry entry : data.log().entries()) {
+            logBytes += LogTail.heapBytes(entry);
+            if (entry.index() > data.log().applied().index()) {
+                addUnapplied(entry);
+            }
+        }
+    }
+
+    /** The oldest record of a key is that of its creation, or the one that a compaction has left. */
+    private void add(MvccKeyValue record, long compactRevision) {
+        boolean mayBeOldest = record.version() == 1 || record.modRevision() <= compactRevision;
+        recordCount++;
+        dataBytes += (long) RECORD_DISK_BYTES + record.key().length + record.value().length;
+        indexBytes += mayBeOldest ? KEY_BYTES + record.key().length : FURTHER_REVISION_BYTES;
+        indexBytes += record.lease() == 0 ? 0 : LEASED_KEY_BYTES;
+    }
+
+    private void addUnapplied(Entry entry) {
+        dataBytes += entry.payload().length;
+        if (entry.kind() == EntryKind.COMMAND) {
+            Command command = CommandCodec.decode(entry.payload(), ProposalHeader.SIZE_BYTES)
+                    .unwrapped();
+            indexBytes += command instanceof TxnOp operation ? indexBytesOf(operation) : 0;
+            indexBytes += command instanceof Command.LeaseGrant ? LEASE_BYTES : 0;
+        }
+    }
+
+    private static long indexBytesOf(TxnOp operation) {
+        if (operation instanceof TxnOp.Txn txn) {
+            return Stream.concat(txn.success().stream(), txn.failure().stream())
+                    .mapToLong(MoveEstimate::indexBytesOf)
+                    .sum();
+        }
+        return operation instanceof TxnOp.Put put
+                ? KEY_BYTES + LEASED_KEY_BYTES + put.key().length
+                : FURTHER_REVISION_BYTES;
+    }
+
+    long recordCount() {
+        return recordCount;
+    }
+
+    /** Before compression. */
+    long dataBytes() {
+        return dataBytes;
+    }
+
+    long indexBytes() {
+        return indexBytes;
+    }
+
+    long logDiskBytes() {
+        return logBytes + 2 * WalConfig.SEGMENT_BYTES_DEFAULT;
+    }
+
+    /** The smallest heap in which the store is not full, and the log fits beside it. */
+    long heapBytes() {
+        long heapBytes = HEAP_BYTES_MIN;
+        while (MemoryLimits.ofHeap(heapBytes).indexSizeBytesMax() < indexBytes || heapBytes / 4 < logBytes) {
+            heapBytes += HEAP_STEP_BYTES;
+        }
+        return heapBytes;
+    }
+}

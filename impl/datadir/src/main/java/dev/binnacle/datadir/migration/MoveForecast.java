@@ -1,0 +1,154 @@
+package dev.binnacle.datadir.migration;
+
+import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.config.MemberConfig;
+import dev.binnacle.config.StartException;
+import dev.binnacle.datadir.DataDir;
+import dev.binnacle.datadir.DiskSpace;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.AccessMode;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+
+/** What a start would do with the data dir of etcd. It reads what the move reads, and changes no file. */
+public final class MoveForecast {
+    /** A running etcd may begin or delete a file between two reads. */
+    private static final int ATTEMPTS_WHILE_RUNNING = 3;
+
+    /** A member keeps as much free as its database takes, but at most this, to rewrite files. */
+    private static final long REWRITE_BYTES_MAX = 192L << 20;
+
+    private final MemberConfig config;
+    private final DataDir dataDir;
+    private final Machine machine;
+    private final List<String> facts = new ArrayList<>();
+    private final List<String> obstacles = new ArrayList<>();
+
+    /** What the member would have. */
+    public record Machine(long heapBytes, Function<Path, DiskSpace> diskSpace) {
+        public static Machine ofThisProcess() {
+            return new Machine(Runtime.getRuntime().maxMemory(), DiskSpace::of);
+        }
+    }
+
+    public MoveForecast(MemberConfig config, Machine machine) {
+        this.config = config;
+        this.dataDir = DataDir.of(config);
+        this.machine = machine;
+        try {
+            if (EtcdMigration.isOfEtcd(dataDir)) {
+                read();
+            } else if (EtcdMigration.hasStarted(dataDir) || DurableFiles.exists(dataDir.database())) {
+                obstacles.add(dataDir.root() + " already is a data dir of Binnacle, so there is nothing to move");
+            } else {
+                obstacles.add(
+                        "there is no data of etcd in " + dataDir.root() + "; pass etcd's --data-dir and --wal-dir");
+            }
+        } catch (AccessDeniedException e) {
+            obstacles.add("this user may not read " + e.getFile() + "; run the command as the user of etcd");
+        } catch (StartException | IOException | RuntimeException e) { // the last if damaged data misleads a reader
+            obstacles.add("cannot take over the data of etcd in " + dataDir.root() + ": " + e.getMessage());
+        }
+    }
+
+    /** Lines of the form {@code subject: text}. */
+    public List<String> facts() {
+        return List.copyOf(facts);
+    }
+
+    /** Why the move would fail or leave a member that refuses writes, each with its remedy. */
+    public List<String> obstacles() {
+        return List.copyOf(obstacles);
+    }
+
+    private void read() throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try (EtcdWalFiles wal = EtcdMigration.openWal(dataDir, EtcdWalFiles.Lock.NONE)) {
+                boolean isRunning = wal.isInUse();
+                try (EtcdMemberData data = EtcdMemberData.read(config, wal)) {
+                    describe(data, new MoveEstimate(data), isRunning);
+                    return;
+                } catch (IOException e) {
+                    if (!isRunning) {
+                        throw e;
+                    } else if (attempt == ATTEMPTS_WHILE_RUNNING) {
+                        throw new IOException(
+                                "etcd was writing its files, so stop it and repeat the dry run before you"
+                                        + " act on this finding: " + e.getMessage(),
+                                e);
+                    }
+                }
+            }
+        }
+    }
+
+    private void describe(EtcdMemberData data, MoveEstimate estimate, boolean isRunning) throws IOException {
+        String version = data.database().clusterVersion().replaceFirst("^(\\d+\\.\\d+).*", " $1");
+        facts.add(String.format(
+                Locale.ROOT,
+                "data: etcd%s, member %x of cluster %x, %,d revisions of keys",
+                version,
+                data.identity().memberId(),
+                data.identity().clusterId(),
+                estimate.recordCount()));
+        long databaseBytes = estimate.dataBytes() + Math.min(estimate.dataBytes(), REWRITE_BYTES_MAX);
+        if (Files.getFileStore(dataDir.member()).equals(Files.getFileStore(dataDir.wal()))) {
+            checkDisk(dataDir.member(), databaseBytes + estimate.logDiskBytes());
+        } else {
+            checkDisk(dataDir.member(), databaseBytes);
+            checkDisk(dataDir.wal(), estimate.logDiskBytes());
+        }
+        checkHeap(estimate.heapBytes());
+        long quotaBytes = config.storage().quotaBytes();
+        if (quotaBytes > 0 && estimate.dataBytes() >= quotaBytes) {
+            obstacles.add("the data takes up to " + mib(estimate.dataBytes())
+                    + " MiB, and would fill the quota; raise --quota-backend-bytes");
+        }
+        if (data.log().applied().removed().contains(data.identity().memberId())) {
+            obstacles.add("this member was removed from its cluster; move the other members");
+        }
+        if (data.isUnusedRestore() && data.members().size() > 1) {
+            facts.add("note: this member was restored, and has had no leader since. If the other members have had one,"
+                    + " they will refuse it; in that case let it join them with etcd first");
+        }
+        if (isRunning) {
+            facts.add("note: etcd is still running; stop all its members before the move");
+        }
+    }
+
+    private void checkDisk(Path directory, long sizeBytes) throws IOException {
+        DiskSpace space = machine.diskSpace.apply(directory);
+        long neededBytes = sizeBytes + space.reserveBytes();
+        facts.add("disk: needs up to " + mib(neededBytes) + " MiB in " + directory + ", and has "
+                + mib(space.freeBytes()) + " MiB");
+        if (space.freeBytes() < neededBytes) {
+            obstacles.add(
+                    "the disk is too full; free " + mib(neededBytes - space.freeBytes()) + " MiB in " + directory);
+        }
+        try {
+            directory.getFileSystem().provider().checkAccess(directory, AccessMode.WRITE);
+        } catch (AccessDeniedException e) {
+            obstacles.add("this user may not write to " + directory + "; run the member as the owner of its data dir");
+        } catch (FileSystemException e) { // the operator may have chosen a read-only mount for the dry run alone
+            facts.add("note: the move itself must write to " + e.getMessage());
+        }
+    }
+
+    private void checkHeap(long neededBytes) {
+        facts.add("heap: needs up to " + mib(neededBytes) + " MiB, and has " + mib(machine.heapBytes) + " MiB");
+        if (machine.heapBytes < neededBytes) {
+            obstacles.add("the heap is too small; give the member more memory, or set BINNACLE_JAVA_OPTS=-Xmx"
+                    + mib(neededBytes + neededBytes / 2) + "m");
+        }
+    }
+
+    private static long mib(long bytes) {
+        return -Math.floorDiv(-bytes, 1L << 20);
+    }
+}

@@ -1,0 +1,82 @@
+package dev.binnacle.datadir.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.datadir.DiskSpace;
+import dev.binnacle.datadir.MemberStorage;
+import dev.binnacle.store.mvcc.KeySpace;
+import dev.binnacle.store.mvcc.StoreConfig;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@link EtcdMigrationRefusalTest} also checks that the forecast names every reason for which the move is refused. */
+class MoveForecastTest {
+    static final MoveForecast.Machine AMPLE = machine(1024, 1024);
+
+    @TempDir
+    Path directory = Path.of("set by JUnit");
+
+    private EtcdDataDir etcd;
+
+    @BeforeEach
+    void unpack() throws IOException {
+        etcd = EtcdDataDir.unpack("etcd-3.5.16", directory);
+    }
+
+    private static MoveForecast.Machine machine(long heapMib, long freeMib) {
+        return new MoveForecast.Machine(heapMib << 20, path -> new DiskSpace(1L << 30, freeMib << 20));
+    }
+
+    @Test
+    void it_states_the_needs_and_changes_nothing() throws Exception {
+        Map<String, Integer> before = etcd.files();
+
+        MoveForecast forecast = new MoveForecast(etcd.config(), AMPLE);
+
+        assertThat(forecast.obstacles()).isEmpty();
+        assertThat(String.join("\n", forecast.facts()))
+                .contains("data: etcd 3.5, member", "disk: needs up to 97 MiB", "heap: needs up to 64 MiB");
+        assertThat(etcd.files()).isEqualTo(before);
+    }
+
+    @Test
+    void a_small_heap_and_a_full_disk_are_obstacles() throws Exception {
+        assertThat(new MoveForecast(etcd.config(), machine(32, 90)).obstacles())
+                .containsExactly(
+                        "the disk is too full; free 7 MiB in " + directory.resolve("member"),
+                        "the heap is too small; give the member more memory, or set BINNACLE_JAVA_OPTS=-Xmx96m");
+    }
+
+    @Test
+    void a_data_dir_that_has_moved_does_not_pass() throws Exception {
+        etcd.open().close();
+
+        assertThat(new MoveForecast(etcd.config(), AMPLE).obstacles())
+                .singleElement()
+                .asString()
+                .contains("already is a data dir of Binnacle");
+    }
+
+    @Test
+    void the_estimates_are_above_what_the_member_takes_and_near_it() throws Exception {
+        MoveEstimate estimate;
+        try (EtcdWalFiles wal = EtcdWalFiles.open(List.of(etcd.wal()), EtcdWalFiles.Lock.NONE);
+                EtcdMemberData data = EtcdMemberData.read(etcd.config(), wal)) {
+            estimate = new MoveEstimate(data);
+        }
+
+        etcd.start().close();
+        MemberStorage storage = etcd.open();
+        long indexBytes = KeySpace.open(storage.backend(), StoreConfig.DEFAULT).heapBytes();
+        long usedBytes = storage.backend().size().usedBytes();
+        storage.close();
+
+        assertThat(estimate.indexBytes()).isBetween(indexBytes, 2 * indexBytes);
+        assertThat(estimate.dataBytes()).isBetween(usedBytes, 3 * usedBytes);
+    }
+}
