@@ -121,8 +121,8 @@ public interface MemberApi {
     }
 
     /**
-     * Sets the listener, which receives true when the disk of this member hangs and false when it answers again. Called
-     * once.
+     * Sets the listener, which receives true when the disk of this member hangs while other members serve, and false
+     * when that ends. Called once.
      */
     default void onDiskHang(Consumer<Boolean> listener) {}
 }
