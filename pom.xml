@@ -703,7 +703,14 @@
                   </fileset>
                 </resources>
                 <pathconvert refid="skipped" property="skipped.reports" setonempty="false" pathsep=", "/>
-                <fail if="skipped.reports"
+                <!-- Other systems skip the tests that say that they need Linux. -->
+                <condition property="skipped.on.linux">
+                  <and>
+                    <os name="Linux"/>
+                    <isset property="skipped.reports"/>
+                  </and>
+                </condition>
+                <fail if="skipped.on.linux"
                       message="Skipped or aborted tests: make them run, or delete them. See ${skipped.reports}"/>
               </target>
             </configuration>

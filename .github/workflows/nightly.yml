@@ -30,6 +30,13 @@ jobs:
       - uses: actions/setup-go@v5
         with: { go-version: stable, cache: false }
       - uses: mamba-org/setup-micromamba@v2
+      - name: package sources for arm64, which Ubuntu keeps among its ports
+        if: matrix.part == 'machines'
+        working-directory: /etc/apt/sources.list.d
+        run: |
+          ports=$(grep -m 1 '^BaseURI: .*ports' /usr/share/python-apt/templates/Ubuntu.info)
+          sed -e "s|^URIs:.*|URIs: ${ports#* }|" -e '/^Types:/a Architectures: arm64' ubuntu.sources | sudo tee ports.sources
+          sudo sed -i '/^Types:/a Architectures: amd64' ubuntu.sources
       - run: sudo -E env "PATH=$PATH" BINNACLE_RUNS=50 bash .ci/extended ${{ matrix.part }}
       - name: the seeds and times that found the planted bugs
         if: ${{ !cancelled() && startsWith(matrix.part, 'planted-bugs') }}

@@ -53,7 +53,9 @@ final class NativeLibrary {
         try {
             NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
         } finally {
-            DurableFiles.deleteTree(directory);
+            if (DurableFiles.hasPosix()) { // Windows cannot delete a loaded library
+                DurableFiles.deleteTree(directory);
+            }
         }
     }
 }

@@ -17,6 +17,8 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Damaged files cause one type of exception, and never wrong data or the end of the process. */
@@ -180,6 +182,7 @@ class DamageTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
     void a_path_with_unusual_characters_is_no_damage() throws IOException {
         String emoji = "UTF-8".equals(System.getProperty("sun.jnu.encoding")) ? Character.toString(0x1f600) : "";
         Path unusual = directory.resolve("No space left; IO error 000009.sst " + emoji);
@@ -193,6 +196,7 @@ class DamageTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
     void a_refused_second_opening_leaves_the_lock_of_the_process_in_place() throws IOException {
         try (RocksBackend backend = RocksBackend.open(database, commitOnFlush())) {
             assertThatThrownBy(() -> RocksBackend.open(database, commitOnFlush()))

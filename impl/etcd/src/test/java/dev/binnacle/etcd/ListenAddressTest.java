@@ -28,6 +28,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,6 +101,7 @@ class ListenAddressTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
     void a_unix_socket_replaces_the_one_of_a_killed_process(@TempDir(factory = ShortPath.class) Path directory)
             throws IOException {
         Path path = directory.resolve("member.sock");

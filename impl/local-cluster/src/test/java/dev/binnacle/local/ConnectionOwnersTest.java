@@ -8,7 +8,10 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
+@EnabledOnOs(OS.LINUX)
 class ConnectionOwnersTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
     private static final int CONNECTION_COUNT = 20;

@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.io.Writer;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -58,17 +60,14 @@ public final class SelfSignedCertificates {
         if (hosts.isEmpty()) {
             throw new IllegalArgumentException("a certificate needs at least one host");
         }
-        Files.createDirectories(
-                directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Files.createDirectories(directory, mode("rwx------"));
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(new ECGenParameterSpec("secp256r1"));
             KeyPair pair = generator.generateKeyPair();
             byte[] certificate = certificate(pair, hosts, now, validityYears);
             Files.deleteIfExists(files.keyFile());
-            Files.createFile(
-                    files.keyFile(),
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.createFile(files.keyFile(), mode("rw-------"));
             write(
                     files.keyFile(),
                     new PemObject("PRIVATE KEY", pair.getPrivate().getEncoded()));
@@ -107,5 +106,13 @@ public final class SelfSignedCertificates {
         return address != null
                 ? new GeneralName(GeneralName.iPAddress, new DEROctetString(address))
                 : new GeneralName(GeneralName.dNSName, host);
+    }
+
+    private static FileAttribute<?>[] mode(String permissions) {
+        return FileSystems.getDefault().supportedFileAttributeViews().contains("posix")
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
+                }
+                : new FileAttribute<?>[0];
     }
 }

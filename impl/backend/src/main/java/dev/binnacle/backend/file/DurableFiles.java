@@ -7,6 +7,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -26,12 +27,10 @@ public class DurableFiles {
     public static final DurableFiles DISK = new DurableFiles();
 
     /** The mode of files with data of the store. */
-    public static final FileAttribute<?> OWNER_ONLY_FILE =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+    public static final FileAttribute<?>[] OWNER_ONLY_FILE = mode("rw-------");
 
     /** The mode of directories with data of the store. */
-    public static final FileAttribute<?> OWNER_ONLY_DIRECTORY =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+    public static final FileAttribute<?>[] OWNER_ONLY_DIRECTORY = mode("rwx------");
 
     /** Kept free while a file is written, for the write-ahead log: a member stops if its log cannot grow. */
     private static final long SPACE_FOR_LOG_BYTES_MAX = 16L << 20;
@@ -39,6 +38,19 @@ public class DurableFiles {
     private static final long SPACE_FOR_LOG_BYTES_MIN = 1L << 20;
 
     protected DurableFiles() {}
+
+    /** False on Windows, where only the members of the testing library run. */
+    public static boolean hasPosix() {
+        return FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
+    }
+
+    private static FileAttribute<?>[] mode(String permissions) {
+        return hasPosix()
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
+                }
+                : new FileAttribute<?>[0];
+    }
 
     /**
      * Returns nothing only if the file system has answered "no such file" twice. {@link Files#exists} and {@link
@@ -78,6 +90,9 @@ public class DurableFiles {
     }
 
     public void forceDirectory(Path directory) throws IOException {
+        if (!hasPosix()) {
+            return; // Java cannot open a directory on Windows
+        }
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         }

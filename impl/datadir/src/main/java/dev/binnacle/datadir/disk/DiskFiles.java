@@ -29,7 +29,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -203,8 +202,7 @@ public final class DiskFiles implements MemberFiles {
 
     public static void createPrivateDirectory(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
-            DurableFiles.DISK.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            DurableFiles.DISK.createDirectories(directory, DurableFiles.OWNER_ONLY_DIRECTORY);
         }
         if (!Files.isWritable(directory)) {
             throw new IOException(directory + " is not writable");

@@ -41,6 +41,7 @@ final class SetAsideFiles {
         this.log = new Part(dataDir.log(), DataDir.setAsideByHealing(dataDir.wal()), DataDir::isOfLog);
         Path kv = dataDir.database();
         boolean isOnOtherDisk = DurableFiles.exists(kv)
+                && DurableFiles.hasPosix()
                 && !Files.getAttribute(kv, "unix:dev").equals(Files.getAttribute(dataDir.member(), "unix:dev"));
         Path aside = isOnOtherDisk
                 ? DataDir.setAsideByHealing(kv)

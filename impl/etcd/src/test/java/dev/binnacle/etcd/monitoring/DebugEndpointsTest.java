@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -62,6 +64,7 @@ class DebugEndpointsTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
     void variables_of_the_process_are_json() throws IOException, InterruptedException {
         JsonObject vars = JsonParser.parseString(text("/debug/vars")).getAsJsonObject();
 

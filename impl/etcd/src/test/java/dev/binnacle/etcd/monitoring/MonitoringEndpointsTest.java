@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class MonitoringEndpointsTest {
     private final TestServer server = new TestServer();
@@ -117,6 +119,7 @@ class MonitoringEndpointsTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
     void metrics_have_etcds_names_and_are_there_before_anything_happened() {
         String before = get("/metrics");
         server.put("k", "v");

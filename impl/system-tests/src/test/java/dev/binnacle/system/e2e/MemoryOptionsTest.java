@@ -10,11 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The JVM options that both launchers take from {@code jvm-options.sh}. */
+@EnabledOnOs(OS.LINUX)
 class MemoryOptionsTest {
     private static final Path SCRIPT =
             Path.of("../distribution/src/main/package/lib/jvm-options.sh").toAbsolutePath();

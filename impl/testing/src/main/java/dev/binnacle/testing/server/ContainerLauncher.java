@@ -20,7 +20,9 @@ public final class ContainerLauncher implements Launcher {
         this.image = image;
         this.directory = directory;
         // Files of another user could not be deleted.
-        this.user = Files.getAttribute(directory, "unix:uid") + ":" + Files.getAttribute(directory, "unix:gid");
+        this.user = directory.getFileSystem().supportedFileAttributeViews().contains("unix")
+                ? Files.getAttribute(directory, "unix:uid") + ":" + Files.getAttribute(directory, "unix:gid")
+                : "0:0";
     }
 
     private List<String> command(String name, String program) {

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -36,11 +37,9 @@ public final class FileSystemStorage implements WalStorage {
     private static final Set<String> IN_PLACE_FILE_SYSTEMS = Set.of("ext2", "ext3", "ext4", "xfs", "tmpfs");
 
     /** The log has every value that clients have written. */
-    static final FileAttribute<?> OWNER_ONLY_FILE =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+    static final FileAttribute<?>[] OWNER_ONLY_FILE = mode("rw-------");
 
-    private static final FileAttribute<?> OWNER_ONLY_DIRECTORY =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+    private static final FileAttribute<?>[] OWNER_ONLY_DIRECTORY = mode("rwx------");
 
     private static final int WAITING_FILES_MAX = 8;
 
@@ -65,6 +64,18 @@ public final class FileSystemStorage implements WalStorage {
         this.locks = locks;
     }
 
+    private static boolean hasPosix() {
+        return FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
+    }
+
+    private static FileAttribute<?>[] mode(String permissions) {
+        return hasPosix()
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
+                }
+                : new FileAttribute<?>[0];
+    }
+
     @Override
     public StorageFile open(Path file) throws IOException {
         return new ChannelFile(FileChannel.open(
@@ -86,6 +97,9 @@ public final class FileSystemStorage implements WalStorage {
 
     @Override
     public void forceDirectoryEntry(Path file) throws IOException {
+        if (!hasPosix()) {
+            return; // Java cannot open a directory on Windows
+        }
         Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent(), "a file is in a directory");
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
@@ -123,7 +137,7 @@ public final class FileSystemStorage implements WalStorage {
             if (permissions.removeAll(PosixFilePermissions.fromString("------rwx"))) {
                 Files.setPosixFilePermissions(file, permissions);
             }
-        } catch (IOException e) {
+        } catch (IOException | UnsupportedOperationException e) {
             return; // a file of another owner, or a file system without modes, must not prevent a start
         }
     }

@@ -11,13 +11,12 @@ import dev.binnacle.wal.format.RecordCodec;
 import dev.binnacle.wal.log.EntryBatch;
 import dev.binnacle.wal.log.WalConfig;
 import dev.binnacle.wal.log.WriteAheadLog;
+import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import net.openhft.chronicle.queue.ExcerptTailer;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
@@ -90,10 +89,9 @@ class ChronicleQueueTest {
             log.append(null, entries(1, 10));
             log.force();
 
-            try (Stream<Path> home = Files.list(Path.of(System.getProperty("user.home")))) {
-                assertThat(home.map(file -> String.valueOf(file.getFileName())))
-                        .noneMatch(name -> name.startsWith(".chronicle"));
-            }
+            // Null if the user has no home directory.
+            assertThat(new File(System.getProperty("user.home")).list((home, name) -> name.startsWith(".chronicle")))
+                    .isNullOrEmpty();
             assertThat(Thread.getAllStackTraces().keySet())
                     .filteredOn(thread -> thread.getName().contains("disk-space")
                             || thread.getName().contains("chronicle"))

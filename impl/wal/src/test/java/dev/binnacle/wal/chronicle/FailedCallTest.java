@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -129,6 +131,7 @@ class FailedCallTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
     void a_refused_second_opening_leaves_the_lock_of_the_process_in_place() throws IOException {
         try (WriteAheadLog log = ChronicleLog.open(smallSegmentConfig(temp))) {
             assertThatThrownBy(() -> ChronicleLog.open(smallSegmentConfig(temp)))
