@@ -11,6 +11,7 @@ import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.PlainFlags;
 import dev.binnacle.config.StartException;
 import dev.binnacle.config.log.LogSetup;
+import dev.binnacle.datadir.DataDir;
 import dev.binnacle.etcd.EtcdServer;
 import dev.binnacle.node.Member;
 import dev.binnacle.node.Termination;
@@ -81,6 +82,7 @@ public final class MemberProcess {
                         },
                         task -> new Thread(task, "warm-up").start())
                 .exceptionally(failure -> null);
+        Runnable giveFilesToOwner = RunAsRoot.keepOwnerOf(DataDir.of(config));
         SystemEnvironment environment;
         try {
             environment = new SystemEnvironment(config, new SystemClock());
@@ -108,17 +110,18 @@ public final class MemberProcess {
             }
         });
         // Until then a signal ends the process at once: opening a large store cannot be interrupted.
-        var unused = started.thenRun(
-                () -> Runtime.getRuntime().addShutdownHook(new Thread(() -> stopOnSignal(member), "stop")));
+        var unused = started.thenRun(() ->
+                Runtime.getRuntime().addShutdownHook(new Thread(() -> stopOnSignal(member, giveFilesToOwner), "stop")));
         // After a signal, System.exit waits for the hook, and the process ends with the exit code of the signal.
         return member.termination().toCompletableFuture().join().exitCode();
     }
 
-    private static void stopOnSignal(Member member) {
+    private static void stopOnSignal(Member member, Runnable lastStep) {
         CompletableFuture<Termination> termination = member.termination().toCompletableFuture();
         if (!termination.isDone()) {
             member.stop();
             termination.join();
+            lastStep.run();
             if (ProcessHandle.current().pid() == 1) {
                 Runtime.getRuntime().halt(ExitCodes.SUCCESS);
             }
