@@ -21,6 +21,8 @@ public final class DataLostException extends RuntimeException {
         FILES,
         /** The files are in order, but other members know that they are not the newest ones of this member. */
         PEERS,
+        /** As {@link #PEERS}, but the member has begun a new, empty cluster with other members. */
+        FORMER_CLUSTER,
         /** The member has no files, or has never used them. So it may join a restored cluster that it finds. */
         UNUSED_FILES
     }
@@ -53,6 +55,10 @@ public final class DataLostException extends RuntimeException {
 
     public static DataLostException ofUnusedFiles(String finding, List<URI> witnesses) {
         return new DataLostException(Evidence.UNUSED_FILES, finding, witnesses);
+    }
+
+    public static DataLostException ofFormerCluster(String finding, List<URI> witnesses) {
+        return new DataLostException(Evidence.FORMER_CLUSTER, finding, witnesses);
     }
 
     public Evidence evidence() {

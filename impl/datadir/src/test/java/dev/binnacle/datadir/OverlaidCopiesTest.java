@@ -110,6 +110,15 @@ class OverlaidCopiesTest {
     }
 
     @Example
+    void a_second_pass_over_the_copy_of_a_running_member_has_all_writes() throws Exception {
+        Path live = newDirectory();
+        run(live, false, true);
+        run(live, false, false);
+
+        assertThat(startOrRefuse(overlay(moments.get(0), moments.get(2)))).contains(moments.get(2).writes);
+    }
+
+    @Example
     void an_earlier_copy_over_the_data_dir_loses_no_write_and_is_set_aside() throws Exception {
         Path live = newDirectory();
         run(live, false, false);

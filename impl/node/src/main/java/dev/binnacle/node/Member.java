@@ -29,7 +29,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,15 +60,47 @@ public final class Member {
     private final CompletableFuture<Termination> termination = new CompletableFuture<>();
 
     // owned by the worker
-    private @Nullable Node node;
-    private Supplier<CompletionStage<?>> stopWaiting = () -> CompletableFuture.completedFuture(null);
-    private CompletionStage<?> closed = CompletableFuture.completedFuture(null);
-    private int attemptCount; // the steps of an earlier attempt to start do not run
+    private Phase phase = new Phase(State.OPENING);
+    private CompletionStage<?> closed = CompletableFuture.completedFuture(null); // all earlier phases
     private long runningId; // of the data dir of the newest node; 0 if none has run
     private @Nullable Long failingSinceNs; // null unless the newest step has met an error of the disk
     private Duration reopenDelay = REOPEN_DELAY_MIN;
     private boolean hasStarted;
-    private boolean isStopping;
+
+    private enum State {
+        /** Opens its files, or finds its cluster and creates them. */
+        OPENING,
+        /** Runs a node. */
+        RUNNING,
+        /** Has lost data. Asks the others for a new generation, looks for its files, and changes none. */
+        WAITING,
+        /** Has got a new generation, and sets its files aside. */
+        REPLACING,
+        ENDED;
+
+        boolean mayFollow(State previous) {
+            return switch (this) {
+                case OPENING, WAITING, ENDED -> previous != this && previous != ENDED;
+                case RUNNING -> previous == OPENING || previous == REPLACING;
+                case REPLACING -> previous == WAITING;
+            };
+        }
+    }
+
+    /** One stay in a state. Its steps do not run after it has ended. */
+    private static final class Phase {
+        final State state;
+        Closing closing = isGraceful -> CompletableFuture.completedFuture(null);
+
+        Phase(State state) {
+            this.state = state;
+        }
+    }
+
+    /** Closes what a phase has opened. */
+    private interface Closing {
+        CompletionStage<?> begin(boolean isGraceful);
+    }
 
     /** Called on the member's worker. */
     public interface Listener {
@@ -115,7 +146,25 @@ public final class Member {
         worker.execute(() -> end(Termination.ASKED_TO_STOP, false));
     }
 
+    /**
+     * The only method that changes the state. The result completes when all that earlier states have opened is closed.
+     *
+     * @param isGraceful whether a running node transfers leadership first, and lets its calls end
+     */
+    private CompletionStage<?> enter(State next, boolean isGraceful) {
+        Phase left = phase;
+        Invariant.check(next.mayFollow(left.state), "the state " + next + " may follow " + left.state);
+        phase = new Phase(next);
+        peerClient.close();
+        closed = closed.thenCompose(done -> left.closing.begin(isGraceful));
+        return closed;
+    }
+
     // ---- start
+
+    private void openAgain() {
+        then(enter(State.OPENING, false), done -> open());
+    }
 
     private void open() throws IOException, StartException {
         Optional<MemberStorage> storage = opener.open();
@@ -131,13 +180,13 @@ public final class Member {
     }
 
     private void run(MemberStorage storage) {
-        peerClient.close();
         failingSinceNs = null;
         runningId = storage.dataDir().id();
-        Invariant.check(node == null, "a member runs one node at a time");
+
         Node started = Node.assemble(config, environment, storage);
-        node = started;
-        var unused = started.failure().thenAcceptAsync(reason -> onNodeFailure(started, reason), worker);
+        enter(State.RUNNING, false);
+        phase.closing = isGraceful -> started.stop(worker, isGraceful);
+        then(started.failure(), this::onNodeFailure);
         then(
                 started.defragmentIfWorthIt(),
                 defragmented -> then(started.connect(), checked -> {
@@ -168,27 +217,24 @@ public final class Member {
 
     // ---- healing
 
-    private void onNodeFailure(Node failed, Termination reason) {
+    private void onNodeFailure(Termination reason) {
         // Opening the files with --force-new-cluster would remove the members that were added since the start.
-        if (node == failed
-                && reason.cause() instanceof ReopeningNeededException
+        if (reason.cause() instanceof ReopeningNeededException
                 && !config.storage().forcesNewCluster()) {
             LOG.warn("{}", reason.reason());
-            attemptCount++;
-            then(close(false), done -> open());
-        } else if (node == failed) {
+            openAgain();
+        } else {
             healOrEnd(reason, true);
         }
     }
 
     private void healOrEnd(Termination reason, boolean isGraceful) {
         Optional<DataLostException> loss = DataLostException.of(reason.cause());
-        if (loss.isEmpty() || isStopping) {
+        if (loss.isEmpty()) {
             end(reason, isGraceful);
             return;
         }
-        attemptCount++;
-        then(close(false), done -> heal(loss.get(), reason.exitCode()));
+        then(enter(State.WAITING, false), done -> heal(loss.get(), reason.exitCode()));
     }
 
     private void heal(DataLostException loss, int exitCode) throws IOException, StartException {
@@ -208,7 +254,7 @@ public final class Member {
         PrometheusRegistry registry = new PrometheusRegistry();
         new NodeMetrics(registry).registerCondition(() -> true, () -> false);
         Network.ClientPort port = environment.network().openWaitingPort(request::status, registry);
-        stopWaiting = () -> {
+        phase.closing = isGraceful -> {
             request.cancel();
             return port.stop(Duration.ZERO);
         };
@@ -217,21 +263,22 @@ public final class Member {
         long lostId = loss.evidence() == DataLostException.Evidence.FILES || runningId == 0 ? files.id() : runningId;
         keepLooking(loss, lostId, files, reopenNs);
         then(request.run(urls), granted -> {
-            attemptCount++;
-            then(close(false), done -> replaceOrOpen(granted, files));
+            if (granted.isPresent()) {
+                then(enter(State.REPLACING, false), done -> replace(granted.get(), files));
+            } else {
+                openAgain();
+            }
         });
     }
 
-    private void replaceOrOpen(Optional<ReplacementRequest.Granted> granted, Findings lost)
-            throws IOException, StartException {
+    private void replace(ReplacementRequest.Granted granted, Findings lost) throws IOException, StartException {
         Findings now = opener.read();
         // An operator may have restored the data dir, or mounted another one, since the last look.
-        if (granted.isEmpty() || (now.id() != lost.id() && canStartWith(now))) {
-            open();
+        if (now.id() != lost.id() && canStartWith(now)) {
+            openAgain();
         } else {
             reopenDelay = REOPEN_DELAY_MIN;
-            attempt(() ->
-                    run(opener.replace(granted.get().state(), granted.get().generation())));
+            attempt(() -> run(opener.replace(granted.state(), granted.generation())));
         }
     }
 
@@ -244,8 +291,7 @@ public final class Member {
             if (canStartWith(now) && (now.id() != lostId || mayBeBack)) {
                 LOG.info("the files of this member may be usable again; opening them");
                 reopenDelay = Collections.min(List.of(reopenDelay.multipliedBy(isDue ? 2 : 1), REOPEN_DELAY_MAX));
-                attemptCount++;
-                then(close(false), done -> open());
+                openAgain();
             } else {
                 keepLooking(loss, lostId, now, reopenNs);
             }
@@ -282,14 +328,14 @@ public final class Member {
     }
 
     /**
-     * Runs {@code next} on the worker after {@code previous}, unless the member stops or begins again in the meantime.
+     * Runs {@code next} on the worker after {@code previous}, unless the state changes in the meantime.
      */
     private <T> void then(CompletionStage<T> previous, Step<T> next) {
-        int attempt = attemptCount;
+        Phase current = phase;
         var unused = previous.whenComplete((result, failure) -> worker.execute(() -> {
-            if (attempt == attemptCount && failure == null) {
+            if (current == phase && failure == null) {
                 attempt(() -> next.run(result));
-            } else if (attempt == attemptCount) {
+            } else if (current == phase) {
                 onStartFailure(
                         failure instanceof CompletionException && failure.getCause() != null
                                 ? failure.getCause()
@@ -300,9 +346,7 @@ public final class Member {
 
     private void attempt(FirstStep step) {
         try {
-            if (!isStopping) {
-                step.run();
-            }
+            step.run();
         } catch (IOException e) {
             tryAgain(step, opener.explain(e));
         } catch (StartException | RuntimeException e) {
@@ -318,7 +362,9 @@ public final class Member {
         boolean isOfDisk = failure instanceof WalException log
                 ? log.reason() == WalException.Reason.DISK_FAILED || log.reason() == WalException.Reason.DISK_FULL
                 : failure instanceof BackendException;
-        return isOfDisk && node == null && DataLostException.of(failure).isEmpty();
+        return isOfDisk
+                && phase.state != State.RUNNING
+                && DataLostException.of(failure).isEmpty();
     }
 
     /** An error that proves no damage changes no file. The step is repeated until the error has passed. */
@@ -346,31 +392,17 @@ public final class Member {
     }
 
     private void end(Termination reason, boolean isGraceful) {
-        if (isStopping) {
+        if (phase.state == State.ENDED) {
             return;
         }
-        isStopping = true;
         log(reason);
-        var unused = close(isGraceful).whenComplete((done, failure) -> {
+        var unused = enter(State.ENDED, isGraceful).whenComplete((done, failure) -> {
             if (failure != null) {
                 LOG.error("cannot stop in order", failure);
             }
             worker.shutDown();
             termination.complete(reason);
         });
-    }
-
-    /** Closes whatever is open. Completes when that is done, also for earlier calls. */
-    private CompletionStage<?> close(boolean isGraceful) {
-        Node running = node;
-        node = null;
-        CompletionStage<?> waitingPort = stopWaiting.get();
-        stopWaiting = () -> CompletableFuture.completedFuture(null);
-        peerClient.close();
-        closed = closed.thenCompose(done -> waitingPort)
-                .thenCompose(done ->
-                        running == null ? CompletableFuture.completedFuture(null) : running.stop(worker, isGraceful));
-        return closed;
     }
 
     private static void log(Termination reason) {

@@ -10,6 +10,7 @@ import dev.binnacle.node.compaction.RevisionCompactor;
 import dev.binnacle.node.consensus.agent.ConsensusAgent;
 import dev.binnacle.node.corruption.CorruptionChecks;
 import dev.binnacle.node.feature.NodeContext;
+import dev.binnacle.node.healing.ClientWrites;
 import dev.binnacle.node.healing.Healing;
 import dev.binnacle.node.healing.PeerAdmission;
 import dev.binnacle.node.leadership.Leadership;
@@ -70,6 +71,7 @@ final class Node {
                 environment.files()::writeRecord,
                 config.urls().initialAdvertisePeer().get(0),
                 this::members,
+                ClientWrites.of(storage, context.store()::view, context.clock()),
                 this::onFailure);
 
         // Each feature registers itself. Observers of the store are called in this order.

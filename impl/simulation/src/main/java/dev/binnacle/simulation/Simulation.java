@@ -7,6 +7,7 @@ import dev.binnacle.simulation.invariant.InvariantChecker;
 import dev.binnacle.simulation.machine.EventQueue;
 import dev.binnacle.simulation.machine.LostCluster;
 import dev.binnacle.simulation.machine.Machine;
+import dev.binnacle.simulation.machine.RebuiltCluster;
 import dev.binnacle.simulation.machine.ReplicatedState;
 import dev.binnacle.simulation.machine.RestoredCluster;
 import dev.binnacle.simulation.machine.ShadowCores;
@@ -171,6 +172,8 @@ public final class Simulation {
             recoverFromOneMember();
         } else if (scenario.ending() == RunEnding.RESTORE && !backup.isUsed()) {
             restoreInAnyOrder();
+        } else if (scenario.ending() == RunEnding.REBUILD || scenario.ending() == RunEnding.REBUILD_EMPTY) {
+            rebuildMajority();
         } else {
             rest.awaitEndOfLeases();
             rest.check();
@@ -243,6 +246,20 @@ public final class Simulation {
             restored.finish();
             deadlines.await("not every member serves the restored data", restored::isRestored);
         }
+    }
+
+    private void rebuildMajority() {
+        deadlines.pass(LAST_CALLS_MS);
+        cluster.clients().onDisturbance();
+        RebuiltCluster rebuilt = new RebuiltCluster(
+                cluster.machines().subList(0, scenario.config().members().voterCount()));
+        rebuilt.begin();
+        deadlines.await(
+                "the new cluster does not serve",
+                scenario.ending() == RunEnding.REBUILD ? rebuilt::write : rebuilt::serves);
+        deadlines.pass(RebuiltCluster.OFF_MS + LAST_CALLS_MS);
+        rebuilt.switchFormerMembersOff();
+        deadlines.await("the new cluster stays down", rebuilt::serves);
     }
 
     private String memberStates() {

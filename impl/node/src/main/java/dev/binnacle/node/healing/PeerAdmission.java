@@ -28,6 +28,7 @@ public final class PeerAdmission {
     private final RecordWriter writer;
     private final URI ownUrl;
     private final Supplier<List<ClusterMember>> members;
+    private final Supplier<ClientWrites> writes;
     private final Consumer<DataLostException> onLoss;
     // Written under the lock. Handshakes of known peers only read, so that they never wait for the disk.
     private volatile DataDirRecord record;
@@ -45,11 +46,13 @@ public final class PeerAdmission {
             RecordWriter writer,
             URI ownUrl,
             Supplier<List<ClusterMember>> members,
+            Supplier<ClientWrites> writes,
             Consumer<DataLostException> onLoss) {
         this.record = record;
         this.writer = writer;
         this.ownUrl = ownUrl;
         this.members = members;
+        this.writes = writes;
         this.onLoss = onLoss;
     }
 
@@ -79,11 +82,7 @@ public final class PeerAdmission {
             boolean isOfFormerCluster = (record.history() != 0 && peer.history() != record.history())
                     || (record.origin() == DataDirRecord.Origin.RESTORED && !hasMet(peerId, peer));
             if (!isOfFormerCluster) {
-                String finding = "member " + Long.toHexString(peerId) + " knows this member with another data dir";
-                giveUp(
-                        isUnused() && record.history() == 0
-                                ? DataLostException.ofUnusedFiles(finding, urlsOf(peer))
-                                : new DataLostException(finding, urlsOf(peer)));
+                onKnownWithOtherDataDir(peerId, peer);
             } else {
                 reportRefusal(peerId, "it knows this member from before the restore");
             }
@@ -94,6 +93,30 @@ public final class PeerAdmission {
             return false;
         }
         return hasMet(peerId, peer) || store(known -> known.withPeer(peerId, peer.own()));
+    }
+
+    /**
+     * A peer that has never been part of this member's history belongs to a former cluster with the same flags. Only an
+     * operator knows which of the two clusters counts, so this member gives way only while it has little to lose.
+     */
+    private void onKnownWithOtherDataDir(long peerId, Introduction peer) {
+        String finding = "member " + Long.toHexString(peerId) + " knows this member with another data dir";
+        // A member that has lost its record has also forgotten whom it has met.
+        boolean isStranger = !knows(peerId)
+                && (record.origin() == DataDirRecord.Origin.EMPTY || ClusterMember.find(members.get(), peerId) == null);
+        boolean isAlone = record.peers().isEmpty();
+        ClientWrites written = isStranger ? writes.get() : ClientWrites.NONE;
+        if (written == ClientWrites.LASTING || (written == ClientWrites.OF_FIRST_MOMENTS && !isAlone)) {
+            reportOnce(finding + ", but this member has since acknowledged writes in a cluster of its own. Both keep"
+                    + " their data. Stop the former cluster (" + peer.peerUrl() + "), or give up the writes of this"
+                    + " one: start this member with an empty data dir while the former members run");
+        } else if (isUnused() && record.history() == 0) {
+            giveUp(DataLostException.ofUnusedFiles(finding, urlsOf(peer)));
+        } else if (isStranger && !isAlone) {
+            giveUp(DataLostException.ofFormerCluster(finding, urlsOf(peer)));
+        } else {
+            giveUp(new DataLostException(finding, urlsOf(peer)));
+        }
     }
 
     /** Whether the member with {@code actual} is not the one that another member knows. */
@@ -143,13 +166,15 @@ public final class PeerAdmission {
     }
 
     private void reportRefusal(long peerId, String reason) {
+        reportOnce("member " + Long.toHexString(peerId) + " is refused, because " + reason + ". Both keep their data."
+                + " Restore the same backup on every member, or start those whose data you no longer want with an"
+                + " empty data dir");
+    }
+
+    private void reportOnce(String refusal) {
         if (!hasReportedRefusal) {
             hasReportedRefusal = true;
-            LOG.error(
-                    "member {} is refused, because {}. Both keep their data. Restore the same backup on every member,"
-                            + " or start those whose data you no longer want with an empty data dir",
-                    Long.toHexString(peerId),
-                    reason);
+            LOG.error("{}", refusal);
         }
     }
 

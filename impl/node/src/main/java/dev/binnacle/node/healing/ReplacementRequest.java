@@ -36,6 +36,7 @@ public final class ReplacementRequest {
     private static final Logger LOG = LoggerFactory.getLogger(ReplacementRequest.class);
     private static final Duration RETRY = Duration.ofMillis(250);
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final long WITNESS_SILENCE_NS = 5_000_000_000L;
     private static final long FIRST_REPORT_NS = 5_000_000_000L;
     private static final long REPORT_INTERVAL_NS = 30_000_000_000L;
     private static final String NO_MAJORITY = "it waits for a majority of the other members with their data";
@@ -51,6 +52,7 @@ public final class ReplacementRequest {
     private final CompletableFuture<Optional<Granted>> result = new CompletableFuture<>();
     private volatile String obstacle = NO_MAJORITY;
     private long nextReportNs;
+    private long witnessHeardNs;
 
     // The leader may never have met this member, so the word of a follower counts too. A follower is asked for its
     // word again and again, because an operator may empty or restore it.
@@ -77,12 +79,13 @@ public final class ReplacementRequest {
 
     /**
      * Completes without a result if the member that had known this one no longer does: its cluster was deleted, and
-     * this member can begin anew.
+     * this member can begin anew. The same holds if a former member has stopped a new cluster, and is off again.
      *
      * @param peerUrls of the other members, as far as they are known
      */
     public CompletionStage<Optional<Granted>> run(Collection<URI> peerUrls) {
         urls.addAll(peerUrls);
+        witnessHeardNs = clock.nowNs();
         nextReportNs = clock.nowNs() + FIRST_REPORT_NS;
         LOG.warn("{}; this member has lost data, and asks the other members for it", loss.getMessage());
         askAll();
@@ -100,6 +103,12 @@ public final class ReplacementRequest {
     }
 
     private void askAll() {
+        boolean isWitnessOff = clock.nowNs() - witnessHeardNs >= WITNESS_SILENCE_NS;
+        if (loss.evidence() == DataLostException.Evidence.FORMER_CLUSTER
+                && isWitnessOff
+                && result.complete(Optional.empty())) {
+            LOG.warn("the member of the former cluster no longer answers; continuing with the new cluster");
+        }
         if (result.isDone()) {
             return;
         }
@@ -121,6 +130,9 @@ public final class ReplacementRequest {
     }
 
     private void onMembers(URI url, PeerRpcCodec.@Nullable ClusterMembers cluster) {
+        if (cluster != null && loss.witnesses().contains(url)) {
+            witnessHeardNs = clock.nowNs();
+        }
         Optional<ClusterMember> self =
                 cluster == null ? Optional.empty() : Bootstrap.findSelf(config, cluster.members());
         if (cluster == null || result.isDone()) {

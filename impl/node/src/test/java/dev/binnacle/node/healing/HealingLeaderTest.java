@@ -37,6 +37,7 @@ class HealingLeaderTest {
             bytes -> {},
             Members.peerUrl(1),
             () -> node.view().members(),
+            () -> ClientWrites.NONE,
             losses::add);
     private final Healing healing = new Healing(node.context, admission, node.log, node.context.newWorker("files"));
 

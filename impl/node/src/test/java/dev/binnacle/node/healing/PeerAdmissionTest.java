@@ -33,7 +33,12 @@ class PeerAdmissionTest {
             var record = new DataDirRecord(
                     dataDirId, generation, origin, 0, DataDirRecord.Stage.COMPLETE, 0, new TreeMap<>(), List.of());
             this.admission = new PeerAdmission(
-                    record, this::write, URI.create("http://m" + memberId + ":2380"), () -> members, losses::add);
+                    record,
+                    this::write,
+                    URI.create("http://m" + memberId + ":2380"),
+                    () -> members,
+                    () -> ClientWrites.NONE,
+                    losses::add);
         }
 
         private void write(byte[] bytes) throws IOException {

@@ -34,11 +34,12 @@ class PeerHistoriesTest {
     private final List<ClusterMember> members = new ArrayList<>();
     private final List<DataLostException> losses = new ArrayList<>();
     private final List<byte[]> written = new ArrayList<>();
+    private ClientWrites writes = ClientWrites.NONE;
 
     private PeerAdmission admission(Origin origin, int generation, long history) {
         var record = new DataDirRecord(
                 0x11, generation, origin, history, DataDirRecord.Stage.COMPLETE, 0, new TreeMap<>(), List.of());
-        return new PeerAdmission(record, written::add, Members.peerUrl(1), () -> members, losses::add);
+        return new PeerAdmission(record, written::add, Members.peerUrl(1), () -> members, () -> writes, losses::add);
     }
 
     /** Of member 2, which knows member 1 as {@code expected}. */
@@ -66,6 +67,41 @@ class PeerHistoriesTest {
 
         assertThat(evidence()).isEqualTo(Stream.ofNullable(evidence).toList());
         assertThat(log.take()).hasSize(evidence == null ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "NONE, false, PEERS",
+        "OF_FIRST_MOMENTS, false, PEERS",
+        "LASTING, false,",
+        "NONE, true, FORMER_CLUSTER",
+        "OF_FIRST_MOMENTS, true,",
+        "LASTING, true,"
+    })
+    void a_new_cluster_gives_way_to_a_former_member_only_while_it_has_little_to_lose(
+            ClientWrites ofClients, boolean hasPeer, @Nullable String evidence) {
+        writes = ofClients;
+        members.addAll(List.of(Members.voter(1), Members.unstarted(2)));
+        PeerAdmission admission = admission(Origin.EMPTY, 0, 0);
+        if (hasPeer) {
+            admission.admits(3, introduction(UNKNOWN, 0));
+        }
+
+        assertThat(admission.admits(2, introduction(OTHER, 0))).isFalse();
+
+        assertThat(evidence()).isEqualTo(Stream.ofNullable(evidence).toList());
+        assertThat(log.take()).hasSize(evidence == null ? 1 : 0).allMatch(line -> line.contains("cluster of its own"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EMPTY, true", "EARLIER, false"})
+    void a_member_with_writes_believes_a_member_of_its_own_cluster(Origin origin, boolean hasStarted) {
+        writes = ClientWrites.LASTING;
+        members.add(hasStarted ? Members.voter(2) : Members.unstarted(2));
+
+        admission(origin, 0, 0).admits(2, introduction(OTHER, 0));
+
+        assertThat(evidence()).containsExactly("PEERS");
     }
 
     @Test

@@ -7,7 +7,11 @@ public enum RunEnding {
     /** All members but one are lost, and a new cluster starts from that one's data. */
     RECOVERY,
     /** The members are restored from a snapshot in any order. A run with a continuous backup rests instead. */
-    RESTORE;
+    RESTORE,
+    /** A majority begins anew and takes a write, and then the former members return. Only files choose this. */
+    REBUILD,
+    /** The same without a write. */
+    REBUILD_EMPTY;
 
     /** For generated scenarios, and for files that name no ending. */
     static RunEnding ofSeed(long seed) {
