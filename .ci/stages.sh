@@ -8,9 +8,11 @@ started=$SECONDS
 stage='start'
 tests_total=0
 left_out=
+declare -A background=()
 
 verdict() {
     local exit_code=$? minutes=$(((SECONDS - started + 59) / 60))
+    kill "${background[@]}" 2>/dev/null || true
     if [ "$stage" = 'done' ]; then
         echo "PASSED: $tests_total tests, ${minutes} min${left_out}"
     else
@@ -25,6 +27,20 @@ stage() {
     stage=$1
     echo
     echo "== $stage (after $(((SECONDS - started) / 60)):$(printf %02d $(((SECONDS - started) % 60))) min)"
+}
+
+# Runs a command with the lowest priority. `await_background` prints its output, and fails if it has failed.
+in_background() { # name, command
+    nice -n 19 "${@:2}" >"target/$1.log" 2>&1 &
+    background[$1]=$!
+}
+
+await_background() { # name
+    local exit_code=0
+    wait "${background[$1]}" || exit_code=$?
+    unset "background[$1]"
+    cat "target/$1.log"
+    return "$exit_code"
 }
 
 # For a stage that this machine cannot run. The last line names it; in a workflow, which has all tools, it is a failure.

@@ -7,7 +7,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SpecCommandTest {
@@ -49,7 +48,6 @@ class SpecCommandTest {
         assertThat(text(err)).contains("unknown mutant of the proof nonesuch", "--list");
     }
 
-    @Tag("slow")
     @Test
     void a_mutant_of_the_proof_is_explained() {
         assertThat(run("--prove", "two-votes-a-term")).isZero();

@@ -46,7 +46,7 @@ class CrashScenarios {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("processes")
     void a_writer_killed_many_times_leaves_whole_entries_and_every_durable_one() throws IOException {
         killWriter(100);
     }

@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -197,7 +196,6 @@ class MishapTest {
         assertThat(found.id() == moved.dataDir().id()).isEqualTo(part.endsWith("snap"));
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void a_start_goes_on_after_the_failure_of_any_call(boolean hasStarted) throws Exception {
@@ -215,7 +213,6 @@ class MishapTest {
         assertThat(number).isGreaterThan(10);
     }
 
-    @Tag("slow")
     @Test
     void a_healing_keeps_the_former_files_after_the_failure_of_any_call() throws Exception {
         int number = 0;

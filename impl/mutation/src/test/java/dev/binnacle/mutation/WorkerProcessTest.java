@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("processes")
 class WorkerProcessTest {
     private static final String EXAMPLE = MutatedExample.class.getName();
     private static final long NO_LIMIT_MS = 600_000;

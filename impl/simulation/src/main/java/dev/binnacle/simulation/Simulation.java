@@ -168,7 +168,7 @@ public final class Simulation {
         awaitAgreement();
         cluster.clients().checkHistory();
         checkBackup();
-        if (scenario.ending() == RunEnding.RECOVERY) {
+        if (scenario.ending() == RunEnding.RECOVERY || scenario.ending() == RunEnding.EXPORT) {
             recoverFromOneMember();
         } else if (scenario.ending() == RunEnding.RESTORE && !backup.isUsed()) {
             restoreInAnyOrder();
@@ -220,7 +220,7 @@ public final class Simulation {
         if (!intact.isEmpty()) {
             SimulationRandom random = new SimulationRandom(scenario.seed());
             LostCluster lost = new LostCluster(state, random.pick(intact), revision);
-            lost.begin(cluster.machines(), random.nextBoolean(0.5));
+            lost.begin(cluster.machines(), random.nextBoolean(0.5) || scenario.ending() == RunEnding.EXPORT);
             deadlines.await("the last member does not serve alone", lost::isRecovered);
             lost.check();
         }

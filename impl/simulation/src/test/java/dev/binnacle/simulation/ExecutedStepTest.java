@@ -22,7 +22,6 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -43,7 +42,6 @@ class ExecutedStepTest {
                 .contains("Tick", "VoteReply", "Proposed", "AppendRequest", "AppendReply", "Persisted");
     }
 
-    @Tag("slow")
     @Test
     void every_kind_of_step_agrees() {
         List<String> kinds = Stream.of(Input.class, Message.class)

@@ -3,7 +3,6 @@ package dev.binnacle.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The invariant of Raft's proof holds for the core in simulated clusters. */
@@ -13,7 +12,6 @@ class ProofInvariantTest {
         assertInvariantHolds(LongStream.of(1));
     }
 
-    @Tag("slow")
     @Test
     void the_core_keeps_the_invariant_in_more_clusters() {
         assertInvariantHolds(LongStream.rangeClosed(2, 20));

@@ -19,7 +19,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /** Members satisfy the specification under every generated combination of faults. */
@@ -31,7 +30,6 @@ class SimulationProperties {
     }
 
     /** Clusters of every size, with and without pre-vote and check-quorum, under all kinds of faults. */
-    @Tag("slow")
     @Property(tries = 30, shrinking = ShrinkingMode.OFF)
     void every_cluster_size_satisfies_the_specification(
             @ForAll long seed,

@@ -47,14 +47,14 @@ class TraceTest {
         return List.copyOf(lines.subList(0, Math.min(lines.size(), LINE_COUNT_MAX)));
     }
 
-    @Tag("slow")
+    @Tag("processes")
     @Test
     void every_line_of_cores_with_several_elections_is_accepted() {
         assertAccepted(traceWith("; role LEADER [5-9] "));
     }
 
     /** Restored snapshots, transfers, changes of the membership, entries from disk, restarts, and five voters. */
-    @Tag("slow")
+    @Tag("processes")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -74,14 +74,12 @@ class TraceTest {
      * These were rejected once: a joining member restarted just before or after its first snapshot, a removed leader
      * read, or a hanging disk kept a commit index of an earlier term.
      */
-    @Tag("slow")
     @ParameterizedTest
     @ValueSource(longs = {39, 41, 58, 92, 110, 118, 1798520000001632L, 1798520000001936L})
     void the_model_of_the_proof_accepts_a_whole_run(long seed) {
         wholeTraceOf(seed).play();
     }
 
-    @Tag("slow")
     @Test
     void the_model_of_the_proof_accepts_whole_runs_in_which_a_member_loses_its_disk_and_returns() {
         List<SimulatedTrace> traces = LongStream.rangeClosed(1, SEED_COUNT_MAX)
@@ -171,19 +169,19 @@ class TraceTest {
                         "start $1 $2 $3 $4 1x"));
     }
 
+    @Tag("processes")
     @Test
     void a_changed_line_is_rejected() {
         assertRejected(changes().get(0));
     }
 
-    @Tag("slow")
+    @Tag("processes")
     @ParameterizedTest
     @MethodSource("changes")
     void every_kind_of_change_is_rejected(TraceChange change) {
         assertRejected(change);
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @MethodSource("changes")
     void the_model_of_the_proof_rejects_every_kind_of_change(TraceChange change) {
@@ -213,6 +211,7 @@ class TraceTest {
         return line.replaceFirst(change.pattern(), change.replacement());
     }
 
+    @Tag("processes")
     @Test
     void lines_of_several_members_are_merged_in_a_valid_order(@TempDir Path directory) throws IOException {
         List<String> lines = traceWith("^5 start ").stream().limit(600).toList();

@@ -45,14 +45,19 @@ public record ProtoReader(Charset keyCharset, Function<ByteString, String> value
      * judged by the error {@code compacted}: a compaction may overtake it while it is answered.
      */
     public static Optional<EtcdResponse> refusal(EtcdRequest request, Status status) {
+        boolean readsLatest = request instanceof EtcdRequest.Range range && range.at() == 0;
+        return refusal(status)
+                .filter(refusal -> !(readsLatest && refusal.error().equals(EtcdResponse.COMPACTED)));
+    }
+
+    /** The same without that exception, for Binnacle, which repeats a read that a compaction has overtaken. */
+    public static Optional<EtcdResponse> refusal(Status status) {
         if (status.getCode() == Status.Code.INVALID_ARGUMENT
                 && "etcdserver: key not found".equals(status.getDescription())) {
             return Optional.of(new EtcdResponse(KeyValue.UNSEEN, false, List.of(), EtcdResponse.KEY_NOT_FOUND));
         }
-        boolean readsLatest = request instanceof EtcdRequest.Range range && range.at() == 0;
         return REFUSALS.getOrDefault(status.getCode(), List.of()).stream()
                 .filter(String.valueOf(status.getDescription())::contains)
-                .filter(error -> !(readsLatest && error.equals(EtcdResponse.COMPACTED)))
                 .findFirst()
                 .map(error -> new EtcdResponse(KeyValue.UNSEEN, false, List.of(), error));
     }

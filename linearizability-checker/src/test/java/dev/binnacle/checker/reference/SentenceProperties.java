@@ -16,10 +16,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.Tag;
 
 /** What an explanation says about a history is true by brute force. */
-@Tag("slow")
 class SentenceProperties {
     private static final Pattern ANOMALY = Pattern.compile("([A-Za-z0-9-]+): .*");
     private static final Pattern DEPENDENCY = Pattern.compile("--(ww|wr|rw) (\\w+) (\\w+)(?:, then (\\w+))?-->");

@@ -6,10 +6,8 @@ import java.util.List;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.Tag;
 
 /** Transactions get the verdict of the reference under every consistency model, in every format. */
-@Tag("slow")
 class TransactionProperties {
     @Property(tries = 1)
     void small_histories_of_lists_agree_with_the_reference(@ForAll Random random) {

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,7 +77,6 @@ class ProofTest {
     }
 
     /** The proof cannot succeed with the mistake: a step leads from a state that satisfies the invariant to another. */
-    @Tag("slow")
     @TestFactory
     Stream<DynamicTest> every_mutant_has_a_counterexample() {
         return Proof.all().stream().flatMap(proof -> {
@@ -91,7 +89,6 @@ class ProofTest {
         });
     }
 
-    @Tag("slow")
     @Test
     void a_failed_check_shows_the_smallest_counterexample() {
         String model =

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,7 +19,6 @@ class CodeProofTest {
     private static final CodeProof.Bounds SMALL = new CodeProof.Bounds(3, 1);
     private static final Path SOURCES = Path.of("../impl/raft/src/main/java/dev/binnacle/raft");
 
-    @Tag("slow")
     @Test
     void every_input_output_and_instruction_is_covered_and_votes_are_proved() {
         CodeProof proof = CodeProof.ofClassPath(SMALL);
@@ -51,7 +49,6 @@ class CodeProofTest {
     }
 
     /** The exercise of the manual. */
-    @Tag("slow")
     @Test
     void a_vote_for_a_shorter_log_fails_with_the_guard_the_line_and_values(@TempDir Path directory) throws IOException {
         String failure = failureOf(

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -106,7 +105,6 @@ class TargetContractTest {
         }
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void a_listing_of_several_pages_visits_each_file_once_while_its_visitor_deletes(Kind kind) throws IOException {

@@ -33,7 +33,7 @@ final class UnitTestSuite implements CheckSuite {
                 .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(testClasses)))
                 .filters(
                         ClassNameFilter.includeClassNamePatterns(".*(Test|Properties|Scenarios)"),
-                        TagFilter.excludeTags("slow", "exhaustive"))
+                        TagFilter.excludeTags("processes", "slow", "exhaustive"))
                 .build());
         List<String> names = new ArrayList<>();
         for (TestIdentifier engine : plan.getRoots()) {

@@ -89,4 +89,14 @@ class RaftLogTest {
 
         assertThat(LongStream.rangeClosed(200, 400)).allMatch(index -> log.termAt(index) == index);
     }
+
+    @Test
+    void an_entry_that_was_read_before_a_snapshot_replaced_it_does_not_come_back() {
+        assertThat(log.entriesBetween(15, 15)).extracting(Entry::term).containsExactly(3L);
+
+        log.resetToSnapshot(14, 4);
+        log.append(at(15, 4));
+
+        assertThat(log.entriesBetween(15, 15)).extracting(Entry::term).containsExactly(4L);
+    }
 }

@@ -50,8 +50,7 @@ final class ClientHistory {
     /** @param response null if the call has failed */
     void complete(long invokedAt, @Nullable EtcdResponse response, Status status) {
         EtcdRequest request = Objects.requireNonNull(unanswered.get(invokedAt));
-        EtcdResponse result =
-                response == null ? ProtoReader.refusal(request, status).orElse(null) : response;
+        EtcdResponse result = response == null ? ProtoReader.refusal(status).orElse(null) : response;
         if (result != null) {
             add(invokedAt, new Shape("etcd", Nil.NIL, request, result, Outcome.OK));
         }

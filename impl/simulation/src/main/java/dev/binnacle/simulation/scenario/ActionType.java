@@ -47,11 +47,11 @@ public enum ActionType {
     /** Flips a bit of confirmed data in the log. This and the next two actions affect only a minority at a time. */
     FLIP_BIT(Kind.FAULT, "flip", "member", "bit"),
     DAMAGE_DATABASE(Kind.FAULT, "damage", "member"),
-    /** {@code what}: 0 for the data dir, 1 for its log, 2 for its database, 3 for its record; 4 damages the record. */
+    /** {@code what}: data-dir, log, database or record; bit-of-record damages the record. */
     WIPE(Kind.FAULT, "wipe", "member", "what", "down-ms"),
     /**
-     * The machine boots without a volume, which returns later with its old content. {@code what}: 0 for the data dir, 1
-     * for its log, 2 for the logs of all machines.
+     * The machine boots without a volume, which returns later with its old content. {@code what}: data-dir, log, or
+     * all-logs for the logs of all machines.
      */
     UNMOUNT(Kind.FAULT, "unmount", "member", "what", "ms"),
     /** The member starts again, and for a while some of its calls to the file system fail. */

@@ -6,6 +6,8 @@ public enum RunEnding {
     REST,
     /** All members but one are lost, and a new cluster starts from that one's data. */
     RECOVERY,
+    /** The same, but the data is always exported first; otherwise that happens in half of the runs. */
+    EXPORT,
     /** The members are restored from a snapshot in any order. A run with a continuous backup rests instead. */
     RESTORE,
     /** A majority begins anew and takes a write, and then the former members return. Only files choose this. */
@@ -20,5 +22,9 @@ public enum RunEnding {
             case 3 -> RESTORE;
             default -> REST;
         };
+    }
+
+    static RunEnding of(String word) {
+        return values()[ScenarioFields.positionOf("ending", word, ScenarioFields.wordsOf(values()))];
     }
 }

@@ -10,7 +10,6 @@ public record ScenarioAction(long atMs, ActionType type, List<Long> arguments) {
     public static final long LEADER = 0;
 
     private static final List<String> MEMBERS = List.of("member", "from", "to");
-    private static final String STEP = "step";
     private static final String LEADER_NAME = "leader";
 
     public ScenarioAction {
@@ -58,25 +57,35 @@ public record ScenarioAction(long atMs, ActionType type, List<Long> arguments) {
         Map<String, String> fields = ScenarioFields.parse(words.length == 4 ? words[3] : "");
         List<Long> arguments = new ArrayList<>();
         for (String name : type.argumentNames()) {
-            arguments.add(parseArgument(name, ScenarioFields.required(fields, name)));
+            arguments.add(parseArgument(type, name, ScenarioFields.required(fields, name)));
         }
         ScenarioFields.requireEmpty(fields);
         return new ScenarioAction(ScenarioFields.number("at", words[1]), type, arguments);
     }
 
-    private static String format(String name, long argument) {
-        if (name.equals(STEP)) {
-            ConformanceStep[] steps = ConformanceStep.values();
-            return ScenarioFields.wordOf(steps[Math.floorMod(argument, steps.length)]);
+    private String format(String name, long argument) {
+        List<String> words = wordsOf(type, name);
+        if (argument >= 0 && argument < words.size()) {
+            return words.get((int) argument);
         }
         return MEMBERS.contains(name) && argument == LEADER ? LEADER_NAME : Long.toString(argument);
     }
 
-    private static long parseArgument(String name, String value) {
-        if (name.equals(STEP) && !value.matches("[-+]?\\d+")) {
-            return ScenarioFields.constant(name, value, ConformanceStep.values())
-                    .ordinal();
+    private static long parseArgument(ActionType type, String name, String value) {
+        List<String> words = wordsOf(type, name);
+        if (!words.isEmpty() && !value.matches("[-+]?\\d+")) {
+            return ScenarioFields.positionOf(name, value, words);
         }
         return MEMBERS.contains(name) && value.equals(LEADER_NAME) ? LEADER : ScenarioFields.number(name, value);
+    }
+
+    /** The words for the values 0, 1, ... of an argument; none if it is a number. Older files have these values. */
+    private static List<String> wordsOf(ActionType type, String name) {
+        return switch (type.word() + " " + name) {
+            case "conform step" -> ScenarioFields.wordsOf(ConformanceStep.values());
+            case "wipe what" -> List.of("data-dir", "log", "database", "record", "bit-of-record");
+            case "unmount what" -> List.of("data-dir", "log", "all-logs");
+            default -> List.of();
+        };
     }
 }

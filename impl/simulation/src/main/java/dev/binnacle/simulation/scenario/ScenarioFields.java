@@ -71,12 +71,14 @@ public final class ScenarioFields {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    static <T extends Enum<T>> T constant(String name, String word, T[] constants) {
-        List<String> words =
-                Arrays.stream(constants).map(ScenarioFields::wordOf).toList();
+    static List<String> wordsOf(Enum<?>[] constants) {
+        return Arrays.stream(constants).map(ScenarioFields::wordOf).toList();
+    }
+
+    static int positionOf(String name, String word, List<String> words) {
         if (!words.contains(word)) {
             throw new IllegalArgumentException(name + " is one of " + words + ", not " + word);
         }
-        return constants[words.indexOf(word)];
+        return words.indexOf(word);
     }
 }

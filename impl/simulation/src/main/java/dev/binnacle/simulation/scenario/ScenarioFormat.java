@@ -88,7 +88,7 @@ public final class ScenarioFormat {
                 run.containsKey("varied-flags") && ScenarioFields.yesOrNo(run, "varied-flags"));
         long seed = ScenarioFields.number("seed", ScenarioFields.required(run, "seed"));
         RunEnding ending = run.containsKey("ending")
-                ? ScenarioFields.constant("ending", ScenarioFields.required(run, "ending"), RunEnding.values())
+                ? RunEnding.of(ScenarioFields.required(run, "ending"))
                 : RunEnding.ofSeed(seed);
         SimulationScenario scenario =
                 new SimulationScenario(seed, config, ScenarioFields.integer(run, "faults-ms"), actions, ending);

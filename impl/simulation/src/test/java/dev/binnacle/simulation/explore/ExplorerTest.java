@@ -3,7 +3,6 @@ package dev.binnacle.simulation.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,7 +14,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ExplorerTest {
     private static final int STATE_COUNT_MAX = 30_000;
 
-    @Tag("slow")
     @ParameterizedTest
     @CsvSource({
         "members=2 terms=1 proposals=1 reads=0 crashes=0 messages=6 pre-vote=no",

@@ -35,6 +35,7 @@ class StalledMemberTest {
     private static final int TIMEOUT_MS_MAX = 9_000;
 
     private final EventQueue events = new EventQueue();
+    private final ReplicatedState state = new ReplicatedState(CheckedInvariants.PROPERTIES);
     private SimulatedCluster cluster;
     private Machine leader;
 
@@ -48,7 +49,6 @@ class StalledMemberTest {
                 network loss=0.0 doubling=0.0 slowness=0.0 delay-ms=5 ordered=yes
                 disk latency-ms=5 stall=0.0
                 """);
-        ReplicatedState state = new ReplicatedState(CheckedInvariants.PROPERTIES);
         var network = new SimulatedNetwork(events, 1, scenario.config().network());
         var context = new SimulationContext(
                 events,
@@ -65,6 +65,21 @@ class StalledMemberTest {
                 .filter(machine -> statusOf(machine).role() == RoleName.LEADER)
                 .findAny()
                 .orElseThrow();
+    }
+
+    /** Its process goes on, but clients must wait for an election all the same. */
+    @Test
+    void the_checks_learn_of_a_leader_that_stops_to_heal() {
+        List<Long> lossesMs = new ArrayList<>();
+        state.onLeaderLoss(() -> lossesMs.add(events.nowMs()));
+
+        leader.damageDatabase();
+        for (int ms = 0; ms < 3_000 && leader.acceptsCalls(); ms++) {
+            pass(1); // until the check in the background has found it
+        }
+        pass(20);
+
+        assertThat(lossesMs).isNotEmpty();
     }
 
     @Test

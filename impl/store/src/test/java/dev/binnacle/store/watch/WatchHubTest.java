@@ -12,6 +12,9 @@ import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.storage.MemoryBackend;
+import dev.binnacle.store.storage.StorageBackend;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -280,6 +283,30 @@ class WatchHubTest {
         hub.catchUp(view, 100);
 
         assertThat(responses).containsExactly(new WatchResponse.Canceled(2, 20_002, 20_003));
+    }
+
+    @Test
+    void a_huge_revision_is_read_only_until_all_its_watches_are_too_large() {
+        for (int key = 0; key < 30_000; key++) {
+            put("key" + key, "v");
+        }
+        apply(new TxnOp.DeleteRange(KeyRange.all(), false));
+        request(new WatchRequest.Create(1, KeyRange.all(), 30_002, NO_OPTIONS));
+        List<Long> visited = new ArrayList<>();
+        InvocationHandler counting = (proxy, method, arguments) -> {
+            if (method.getName().equals("scanChanges") && arguments[2] instanceof StorageBackend.RecordVisitor slice) {
+                StorageBackend.RecordVisitor counted =
+                        (main, sub, record) -> visited.add(main) && slice.visit(main, sub, record);
+                arguments[2] = counted;
+            }
+            return method.invoke(view, arguments);
+        };
+
+        hub.catchUp(
+                (View) Proxy.newProxyInstance(View.class.getClassLoader(), new Class<?>[] {View.class}, counting), 100);
+
+        assertThat(responses).endsWith(new WatchResponse.Canceled(1, 30_002, 30_003));
+        assertThat(visited.size()).isBetween(1, 20_000);
     }
 
     @Test

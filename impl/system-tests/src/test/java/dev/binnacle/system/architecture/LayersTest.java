@@ -28,6 +28,40 @@ class LayersTest {
     private static final DescribedPredicate<HasName> ENTRY_POINTS =
             nameMatching("dev\\.binnacle\\.checker\\.(Checker|etcd\\.EtcdStory|etcd\\.RevisionJudge)(\\$.*)?");
 
+    private static final Layer[] SIMULATED = {
+        Layer.RAFT,
+        Layer.STORE,
+        Layer.WAL_FORMAT,
+        Layer.WAL_LOG,
+        Layer.DATADIR,
+        Layer.BACKUP,
+        Layer.ETCD,
+        Layer.NODE,
+        Layer.SIMULATION
+    };
+
+    /**
+     * The simulation does not run these classes, or not with this clock and randomness. Only tokens keep the real
+     * clock there; they live for minutes, far longer than a run takes.
+     */
+    private static final DescribedPredicate<HasName> OUTSIDE_SIMULATION = named(
+            "backup.console.*",
+            "backup.location.*",
+            "datadir.disk.StoppedMember",
+            "datadir.migration.MovedMemberWriter",
+            "etcd.Listeners",
+            "etcd.http.*",
+            "etcd.service.ServiceEnvironment",
+            "etcd.token.TokenProvider");
+
+    /** These read the clock only for metrics and the log. */
+    private static final DescribedPredicate<HasName> MEASURING = named(
+            "etcd.kv.KvService",
+            "etcd.maintenance.(MaintenanceMetrics|MaintenanceService|SnapshotStreamHandler)",
+            "etcd.rpc.(MetricFactory|SlowCallLog|StreamingCall|UnaryCall)",
+            "etcd.service.(CommandRunner|RequestMetrics)",
+            "etcd.watch.WatchResponseQueue");
+
     private static final JavaClasses MAIN = SourceTree.mainClasses();
     private static final JavaClasses TESTS = SourceTree.testClasses();
 
@@ -90,28 +124,14 @@ class LayersTest {
 
     @Test
     void simulated_code_reads_no_clock() {
-        DeterminismRules.mustNotAccess(
-                        DeterminismRules.readsClock(),
-                        Layer.RAFT,
-                        Layer.STORE,
-                        Layer.WAL_FORMAT,
-                        Layer.WAL_LOG,
-                        Layer.NODE,
-                        Layer.SIMULATION)
-                .check(MAIN);
+        DeterminismRules.mustNotAccess(DeterminismRules.readsClock(), SIMULATED)
+                .check(MAIN.that(DescribedPredicate.not(OUTSIDE_SIMULATION.or(MEASURING))));
     }
 
     @Test
     void simulated_code_uses_only_seeded_random_numbers() {
-        DeterminismRules.mustNotAccess(
-                        DeterminismRules.usesUnseededRandom(),
-                        Layer.RAFT,
-                        Layer.STORE,
-                        Layer.WAL_FORMAT,
-                        Layer.WAL_LOG,
-                        Layer.NODE,
-                        Layer.SIMULATION)
-                .check(MAIN);
+        DeterminismRules.mustNotAccess(DeterminismRules.usesUnseededRandom(), SIMULATED)
+                .check(MAIN.that(DescribedPredicate.not(OUTSIDE_SIMULATION)));
     }
 
     @Test
@@ -183,5 +203,9 @@ class LayersTest {
                 .should()
                 .accessTargetWhere(DeterminismRules.readsClock())
                 .check(TESTS);
+    }
+
+    private static DescribedPredicate<HasName> named(String... patterns) {
+        return nameMatching("dev.binnacle.(" + String.join("|", patterns) + ")(\\$.*)?");
     }
 }

@@ -14,38 +14,42 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The table of the shell suites, the scripts in {@code .ci} and the workflows say the same. */
+/** The table of jobs, the table of suites, the scripts in {@code .ci} and the workflows say the same. */
 class SuiteTableTest {
-    private static final Path MODULE = SourceTree.ROOT.resolve(SourceTree.THIS_MODULE);
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z][a-z0-9-]*)` \\|.*\\| ([a-z, ]+) \\|$");
-
     @Test
-    void every_suite_has_a_row_with_the_jobs_that_run_it() throws IOException {
-        Map<String, String> listed = new TreeMap<>();
-        ROW.matcher(SourceTree.read(MODULE.resolve("README.md")))
-                .results()
-                .forEach(row -> listed.put(row.group(1), row.group(2)));
-
-        Map<String, String> found = new TreeMap<>();
-        try (Stream<Path> files = Files.walk(MODULE.resolve("src/test/sh"), 2)) {
-            files.filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+    void every_suite_has_a_row() throws IOException {
+        try (Stream<Path> files = Files.walk(SourceTree.ROOT.resolve("impl/system-tests/src/test/sh"), 2)) {
+            assertThat(files.filter(file -> Files.isRegularFile(file) && Files.isExecutable(file)))
                     .map(file -> String.valueOf(file.getFileName()))
-                    .forEach(suite -> found.put(suite, jobsOf(suite)));
+                    .hasSameElementsAs(
+                            matches("(?m)^\\| `([a-z][\\w-]*)` \\|.*\\|.*\\|$", read("impl/system-tests/README.md")));
         }
-
-        assertThat(listed).isEqualTo(found);
     }
 
-    private static String jobsOf(String suite) {
-        Pattern call = Pattern.compile("system-tests/run " + suite + "\\s");
-        List<String> jobs = new ArrayList<>();
-        if (call.matcher(read(".ci/run")).find()) {
-            jobs.add("gate");
-        }
-        if (call.matcher(read(".ci/extended")).find()) {
-            jobs.add("nightly");
-        }
-        return jobs.isEmpty() ? "by hand" : String.join(", ", jobs);
+    @Test
+    void the_table_of_jobs_names_the_suites_of_each_job() {
+        Map<String, String> scripts = new TreeMap<>(Map.of("gate", read(".ci/run")));
+        Pattern.compile("(?ms)^part_([\\w-]+)\\(\\) \\{(.*?)^}")
+                .matcher(read(".ci/extended"))
+                .results()
+                .forEach(part -> scripts.put("`" + part.group(1) + "`", part.group(2)));
+
+        assertThat(scripts).hasSizeGreaterThan(1).allSatisfy((job, script) -> {
+            List<String> cells = matches("(?m)^\\| " + job + " \\|.*\\|(.*)\\|$", read("docs/development.md"));
+            assertThat(cells).as("the row of %s in docs/development.md", job).hasSize(1);
+            assertThat(matches("`([\\w-]+)`", cells.get(0)))
+                    .as("the suites of %s in docs/development.md", job)
+                    .containsExactlyInAnyOrderElementsOf(matches("system-tests/run ([\\w-]+)", script));
+        });
+    }
+
+    private static List<String> matches(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .distinct()
+                .toList();
     }
 
     @Test

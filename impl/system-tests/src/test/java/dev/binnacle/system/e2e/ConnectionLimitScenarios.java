@@ -20,7 +20,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("processes")
 @EnabledOnOs(OS.LINUX)
 class ConnectionLimitScenarios {
     private static final int OPEN_FILES_MAX = 1024;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real members and the command {@code backup run} write a backup into a directory, and the other commands read it. */
-@Tag("slow")
+@Tag("processes")
 class ContinuousBackupScenarios {
     private static final Pattern REVISION = Pattern.compile("(?m)^binnacle_backup_revision ([0-9]+)");
 

@@ -15,14 +15,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member that has lost files comes back by itself, and never takes part as its former self. */
-@Tag("slow")
 @Order(1)
 class HealingScenarios {
     private static final String LOST = "this member has lost data";

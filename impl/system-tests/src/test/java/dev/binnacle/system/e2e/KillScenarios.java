@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * two writes can be set; a short gap needs a machine without other work:
  * {@code -Dbinnacle.kills=50 -Dbinnacle.killsOfAll=20 -Dbinnacle.gapMsMax=2000}.
  */
-@Tag("slow")
+@Tag("processes")
 class KillScenarios {
     private static final int KILL_COUNT = Integer.getInteger("binnacle.kills", 3);
     private static final int KILL_ALL_COUNT = Integer.getInteger("binnacle.killsOfAll", 2);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Under load, no thread of the write path waits for a monitor or a lock that Binnacle's code has asked for. */
-@Tag("slow")
+@Tag("processes")
 @Isolated("the recording has all threads of the JVM")
 class LockFreeScenarios {
     private static final Pattern WRITE_PATH = Pattern.compile("(etcd-io|peers)-.*|wal|store");

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-@Tag("slow")
+@Tag("processes")
 @Isolated("the load would delay the members of other scenarios")
 class MemoryScenarios {
     private static final int VALUE_COUNT = 80;

@@ -19,12 +19,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members are removed, replaced and promoted under load, while the log is compacted. */
-@Tag("slow")
 @Order(1)
 class RejoinScenarios {
     private static final int SNAPSHOT_COUNT = 200;

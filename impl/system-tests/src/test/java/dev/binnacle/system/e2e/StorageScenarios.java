@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Damage to the log of a member. What a crash can cause is repaired; other damage stops that member with a message. */
-@Tag("slow")
+@Tag("processes")
 @Order(1)
 class StorageScenarios {
     private static final int WRITER_COUNT = 3;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Checks the traces of real members against the specification. {@code -Dbinnacle.traceLines=10000} makes them longer.
  */
-@Tag("slow")
+@Tag("processes")
 class TraceScenarios {
     private static final int LINE_COUNT_MIN = Integer.getInteger("binnacle.traceLines", 2_000);
     private static final int WRITER_COUNT = 4;

@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -35,7 +34,6 @@ class FailedCallTest {
         failEachCallOfAnOpening(LogImplementation.PLAIN, fault, List.of(1L, 2L));
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void a_failed_call_of_an_opening_with_chronicle_loses_nothing(Fault fault) throws IOException {

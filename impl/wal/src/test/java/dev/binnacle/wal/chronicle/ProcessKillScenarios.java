@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A writer that is killed with SIGKILL loses no entry that it has acknowledged. */
-@Tag("slow")
+@Tag("processes")
 class ProcessKillScenarios {
     private static final int KILLS = 5;
     private static final int ROUNDS_MAX = 600;

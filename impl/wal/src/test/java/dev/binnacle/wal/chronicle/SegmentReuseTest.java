@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -151,7 +150,6 @@ class SegmentReuseTest {
         }
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void a_power_loss_in_any_call_loses_no_forced_entry_and_brings_no_old_one_back(LogImplementation implementation)
