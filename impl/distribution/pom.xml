@@ -21,7 +21,27 @@
   </properties>
 
   <dependencies>
-    <!-- Only starts the members of the training run. -->
+    <!-- What is provided goes only into lib/tools of the archives: campaign, bench and report. -->
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-fault-injection</artifactId>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>dev.binnacle</groupId>
+          <artifactId>binnacle-simulation</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.testcontainers</groupId>
+          <artifactId>testcontainers</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>slf4j-nop</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- Also starts the members of the training run. -->
     <dependency>
       <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-local-cluster</artifactId>
@@ -90,6 +110,7 @@
                   <arg value="${project.build.outputTimestamp}"/>
                   <arg value="${image.etcdctl}"/>
                   <arg value="${packages.root}"/>
+                  <arg pathref="maven.compile.classpath"/>
                 </java>
                 <!-- With -q, Maven shows the output of a process only as part of a failure. -->
                 <fail if:set="packages.requested" message="the packages were not created: ${packages.output}">

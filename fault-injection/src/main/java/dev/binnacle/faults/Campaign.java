@@ -3,15 +3,10 @@ package dev.binnacle.faults;
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.faults.cluster.ContainerBackend;
 import dev.binnacle.faults.cluster.SystemUnderTest;
-import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.host.ClusterReservation;
-import dev.binnacle.faults.injection.BackupTargetFault;
-import dev.binnacle.faults.nemesis.CampaignScenario;
 import dev.binnacle.faults.nemesis.FaultRecord;
-import dev.binnacle.faults.nemesis.ScenarioParser;
-import dev.binnacle.faults.nemesis.ScheduledFault;
 import dev.binnacle.faults.nemesis.SwarmScenarioGenerator;
-import dev.binnacle.faults.workload.Workloads;
+import dev.binnacle.faults.store.StoreFile;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
 import java.io.IOException;
@@ -24,8 +19,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Runs a list of scenarios one after the other and prints one verdict for all of them. */
 final class Campaign {
@@ -35,11 +32,13 @@ final class Campaign {
     private final CampaignOptions options;
     private final Path checkout;
     private final PrintStream out;
+    private final @Nullable StoreFile store;
     private final TreeSet<String> faultKinds = new TreeSet<>();
     private int faultCount;
     private long okRequestCount;
 
-    Campaign(CampaignOptions options, Path checkout, PrintStream out) {
+    Campaign(CampaignOptions options, Path checkout, PrintStream out) throws IOException {
+        this.store = options.readStore();
         this.options = options;
         this.checkout = checkout;
         this.out = out;
@@ -66,7 +65,7 @@ final class Campaign {
     }
 
     private static List<String> removeLeftoverContainers(ClusterReservation reservation) throws IOException {
-        return ContainerBackend.unavailableReason().isEmpty()
+        return TestEnvironment.unavailableReason("testcontainers").isEmpty()
                 ? ContainerBackend.removeLeftovers(reservation)
                 : List.of();
     }
@@ -85,10 +84,8 @@ final class Campaign {
             }
             return new SimulatedCampaign(out).run(options.seedOrElse(1), options.runs());
         }
-        TestEnvironment environment = new TestEnvironment(system(), backend, checkout);
-        List<PlannedRun> plan = plan(environment.missingCapabilities()).stream()
-                .map(run -> options.hasBackup() ? withFailingBackup(run) : run)
-                .toList();
+        TestEnvironment environment = new TestEnvironment(system(backend), backend, checkout);
+        List<PlannedRun> plan = new CampaignPlan(options, environment).runs();
         print(environment, plan.size());
         List<RunVerdict> verdicts = new ArrayList<>();
         for (int i = 0; i < plan.size(); i++) {
@@ -102,8 +99,12 @@ final class Campaign {
      * Runs the scenario of every known issue; a run is VALID if its verdict is the expected one, which may be INVALID.
      */
     private int runKnownIssues() throws IOException {
+        if (store != null) {
+            throw new IllegalArgumentException("known-issues runs on Binnacle and etcd, and not with --store");
+        }
         removeLeftovers();
-        TestEnvironment environment = new TestEnvironment(system(), backend(), checkout);
+        String backend = backend();
+        TestEnvironment environment = new TestEnvironment(system(backend), backend, checkout);
         print(environment, KnownIssue.ALL.size());
         List<RunVerdict> verdicts = new ArrayList<>();
         int asExpectedCount = 0;
@@ -129,7 +130,11 @@ final class Campaign {
     }
 
     private String backend() throws IOException {
-        String backend = options.backend().equals("auto") ? TestEnvironment.firstAvailable() : options.backend();
+        String backend =
+                options.backend().equals("auto") ? TestEnvironment.firstAvailable(store != null) : options.backend();
+        if (store != null && !List.of("netns", "proxy").contains(backend)) {
+            throw new IllegalArgumentException("--store needs the backend netns or proxy");
+        }
         String unavailableReason = TestEnvironment.unavailableReason(backend);
         if (!unavailableReason.isEmpty()) {
             throw new IOException("backend " + backend + " is not available here: " + unavailableReason);
@@ -138,15 +143,24 @@ final class Campaign {
     }
 
     private void print(TestEnvironment environment, int runs) {
-        out.println("system " + environment.system().name() + " "
-                + environment.system().version() + ", backend " + environment.backend() + ", " + runs + " runs");
+        out.println("system "
+                + (environment.system().name() + " " + environment.system().version()).strip() + ", backend "
+                + environment.backend() + ", " + runs + " runs");
+        Map<String, Set<String>> faultsByReason = new TreeMap<>();
         SwarmScenarioGenerator.skippedFaults(environment.missingCapabilities())
-                .forEach((fault, reason) -> out.println("  skipped: " + fault + " (" + reason + ")"));
+                .forEach((fault, reason) -> faultsByReason
+                        .computeIfAbsent(reason, unused -> new TreeSet<>())
+                        .add(fault.split(" ", 2)[0]));
+        faultsByReason.forEach(
+                (reason, faults) -> out.println("  skipped: " + String.join(", ", faults) + " (" + reason + ")"));
     }
 
     /** Prints the last line and returns the exit code. */
     private int printVerdict(RunVerdict verdict, String subject) throws IOException {
         Path resultPath = options.wantsReport() ? CampaignReports.writeIndex(outputDirectory()) : outputDirectory();
+        if (store != null) {
+            ValidatorResult.notJudged(store.api().notJudged()).ifPresent(list -> out.println(list.summary()));
+        }
         out.println(verdict + ": " + subject + ", " + okRequestCount + " successful requests, " + faultCount
                 + " faults of " + faultKinds.size() + " kinds; " + resultPath);
         return switch (verdict) {
@@ -160,66 +174,24 @@ final class Campaign {
         return options.out() == null ? Path.of("target/campaigns").toAbsolutePath() : options.out();
     }
 
-    private SystemUnderTest system() throws IOException {
+    private SystemUnderTest system(String backend) throws IOException {
+        if (store != null) {
+            return SystemUnderTest.of(store, options.memberFlags(), backend.equals("proxy"));
+        }
         return options.system().equals("etcd")
                 ? SystemUnderTest.etcd(options.etcd(), options.memberFlags())
                 : options.patched(SystemUnderTest.binnacle(checkout, options.memberFlags()));
-    }
-
-    private List<PlannedRun> plan(Map<Capability, String> missing) throws IOException {
-        if (options.task() == CampaignOptions.Task.SMOKE) {
-            return SmokeCampaign.runs();
-        }
-        List<PlannedRun> plan = new ArrayList<>();
-        long first = options.seedOrElse(Instant.now().toEpochMilli() % 1_000_000);
-        for (int i = 0; i < options.runs(); i++) {
-            CampaignScenario defaults = new CampaignScenario(
-                    first + i, options.nodes(), options.durationNs(), options.rate(), options.workloads(), List.of());
-            Path file = options.scenario();
-            plan.add(
-                    file == null
-                            ? new PlannedRun(
-                                    "seed " + defaults.seed(),
-                                    SwarmScenarioGenerator.generate(
-                                            defaults,
-                                            TestEnvironment.availableCapabilities(missing),
-                                            Workloads.STANDARD))
-                            : new PlannedRun("scenario " + file.getFileName(), read(file, defaults)));
-        }
-        return plan;
-    }
-
-    /** The target fails for a quarter of the run, at a time that the seed decides. */
-    private static PlannedRun withFailingBackup(PlannedRun run) {
-        CampaignScenario scenario = run.scenario();
-        long quarterMs = TimeUnit.NANOSECONDS.toMillis(scenario.durationNs()) / 4;
-        long atMs = quarterMs / 2 + Math.floorMod(7_919 * scenario.seed(), 2 * quarterMs + 1);
-        List<ScheduledFault> faults = new ArrayList<>(scenario.faults());
-        faults.add(new ScheduledFault(
-                TimeUnit.MILLISECONDS.toNanos(atMs),
-                List.of(BackupTargetFault.NAME),
-                TimeUnit.MILLISECONDS.toNanos(quarterMs)));
-        return new PlannedRun(run.title(), scenario.withFaults(faults));
-    }
-
-    private static CampaignScenario read(Path file, CampaignScenario defaults) throws IOException {
-        if (!Files.isReadable(file)) {
-            throw new IOException("the scenario " + file + " does not exist or cannot be read");
-        }
-        try {
-            CampaignScenario scenario = ScenarioParser.parse(Files.readString(file), defaults);
-            return scenario.workloads().isEmpty()
-                    ? ScenarioParser.parse(Files.readString(file) + "\nworkloads register cas txn watch", defaults)
-                    : scenario;
-        } catch (IllegalArgumentException e) {
-            throw new IOException(file + ": " + e.getMessage(), e);
-        }
     }
 
     private CampaignRun.RunResult run(TestEnvironment environment, PlannedRun plannedRun, String position)
             throws IOException {
         String id = ID.format(Instant.now()) + "-" + plannedRun.scenario().seed();
         Path directory = outputDirectory().resolve(id);
+        try {
+            Files.createDirectories(directory);
+        } catch (IOException e) {
+            throw new IOException("cannot create " + directory + "; name a writable folder with --out", e);
+        }
         CampaignRun run = new CampaignRun(environment, plannedRun, directory);
         CampaignRun.RunResult result;
         ProgressPrinter progress = ProgressPrinter.start(out, "run " + position + ": ", run::progress);
@@ -227,6 +199,7 @@ final class Campaign {
             result = run.execute(id, SwarmScenarioGenerator.skippedFaults(environment.missingCapabilities()));
         } catch (IOException | RuntimeException e) {
             result = run.resultOfFailure(e); // the remaining runs may still succeed
+            run.writeFailure(id, result);
         } finally {
             progress.stop();
         }

@@ -30,9 +30,17 @@ public final class CampaignCommand extends Subcommand {
               of clients with wrong assumptions: %s
             Faults in scenarios:
             %s
+            A store file, for another store with etcd's API (docs/other-stores.md):
+              name kine
+              start ./kine --listen-address {client} --metrics-bind-address 0 --endpoint sqlite://{data}/state.db
+              nodes 1
+              api kubernetes
+              accept version
+
             Examples:
               ./binnacle campaign
               ./binnacle campaign --seed 7 --runs 20 --duration 30s
+              ./binnacle campaign --store kine.store --seed 1 --runs 5
               ./binnacle campaign --etcd /opt/etcd-3.4.16/etcd --scenario fault-injection/etcd-bugs/progress.txt
               ./binnacle campaign --system etcd --workloads register,serializable-as-linearizable --scenario inbound.txt
                  with inbound.txt:  at 5s partition block-inbound leader for 10s

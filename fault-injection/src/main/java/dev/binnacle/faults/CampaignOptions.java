@@ -2,7 +2,9 @@ package dev.binnacle.faults;
 
 import dev.binnacle.faults.cluster.SystemUnderTest;
 import dev.binnacle.faults.injection.ScenarioDuration;
+import dev.binnacle.faults.store.StoreFile;
 import dev.binnacle.faults.workload.Workloads;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +70,10 @@ final class CampaignOptions {
     @Option(names = "--rate", paramLabel = "N", description = "steps per second of all clients together (default: 200)")
     private @Nullable Integer rate;
 
-    @Option(names = "--nodes", paramLabel = "N", description = "number of members (default: 3)")
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "number of members (default: 3, or as in the store file)")
     private @Nullable Integer nodes;
 
     @Option(names = "--member-flag", paramLabel = "FLAG", description = "additional flag for every member; repeatable")
@@ -94,7 +99,10 @@ final class CampaignOptions {
     @Option(names = "--patched-classes", hidden = true)
     private @Nullable Path patchedClasses;
 
-    private String system = "binnacle";
+    @Option(names = "--store", paramLabel = "FILE", description = "test the store that this file describes; see below")
+    private @Nullable Path store;
+
+    private @Nullable String system;
     private Path etcd = SystemUnderTest.DEBIAN_ETCD;
 
     @Option(
@@ -152,12 +160,20 @@ final class CampaignOptions {
         return rate == null ? 200 : rate;
     }
 
-    int nodes() {
-        return nodes == null ? 3 : nodes;
+    int nodesOrElse(int defaultCount) {
+        return nodes == null ? defaultCount : nodes;
     }
 
     String system() {
-        return system;
+        return system == null ? "binnacle" : system;
+    }
+
+    @Nullable
+    StoreFile readStore() throws IOException {
+        if (store != null && system != null) {
+            throw new IllegalArgumentException("--store cannot be combined with --etcd or --system");
+        }
+        return store == null ? null : StoreFile.read(store);
     }
 
     Path etcd() {

@@ -12,6 +12,7 @@ import dev.binnacle.faults.cluster.CampaignClusterConfig;
 import dev.binnacle.faults.cluster.ClusterBackend;
 import dev.binnacle.faults.cluster.SystemUnderTest;
 import dev.binnacle.faults.host.Capability;
+import dev.binnacle.faults.host.Checkout;
 import dev.binnacle.faults.host.ClusterReservation;
 import dev.binnacle.faults.host.HostCapabilities;
 import dev.binnacle.faults.injection.BackupTargetFault;
@@ -110,7 +111,7 @@ final class CampaignRun {
                 activeNemesis == null || activeNemesis.description().isEmpty()
                         ? ""
                         : " | " + activeNemesis.description();
-        String leader = currentPoller == null
+        String leader = currentPoller == null || currentPoller.term() == 0
                 ? ""
                 : " | leader " + currentPoller.leader().orElse("-") + " term " + currentPoller.term();
         return TimeUnit.NANOSECONDS.toSeconds(startedClock.nowNs()) + "s of " + scenario.durationNs() / 1_000_000_000L
@@ -141,7 +142,24 @@ final class CampaignRun {
 
     /** The result of a run whose {@link #execute} threw an exception: UNKNOWN. */
     RunResult resultOfFailure(Exception cause) {
-        return new RunResult(directory, List.of(RunChecks.harness(List.of(cause.toString()))), List.of(), 0);
+        return new RunResult(
+                directory,
+                List.of(RunChecks.harness(List.of(
+                        cause.getClass() == IOException.class
+                                ? String.valueOf(cause.getMessage())
+                                : cause.toString()))),
+                List.of(),
+                0);
+    }
+
+    /** Gives a {@link #resultOfFailure} its files, so that a CI system that reads only the reports sees it. */
+    void writeFailure(String id, RunResult result) throws IOException {
+        var header = new RunFileWriter.RunHeader(id, title, Instant.now(), scenario, environment, List.of());
+        new RunFileWriter(directory, header)
+                .write(
+                        new RunFileWriter.RunFindings(0, result.validatorResults(), List.of(), Map.of()),
+                        new OperationStatistics(),
+                        List.of());
     }
 
     /** Runs the scenario to its end. Afterwards only the directory of the run is left on the machine. */
@@ -199,6 +217,7 @@ final class CampaignRun {
             results.add(failures.logs(config.logs()));
             results.add(checkExits(cluster, initialMembers, failures));
             results.add(RunChecks.harness(harnessErrors));
+            ValidatorResult.notJudged(system.api().notJudged()).ifPresent(results::add);
             List<String> members = cluster.allNamesEver();
             new RunFileWriter(
                             directory, new RunFileWriter.RunHeader(id, title, started, scenario, environment, members))
@@ -227,7 +246,7 @@ final class CampaignRun {
                 : new RestorePhase(
                                 cluster,
                                 runClock,
-                                environment.checkout().resolve("binnacle"),
+                                Checkout.launcher(environment.checkout()),
                                 new Random(scenario.seed()))
                         .run(scenario.restored());
     }
@@ -253,7 +272,12 @@ final class CampaignRun {
         RecordedClient.MemberDirectory members =
                 new RecordedClient.MemberDirectory(cluster::members, cluster.backend()::clientEndpoint);
         List<ValidatorResult> results = new ArrayList<>();
-        try (HistoryRecorder recorder = new HistoryRecorder(directory, runClock, statistics);
+        try (HistoryRecorder recorder = new HistoryRecorder(
+                        directory,
+                        runClock,
+                        statistics,
+                        cluster.system().api(),
+                        ClusterStartup.readInitialState(cluster));
                 LeaderPoller poller = new LeaderPoller(cluster, runClock);
                 RecordedClient adminClient = new RecordedClient(recorder, members, "admin", 0, scenario.seed());
                 WorkloadRunner runner = new WorkloadRunner(recorder, scenario.stepsPerSecond())) {

@@ -29,7 +29,7 @@ final class DoctorCommand {
             }
         }
         out.println();
-        out.println("--backend auto selects " + TestEnvironment.firstAvailable());
+        out.println("--backend auto selects " + TestEnvironment.firstAvailable(false));
     }
 
     private void printCapabilities(String backend) {

@@ -48,8 +48,9 @@ final class LeaderPoller implements AutoCloseable {
         long highestTerm = -1;
         for (String member : cluster.members()) {
             StatusResponse status = cluster.isRunning(member) && !isClosed ? cluster.status(member) : null;
-            boolean isLeader =
-                    status != null && status.getLeader() == status.getHeader().getMemberId();
+            boolean isLeader = status != null
+                    && status.getLeader() != 0
+                    && status.getLeader() == status.getHeader().getMemberId();
             if (status != null && isLeader && status.getRaftTerm() > highestTerm) {
                 currentLeader = member;
                 highestTerm = status.getRaftTerm();

@@ -1,6 +1,6 @@
 package dev.binnacle.faults;
 
-import dev.binnacle.checker.etcd.EtcdRequest;
+import dev.binnacle.checker.etcd.EtcdResponse;
 import dev.binnacle.etcd.api.HashKVRequest;
 import dev.binnacle.etcd.api.HashKVResponse;
 import dev.binnacle.etcd.api.LeaseLeasesRequest;
@@ -9,17 +9,21 @@ import dev.binnacle.faults.checks.RunChecks;
 import dev.binnacle.faults.client.CallResult;
 import dev.binnacle.faults.client.ErrorClassifier;
 import dev.binnacle.faults.cluster.CampaignCluster;
+import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.injection.MembershipClient;
 import dev.binnacle.faults.recording.HistoryRecorder;
 import dev.binnacle.faults.recording.RecordedClient;
 import dev.binnacle.faults.recording.RequestCoverage;
 import dev.binnacle.faults.recording.RunClock;
+import dev.binnacle.faults.store.StoreApi;
 import dev.binnacle.faults.workload.KubernetesWorkload;
 import dev.binnacle.faults.workload.WatchWorkload;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +32,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.zip.CRC32;
 
 /**
  * The phase after the faults: all members are restarted and must serve requests; then every member is read, the history
@@ -45,7 +50,6 @@ final class RecoveryPhase {
     private static final long CALL_TIMEOUT_MS = 3_000;
     private static final long POLL_INTERVAL_MS = 100;
     private static final int REFUSALS_MAX = 50;
-    private static final String ALL_KEYS = "\0";
 
     private final CampaignCluster cluster;
     private final HistoryRecorder recorder;
@@ -86,6 +90,9 @@ final class RecoveryPhase {
         stopped.forEach(member -> tryStep(errors, () -> cluster.restart(member)));
         if (!stopped.isEmpty()) {
             clock.waitMs(STARTUP_GRACE_MS);
+        }
+        if (cluster.system().missing().containsKey(Capability.MEMBERSHIP)) {
+            return;
         }
         while (!isWaitingOver() && cluster.leader().isEmpty()) {
             // Members may start slowly on a busy machine, and membership changes need a leader.
@@ -205,7 +212,7 @@ final class RecoveryPhase {
     }
 
     private static CallResult readAll(RecordedClient client) {
-        return client.call(new EtcdRequest.Range(ALL_KEYS, ALL_KEYS, 0, 0, false));
+        return client.call(client.api().readAll(0));
     }
 
     /**
@@ -263,10 +270,13 @@ final class RecoveryPhase {
         leaseListCount = 0;
         for (String member : cluster.members()) {
             try {
-                cluster.client(member)
+                cluster
+                        .client(member)
                         .leaseStub(CALL_TIMEOUT_MS)
                         .leaseLeases(LeaseLeasesRequest.getDefaultInstance())
                         .getLeasesList()
+                        .stream()
+                        .filter(lease -> !recorder.initial().leases().contains(lease.getID()))
                         .forEach(lease -> remaining.add("Lease " + Long.toHexString(lease.getID()) + " still exists on "
                                 + member + " long after its expiry."));
                 leaseListCount++;
@@ -292,12 +302,13 @@ final class RecoveryPhase {
         return result;
     }
 
+    /** Another store may have no HashKV, or one that returns a constant, so its keys are compared. */
     private ValidatorResult compareReplicasOnce() {
         Map<String, ReplicaCheck.ReplicaHash> hashes = new TreeMap<>();
         Map<String, String> failures = new TreeMap<>();
         for (String member : cluster.members()) {
             try {
-                hashes.put(member, hash(member));
+                hashes.put(member, cluster.system().store() == null ? hash(member) : hashOfKeys(member));
             } catch (StatusRuntimeException e) {
                 failures.put(member, ErrorClassifier.describe(e.getStatus()));
                 cluster.client(member).resetConnectBackoff();
@@ -312,5 +323,20 @@ final class RecoveryPhase {
                 .hashKV(HashKVRequest.newBuilder().setRevision(lastRevision).build());
         return new ReplicaCheck.ReplicaHash(
                 Integer.toUnsignedLong(response.getHash()), response.getCompactRevision(), lastRevision);
+    }
+
+    private ReplicaCheck.ReplicaHash hashOfKeys(String member) {
+        StoreApi api = recorder.api();
+        CallResult read = cluster.client(member).call(api.readAll(lastRevision), CALL_TIMEOUT_MS);
+        EtcdResponse response = read.response();
+        if (response == null || !read.isOk()) {
+            throw Status.UNKNOWN.withDescription(read.error()).asRuntimeException();
+        }
+        CRC32 hash = new CRC32();
+        response.results()
+                .get(0)
+                .keyValues()
+                .forEach(key -> hash.update(api.judgedKey(key).toString().getBytes(StandardCharsets.UTF_8)));
+        return new ReplicaCheck.ReplicaHash(hash.getValue(), 0, lastRevision);
     }
 }

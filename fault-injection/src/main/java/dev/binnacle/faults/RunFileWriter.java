@@ -5,6 +5,7 @@ import dev.binnacle.faults.host.HostCapabilities;
 import dev.binnacle.faults.nemesis.CampaignScenario;
 import dev.binnacle.faults.nemesis.FaultRecord;
 import dev.binnacle.faults.recording.OperationStatistics;
+import dev.binnacle.local.Shell;
 import dev.binnacle.reports.run.Activity;
 import dev.binnacle.reports.run.FaultPlan;
 import dev.binnacle.reports.run.LatencyHistogram;
@@ -113,7 +114,8 @@ final class RunFileWriter {
         machine.put("jdk", System.getProperty("java.vm.name") + " " + System.getProperty("java.version"));
         machine.put("kernel", System.getProperty("os.version"));
         machine.put("cores", Integer.toString(Runtime.getRuntime().availableProcessors()));
-        String repeat = environment.repeatCommand() + " --scenario " + directory.resolve("scenario.txt");
+        String repeat = environment.repeatCommand() + " --scenario "
+                + Shell.quote(directory.resolve("scenario.txt").toString());
         return new RunEnvironment(List.of(system), environment.backend(), capabilities, repeat, machine);
     }
 

@@ -6,8 +6,11 @@ import dev.binnacle.faults.cluster.NetnsBackend;
 import dev.binnacle.faults.cluster.ProxyBackend;
 import dev.binnacle.faults.cluster.SystemUnderTest;
 import dev.binnacle.faults.host.Capability;
+import dev.binnacle.faults.host.Checkout;
 import dev.binnacle.faults.host.ClusterReservation;
 import dev.binnacle.faults.host.HostCapabilities;
+import dev.binnacle.faults.store.StoreFile;
+import dev.binnacle.local.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -30,6 +33,9 @@ record TestEnvironment(SystemUnderTest system, String backend, Path checkout) {
 
     /** Returns the reason why a backend is not available, or an empty string. */
     static String unavailableReason(String backend) {
+        if (Checkout.isArchive() && List.of("testcontainers", SIMULATION).contains(backend)) {
+            return "it needs a checkout";
+        }
         return switch (backend) {
             case "testcontainers" -> ContainerBackend.unavailableReason();
             case "netns" -> NetnsBackend.unavailableReason();
@@ -39,9 +45,11 @@ record TestEnvironment(SystemUnderTest system, String backend, Path checkout) {
         };
     }
 
-    /** Returns the first backend that is available. */
-    static String firstAvailable() throws IOException {
-        for (String backend : BACKENDS.subList(1, BACKENDS.size())) {
+    /**
+     * Returns the first available backend with real processes. The image of the containers cannot run another store.
+     */
+    static String firstAvailable(boolean hasStoreFile) throws IOException {
+        for (String backend : hasStoreFile ? List.of("netns", "proxy") : List.of("testcontainers", "netns", "proxy")) {
             if (unavailableReason(backend).isEmpty()) {
                 return backend;
             }
@@ -76,11 +84,18 @@ record TestEnvironment(SystemUnderTest system, String backend, Path checkout) {
 
     /** The command that repeats a run in this environment, without its scenario. */
     String repeatCommand() {
-        StringBuilder command = new StringBuilder("./binnacle campaign ");
-        command.append(
-                system.name().equals("etcd") ? "--etcd " + system.command().get(0) : "--system " + system.name());
+        StringBuilder command = new StringBuilder(Checkout.commandName() + " campaign ");
+        StoreFile store = system.store();
+        if (store != null) {
+            command.append("--store ").append(Shell.quote(store.path().toString()));
+        } else {
+            command.append(
+                    system.name().equals("etcd")
+                            ? "--etcd " + Shell.quote(system.command().get(0))
+                            : "--system " + system.name());
+        }
         command.append(" --backend ").append(backend);
-        system.extraFlags().forEach(flag -> command.append(" --member-flag ").append(flag));
+        system.extraFlags().forEach(flag -> command.append(" --member-flag ").append(Shell.quote(flag)));
         return command.toString();
     }
 

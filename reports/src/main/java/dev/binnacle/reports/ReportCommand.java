@@ -137,6 +137,9 @@ public final class ReportCommand extends Subcommand {
         out().println(run.verdict() + "  " + run.identity().id() + "  "
                 + (failedValidators.isEmpty() ? run.validators().size() + " validators" : failedValidators) + "  "
                 + file);
+        run.validators().stream()
+                .filter(ValidatorResult::listsExclusions)
+                .forEach(each -> out().println("  " + each.summary()));
     }
 
     private static int exitCode(List<RunVerdict> verdicts, boolean hasMalformedRun) {

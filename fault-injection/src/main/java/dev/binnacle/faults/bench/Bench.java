@@ -56,7 +56,7 @@ final class Bench {
         List<BenchCluster> clusters = new ArrayList<>();
         try {
             for (BenchSystem system : systems) {
-                clusters.add(BenchCluster.start(system, BenchPlan.MEMBER_COUNT, false, data.resolve(system.name())));
+                clusters.add(BenchCluster.start(system, plan.memberCount(), false, data.resolve(system.name())));
             }
             for (BenchCluster cluster : clusters) {
                 warmUp(cluster);
@@ -77,7 +77,18 @@ final class Bench {
 
     /** Writes all keys and gives the just-in-time compilers time for every path; not measured. */
     private void warmUp(BenchCluster cluster) throws IOException {
-        for (PreparedRequest request : List.of(PreparedRequest.puts(BenchPlan.VALUE_BYTES), PreparedRequest.ranges())) {
+        List<PreparedRequest> requests = new ArrayList<>(List.of(PreparedRequest.ranges()));
+        if (plan.usesWholeApi()) {
+            requests.add(0, PreparedRequest.puts(BenchPlan.VALUE_BYTES));
+        } else {
+            BenchMember leader = cluster.leader();
+            for (int key = 0; key < PreparedRequest.KEY_COUNT; key++) {
+                leader.keyValueStub()
+                        .txn(BenchRequests.swap(
+                                PreparedRequest.key(key), 0, BenchRequests.value(BenchPlan.VALUE_BYTES)));
+            }
+        }
+        for (PreparedRequest request : requests) {
             LoadDriver.run(new LoadDriver.LoadOptions(
                     cluster.leader().clientAddress(), request, 20, new LoadDriver.LoadModel(5, 0), 0, WARM_UP_NS));
         }
@@ -86,7 +97,9 @@ final class Bench {
     private void runRound(List<Experiment> experiments, List<BenchCluster> clusters, int round)
             throws IOException, InterruptedException {
         for (BenchCluster cluster : clusters) {
-            cluster.compact(); // every round starts with the same amount of data
+            if (plan.usesWholeApi()) {
+                cluster.compact(); // every round starts with the same amount of data
+            }
         }
         for (Experiment experiment : experiments) {
             for (BenchCluster cluster : clusters) {
@@ -124,7 +137,10 @@ final class Bench {
     private void measureOnNewCluster(Experiment experiment, BenchSystem system, int round)
             throws IOException, InterruptedException {
         try (BenchCluster cluster = BenchCluster.start(
-                system, experiment.memberCount(), experiment.usesTls(), data.resolve(system.name()))) {
+                system,
+                experiment.memberCount() == 1 ? 1 : plan.memberCount(),
+                experiment.usesTls() && plan.store() == null,
+                data.resolve(system.name()))) {
             measure(experiment, cluster, round);
         }
     }

@@ -2,6 +2,7 @@ package dev.binnacle.faults.bench;
 
 import dev.binnacle.etcd.api.ClusterGrpc;
 import dev.binnacle.etcd.api.CompactionRequest;
+import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.MemberAddRequest;
 import dev.binnacle.etcd.api.PutRequest;
 import dev.binnacle.etcd.api.StatusResponse;
@@ -54,6 +55,9 @@ final class BenchCluster implements AutoCloseable {
         try {
             List<BenchMember.MemberAddress> addresses =
                     addresses(system.name(), memberCount, usesTls ? BenchTls.createIn(directory) : null);
+            if (system.store() != null) {
+                system.store().prepare(directory);
+            }
             long startedNs = System.nanoTime();
             for (BenchMember.MemberAddress address : addresses) {
                 cluster.members.add(BenchMember.start(system, address, addresses, directory));
@@ -83,7 +87,7 @@ final class BenchCluster implements AutoCloseable {
             firstWriteNs(List.of(member));
         }
         ReplicationCheck.run(
-                system.name(), members.stream().map(BenchMember::channel).toList(), true);
+                system.name(), members.stream().map(BenchMember::channel).toList(), system.hasWholeApi());
     }
 
     BenchSystem system() {
@@ -146,7 +150,7 @@ final class BenchCluster implements AutoCloseable {
     }
 
     List<Long> pids() {
-        return members.stream().map(BenchMember::pid).toList();
+        return members.stream().flatMap(BenchMember::pids).toList();
     }
 
     /** Ends all members with {@code end}, starts them again, and returns after the first successful write. */
@@ -162,7 +166,7 @@ final class BenchCluster implements AutoCloseable {
         firstWriteNs(members);
     }
 
-    /** Waits for a leader and returns it. */
+    /** Waits for a leader and returns it. Another store may have none, and then its first member gets the load. */
     BenchMember leader() throws IOException {
         long endNs = System.nanoTime() + TIMEOUT_NS;
         while (System.nanoTime() < endNs) {
@@ -172,6 +176,9 @@ final class BenchCluster implements AutoCloseable {
                         && status.get().getLeader() == status.get().getHeader().getMemberId()) {
                     return member;
                 }
+            }
+            if (system.store() != null) {
+                return members.get(0);
             }
             pause();
         }
@@ -212,11 +219,7 @@ final class BenchCluster implements AutoCloseable {
         while (System.nanoTime() < endNs) {
             for (BenchMember member : targets) {
                 requireAlive(member);
-                member.asyncKeyValueStub(CALL_TIMEOUT_MS)
-                        .put(
-                                WRITE,
-                                ClientLoad.observer(
-                                        response -> firstResponseNs.complete(System.nanoTime()), onFailure));
+                startWrite(member, () -> firstResponseNs.complete(System.nanoTime()), onFailure);
                 try {
                     return firstResponseNs.get(RETRY_INTERVAL_MS, TimeUnit.MILLISECONDS);
                 } catch (TimeoutException e) {
@@ -230,6 +233,17 @@ final class BenchCluster implements AutoCloseable {
             }
         }
         throw new IOException(system.name() + " did not complete a write; see " + directory);
+    }
+
+    private void startWrite(BenchMember member, Runnable onResponse, Consumer<Throwable> onFailure) {
+        KVGrpc.KVStub keys = member.asyncKeyValueStub(CALL_TIMEOUT_MS);
+        if (system.hasWholeApi()) {
+            keys.put(WRITE, ClientLoad.observer(response -> onResponse.run(), onFailure));
+        } else {
+            keys.txn(
+                    BenchRequests.swap("/registry/bench/" + System.nanoTime(), 0, WRITE.getValue()),
+                    ClientLoad.observer(response -> onResponse.run(), onFailure));
+        }
     }
 
     private void requireAlive(BenchMember member) throws IOException {

@@ -3,6 +3,7 @@ package dev.binnacle.faults.bench;
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.cli.Subcommand;
 import dev.binnacle.faults.host.Checkout;
+import dev.binnacle.faults.store.StoreFile;
 import dev.binnacle.reports.compare.BenchComparison;
 import dev.binnacle.reports.compare.MedianTable;
 import dev.binnacle.reports.json.MalformedFileException;
@@ -19,6 +20,7 @@ import dev.binnacle.reports.run.RunSummary;
 import dev.binnacle.reports.run.RunWriter;
 import dev.binnacle.reports.run.TestedSystem;
 import dev.binnacle.reports.run.ValidatorResult;
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,9 +32,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -43,7 +48,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "bench",
-        description = "Measures Binnacle and etcd side by side on this machine, and writes a report.",
+        description = "Measures Binnacle, etcd or another store on this machine, and writes a report.",
         exitCodeOnInvalidInput = ExitCodes.ERROR,
         exitCodeOnExecutionException = ExitCodes.ERROR,
         footerHeading = "%nExamples:%n",
@@ -52,6 +57,7 @@ import picocli.CommandLine.Option;
             "  ./binnacle bench --quick                         the most important cases, about 4 minutes",
             "  ./binnacle bench --etcd /opt/etcd-3.7/etcd       with another etcd than /usr/bin/etcd",
             "  ./binnacle bench --cases 'put-.*' --rounds 3",
+            "  ./binnacle bench --store kine.store --quick      another store, in the cases that it supports",
             "  ./binnacle bench --quick --against runs/accepted --margin 0.1     fails if slower by more than 10 %%",
             "",
             "Exit codes: 0 measured (and no slower), 1 slower than the accepted run, 2 inconclusive, 3 failed.",
@@ -62,7 +68,16 @@ public final class BenchCommand extends Subcommand {
     private @Nullable Path directory;
 
     @Option(names = "--etcd", paramLabel = "FILE", description = "etcd binary to compare with (default: /usr/bin/etcd)")
-    private Path etcd = BenchSystem.DEBIAN_ETCD;
+    private @Nullable Path etcd;
+
+    @Option(
+            names = "--store",
+            paramLabel = "FILE",
+            description = "measure the store that this file describes, as for a campaign; --etcd and"
+                    + " --binnacle add those systems")
+    private @Nullable Path storeFile;
+
+    private final List<String> notJudged = new ArrayList<>();
 
     @Option(
             names = "--binnacle",
@@ -121,17 +136,20 @@ public final class BenchCommand extends Subcommand {
         } catch (MalformedFileException | IllegalArgumentException e) {
             throw usageError(String.valueOf(e.getMessage()));
         }
-        return measure(plan, acceptedRun);
+        if (acceptedRun != null && !acceptedRun.run().isBench()) {
+            throw usageError("--against needs the run of a bench, but " + accepted + " is a campaign");
+        }
+        try {
+            return measure(plan, acceptedRun);
+        } catch (StatusRuntimeException | CompletionException e) {
+            throw new IOException("a request of the benchmark failed: " + e.getMessage(), e);
+        }
     }
 
     private int measure(BenchPlan plan, @Nullable RunDirectory acceptedRun)
             throws IOException, MalformedFileException, InterruptedException {
         Path checkout = Checkout.root();
-        List<BenchSystem> benchSystems = new ArrayList<>(
-                List.of(launcher == null ? BenchSystem.checkout(checkout) : BenchSystem.launcher(launcher)));
-        if (!isBinnacleOnly) {
-            benchSystems.add(BenchSystem.etcd(etcd));
-        }
+        List<BenchSystem> benchSystems = systems(plan.store(), checkout);
         Instant started = Instant.now();
         String id = "bench-"
                 + DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss")
@@ -147,9 +165,12 @@ public final class BenchCommand extends Subcommand {
                     started, Duration.between(started, Instant.now()).toMillis());
             RunSummary measured = new RunSummary(
                     new RunIdentity(RunKind.BENCH, id, "", null),
-                    setup(benchSystems, checkout),
+                    setup(benchSystems, plan, checkout),
                     timing,
-                    List.of(ResultSanity.check(measurements, plan.cases())),
+                    Stream.concat(
+                                    Stream.of(ResultSanity.check(measurements, plan.cases())),
+                                    ValidatorResult.notJudged(notJudged).stream())
+                            .toList(),
                     Activity.ofBench(plan.cases()));
             writer.finish(
                     acceptedRun == null ? measured : withComparison(acceptedRun, measured, measurements, runDirectory));
@@ -158,10 +179,50 @@ public final class BenchCommand extends Subcommand {
         Path page = runDirectory.resolve(ReportWriter.PAGE);
         ReportWriter.write(runDirectoryRead, page);
         MedianTable.lines(runDirectoryRead).forEach(out()::println);
+        ValidatorResult.notJudged(notJudged).ifPresent(list -> out().println(list.summary()));
         return printVerdict(runDirectoryRead.run(), page);
     }
 
-    private BenchPlan plan() {
+    /** The first system is the subject of the comparison with an accepted run. */
+    private List<BenchSystem> systems(@Nullable StoreFile store, Path checkout) throws IOException {
+        List<BenchSystem> systems = new ArrayList<>();
+        if (store != null) {
+            systems.add(BenchSystem.of(store));
+        }
+        if (store == null || launcher != null) {
+            systems.add(launcher == null ? BenchSystem.checkout(checkout) : BenchSystem.launcher(launcher));
+        }
+        if (!isBinnacleOnly && (store == null || etcd != null)) {
+            systems.add(BenchSystem.etcd(etcd == null ? BenchSystem.DEBIAN_ETCD : etcd));
+        }
+        if (systems.stream().map(BenchSystem::name).distinct().count() < systems.size()) {
+            throw usageError("two systems are named " + systems.get(0).name() + "; change the name in " + storeFile);
+        }
+        return systems;
+    }
+
+    /** Returns the cases that the store supports, and notes the others for the report. */
+    private List<BenchCase> supportedCases(StoreFile store, List<BenchCase> selected) {
+        List<BenchCase> supported = selected.stream()
+                .filter(each -> BenchPlan.supports(store, each))
+                .toList();
+        String skipped = selected.stream()
+                .filter(each -> !supported.contains(each))
+                .map(BenchCase::name)
+                .collect(Collectors.joining(", "));
+        if (supported.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the api and the nodes of " + storeFile + " allow none of the cases " + skipped);
+        }
+        notJudged.addAll(store.api().notJudged());
+        notJudged.add("TLS");
+        if (!skipped.isEmpty()) {
+            notJudged.add("the cases " + skipped);
+        }
+        return supported;
+    }
+
+    private BenchPlan plan() throws IOException {
         Pattern namePattern;
         try {
             namePattern = Pattern.compile(cases);
@@ -172,18 +233,29 @@ public final class BenchCommand extends Subcommand {
             throw new IllegalArgumentException("--kube-apiserver: " + apiServer
                     + " cannot be executed; name the program kube-apiserver of a Kubernetes release");
         }
-        BenchPlan.Scope scope = scope();
-        List<BenchCase> selectedCases = BenchPlan.casesOf(scope, apiServer).stream()
+        if (apiServer != null && ModuleLayer.boot().findModule("java.net.http").isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--kube-apiserver needs a whole Java runtime; use a checkout or the archive no-runtime");
+        }
+        StoreFile store = storeFile == null ? null : StoreFile.read(storeFile);
+        List<BenchCase> allCases = new ArrayList<>(BenchPlan.casesOf(scope(), apiServer));
+        if (store != null && store.api().isKubernetes() && scope() == BenchPlan.Scope.QUICK) {
+            allCases.add(KubernetesTraffic.fullLoad()); // in place of the puts
+        }
+        List<BenchCase> selectedCases = allCases.stream()
                 .filter(benchCase -> namePattern.matcher(benchCase.name()).matches())
                 .toList();
         if (selectedCases.isEmpty()) {
             throw new IllegalArgumentException("--cases " + cases + " matches none of "
-                    + BenchPlan.casesOf(scope, apiServer).stream()
-                            .map(BenchCase::name)
-                            .toList());
+                    + allCases.stream().map(BenchCase::name).toList());
         }
         double measurementSeconds = seconds == null ? (isQuick ? 2 : 3) : seconds;
-        return new BenchPlan(selectedCases, rounds, measurementSeconds, apiServer);
+        return new BenchPlan(
+                store == null ? selectedCases : supportedCases(store, selectedCases),
+                rounds,
+                measurementSeconds,
+                apiServer,
+                store);
     }
 
     private BenchPlan.Scope scope() {
@@ -193,15 +265,14 @@ public final class BenchCommand extends Subcommand {
         return isQuick ? BenchPlan.Scope.QUICK : BenchPlan.Scope.STANDARD;
     }
 
-    private static RunEnvironment setup(List<BenchSystem> benchSystems, Path checkout) {
+    private static RunEnvironment setup(List<BenchSystem> benchSystems, BenchPlan plan, Path checkout) {
         List<TestedSystem> systems = benchSystems.stream()
                 .map(benchSystem -> new TestedSystem(
                         benchSystem.name(),
                         benchSystem.version(),
-                        List.of(
-                                benchSystem.name().charAt(0) + "1",
-                                benchSystem.name().charAt(0) + "2",
-                                benchSystem.name().charAt(0) + "3"),
+                        IntStream.rangeClosed(1, plan.memberCount())
+                                .mapToObj(number -> benchSystem.name().substring(0, 1) + number)
+                                .toList(),
                         String.join(" ", benchSystem.command())))
                 .toList();
         return new RunEnvironment(

@@ -1,6 +1,8 @@
 package dev.binnacle.faults.bench;
 
 import dev.binnacle.cli.Main;
+import dev.binnacle.faults.host.Checkout;
+import dev.binnacle.local.Shell;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,11 +17,11 @@ final class BenchEnvironment {
     /** The command line as typed, as far as the operating system provides it. */
     static String commandLine(String command) {
         String[] arguments = ProcessHandle.current().info().arguments().orElse(new String[0]);
-        StringBuilder line = new StringBuilder("./binnacle " + command);
+        StringBuilder line = new StringBuilder(Checkout.commandName() + " " + command);
         boolean isAfterMainClass = false;
         for (String argument : arguments) {
             if (isAfterMainClass && !argument.equals(command)) {
-                line.append(' ').append(argument.matches("[A-Za-z0-9_./=:,+-]+") ? argument : "'" + argument + "'");
+                line.append(' ').append(Shell.quote(argument));
             }
             isAfterMainClass |= argument.equals(Main.class.getName());
         }
@@ -29,7 +31,9 @@ final class BenchEnvironment {
     /** Properties that identify the machine and the build. */
     static Map<String, String> environment(Path checkout) {
         Map<String, String> environment = new LinkedHashMap<>();
-        environment.put("commit", commit(checkout));
+        if (!Checkout.isArchive()) {
+            environment.put("commit", commit(checkout));
+        }
         environment.put("jdk", System.getProperty("java.vm.name") + " " + Runtime.version());
         environment.put("kernel", System.getProperty("os.name") + " " + System.getProperty("os.version"));
         environment.put("cpu", processorName());

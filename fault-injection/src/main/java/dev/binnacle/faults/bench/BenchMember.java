@@ -4,6 +4,7 @@ import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.MaintenanceGrpc;
 import dev.binnacle.etcd.api.StatusRequest;
 import dev.binnacle.etcd.api.StatusResponse;
+import dev.binnacle.faults.store.StoreFile;
 import dev.binnacle.local.ManagedProcess;
 import dev.binnacle.local.MemberSpec;
 import io.grpc.ManagedChannel;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A member process with a client. */
@@ -69,13 +71,20 @@ final class BenchMember implements AutoCloseable {
     static BenchMember start(
             BenchSystem system, MemberAddress address, List<MemberAddress> cluster, Path directory, String... flags)
             throws IOException {
+        Path log = directory.resolve(address.name() + ".log");
+        List<MemberSpec> specs =
+                cluster.stream().map(each -> each.specIn(directory)).toList();
+        StoreFile store = system.store();
+        if (store != null) {
+            List<String> start = store.prepareStart(address.specIn(directory), specs, "new", directory, List.of());
+            return new BenchMember(address, ManagedProcess.startGroup(start, Map.of(), log));
+        }
         List<String> command = new ArrayList<>(system.command());
-        command.addAll(address.specIn(directory)
-                .flags(cluster.stream().map(each -> each.specIn(directory)).toList()));
+        command.addAll(address.specIn(directory).flags(specs));
         command.add("--quota-backend-bytes=" + QUOTA_BYTES);
         command.addAll(address.tls == null ? List.of() : address.tls.memberFlags());
         command.addAll(List.of(flags));
-        Path log = directory.resolve(address.name() + ".log");
+
         return new BenchMember(address, ManagedProcess.start(command, Map.of(), log));
     }
 
@@ -91,8 +100,10 @@ final class BenchMember implements AutoCloseable {
         return channel;
     }
 
-    long pid() {
-        return process.pid();
+    Stream<Long> pids() {
+        return Stream.concat(
+                        Stream.of(process.pid()), process.processes().stream().map(ProcessHandle::pid))
+                .distinct();
     }
 
     boolean isAlive() {

@@ -1,5 +1,6 @@
 package dev.binnacle.faults.bench;
 
+import dev.binnacle.faults.store.StoreFile;
 import dev.binnacle.reports.run.BenchCase;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,12 +14,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param rounds in each round, every case is measured once for every system
  * @param apiServer the program kube-apiserver, or null to leave out the case that needs it
+ * @param store the subject, to whose size and API all systems are limited; null if Binnacle is the subject
  */
 record BenchPlan(
         List<BenchCase> cases,
         int rounds,
         double seconds,
-        @Nullable Path apiServer) {
+        @Nullable Path apiServer,
+        @Nullable StoreFile store) {
     static final int VALUE_BYTES = 256;
     static final int MEMBER_COUNT = 3;
     private static final List<String> OPERATIONS = List.of("put", "range");
@@ -43,6 +46,25 @@ record BenchPlan(
         return experimentsOf(scope, apiServer).stream()
                 .flatMap(each -> each.cases().stream())
                 .toList();
+    }
+
+    /** The size of a cluster, unless an experiment asks for one member. */
+    int memberCount() {
+        return store == null ? MEMBER_COUNT : store.memberCount();
+    }
+
+    boolean usesWholeApi() {
+        return store == null || !store.api().isKubernetes();
+    }
+
+    /** Another store is not asked for TLS, HTTP, learners, or requests outside its API. */
+    static boolean supports(StoreFile store, BenchCase benchCase) {
+        if (benchCase.name().equals("failover")) {
+            return store.memberCount() >= MEMBER_COUNT;
+        }
+        return store.api().isKubernetes()
+                ? benchCase.name().matches("(range|kubernetes|start|idle).*")
+                : !benchCase.name().matches("pods.*|first-health|first-json|objects-.*");
     }
 
     /** The experiments that measure the cases of this plan. */

@@ -1,21 +1,29 @@
 package dev.binnacle.faults.bench;
 
 import dev.binnacle.faults.cluster.BinnacleBuild;
+import dev.binnacle.faults.host.Checkout;
+import dev.binnacle.faults.store.StoreFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A system to measure and the command that starts its members. All systems accept etcd's flags.
+ * A system to measure and the command that starts its members.
  *
  * @param name as shown in the report
  * @param version as printed by the system
  * @param command everything before the flags of the member
+ * @param store starts the members in place of the command; null for a system that takes etcd's flags
  */
-record BenchSystem(String name, String version, List<String> command) {
+record BenchSystem(
+        String name,
+        String version,
+        List<String> command,
+        @Nullable StoreFile store) {
     /** The path in Debian's package. */
     static final Path DEBIAN_ETCD = Path.of("/usr/bin/etcd");
 
@@ -23,11 +31,25 @@ record BenchSystem(String name, String version, List<String> command) {
         command = List.copyOf(command);
     }
 
-    /** The Binnacle of a checkout, which is built first if necessary. */
-    static BenchSystem checkout(Path root) throws IOException {
-        String version = BinnacleBuild.build(root).version() + " " + BenchEnvironment.commit(root);
+    BenchSystem(String name, String version, List<String> command) {
+        this(name, version, command, null);
+    }
+
+    static BenchSystem of(StoreFile store) {
         return new BenchSystem(
-                "binnacle", version, List.of(root.resolve("binnacle").toString(), "server"));
+                store.name(), store.version(), List.of(store.start().text()), store);
+    }
+
+    boolean hasWholeApi() {
+        return store == null || !store.api().isKubernetes();
+    }
+
+    /** The Binnacle of this archive, or of this checkout, which is built first if necessary. */
+    static BenchSystem checkout(Path root) throws IOException {
+        String version =
+                BinnacleBuild.build(root).version() + (Checkout.isArchive() ? "" : " " + BenchEnvironment.commit(root));
+        return new BenchSystem(
+                "binnacle", version, List.of(Checkout.launcher(root).toString(), "server"));
     }
 
     /** The Binnacle of a package or of another checkout. */

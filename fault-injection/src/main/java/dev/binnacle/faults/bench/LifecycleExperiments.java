@@ -25,7 +25,9 @@ final class LifecycleExperiments {
         BenchCase failover = Experiment.caseWithoutLoad("failover", "failover");
         return new Experiment(List.of(start, failover), BenchPlan.MEMBER_COUNT, (cluster, recorder) -> {
             recorder.recordTime(start, Metric.START_MS, cluster.startMs());
-            recorder.recordTime(failover, Metric.FAILOVER_MS, cluster.failoverMs());
+            if (recorder.isSelected(failover)) {
+                recorder.recordTime(failover, Metric.FAILOVER_MS, cluster.failoverMs());
+            }
         });
     }
 

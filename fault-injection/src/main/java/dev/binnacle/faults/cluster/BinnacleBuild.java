@@ -1,5 +1,6 @@
 package dev.binnacle.faults.cluster;
 
+import dev.binnacle.faults.host.Checkout;
 import dev.binnacle.local.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A checkout of Binnacle with a built member, and the command to start it. The command is the one of the launcher,
+ * A checkout or archive with a built member, and the command to start it. The command is the one of the launcher,
  * without its check for changed sources: that takes time, and would rebuild the member if a source changed during a
  * run.
  *
@@ -23,8 +24,8 @@ public record BinnacleBuild(Path root, Path jar, String version) {
 
     /** Builds the member if necessary. */
     public static BinnacleBuild build(Path root) throws IOException {
-        Shell.run(root.resolve("binnacle").toString(), "server", "--version");
-        Path target = root.resolve("impl/server/target");
+        Shell.run(Checkout.launcher(root).toString(), "server", "--version");
+        Path target = root.resolve(Checkout.isArchive() ? "lib" : "impl/server/target");
         try (Stream<Path> files = Files.list(target)) {
             for (Path file : files.toList()) {
                 Matcher jar = JAR.matcher(String.valueOf(file.getFileName()));
@@ -41,17 +42,21 @@ public record BinnacleBuild(Path root, Path jar, String version) {
         int java = Runtime.version().feature();
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.add("@" + root.resolve(".mvn/member.args"));
+        command.add("@" + root.resolve(Checkout.isArchive() ? "lib/java.args" : ".mvn/member.args"));
         if (java >= 23) {
-            command.add("@" + root.resolve(".mvn/member-jdk23.args"));
+            command.add("@" + root.resolve(Checkout.isArchive() ? "lib/java-23.args" : ".mvn/member-jdk23.args"));
         }
         Path cdsArguments = jar.resolveSibling("java-" + java + ".args");
         if (Files.exists(cdsArguments)) {
             command.add("@" + cdsArguments);
         }
+        String classPath = jar + ":" + jar.resolveSibling("lib") + "/*";
+        if (Checkout.isArchive()) {
+            classPath = jar.resolveSibling("binnacle.jar").toString();
+            command.add("-Djava.library.path=" + jar.resolveSibling("native"));
+        }
         command.addAll(javaOptions);
-        command.addAll(List.of(
-                "-cp", jar + ":" + jar.resolveSibling("lib") + "/*", "dev.binnacle.server.MemberProcess", "server"));
+        command.addAll(List.of("-cp", classPath, "dev.binnacle.server.MemberProcess", "server"));
         return command;
     }
 }

@@ -6,6 +6,7 @@ import dev.binnacle.faults.client.MemberClient;
 import dev.binnacle.faults.host.HostCapabilities;
 import dev.binnacle.faults.network.Link;
 import dev.binnacle.faults.network.LinkImpairment;
+import dev.binnacle.faults.store.StoreFile;
 import dev.binnacle.local.Directories;
 import dev.binnacle.local.ManagedProcess;
 import dev.binnacle.local.MemberSpec;
@@ -66,6 +67,9 @@ public final class CampaignCluster implements AutoCloseable {
     /** Starts all initial members without waiting for them. */
     public void start() throws IOException {
         Files.createDirectories(config.logs());
+        if (system.store() != null) {
+            system.store().prepare(directory);
+        }
         for (int i = 0; i < config.memberCount(); i++) {
             members.add(newMember());
         }
@@ -99,14 +103,22 @@ public final class CampaignCluster implements AutoCloseable {
 
     private void launch(String member, String state) throws IOException {
         SystemUnderTest memberSystem = changedSystems.getOrDefault(member, system);
-        List<String> command = new ArrayList<>(memberSystem.command());
-        command.addAll(specOf(member).flags(members.stream().map(this::specOf).toList()));
-        command.addAll(List.of("--initial-cluster-state=" + state, "--snapshot-count=" + config.snapshotCount()));
-        command.addAll(memberSystem.extraFlags());
+        List<MemberSpec> specs = members.stream().map(this::specOf).toList();
+        StoreFile store = system.store();
+        List<String> command = new ArrayList<>();
+        if (store == null) {
+            command.addAll(memberSystem.command());
+            command.addAll(specOf(member).flags(specs));
+            command.addAll(List.of("--initial-cluster-state=" + state, "--snapshot-count=" + config.snapshotCount()));
+            command.addAll(memberSystem.extraFlags());
+        } else {
+            command.addAll(store.prepareStart(specOf(member), specs, state, directory, memberSystem.extraFlags()));
+        }
         Path memberDirectory = volume(member).directory();
         processes.put(
                 member,
-                backend.launch(new MemberLaunch(member, command, environment(member), memberDirectory, log(member))));
+                backend.launch(new MemberLaunch(
+                        member, command, environment(member), memberDirectory, log(member), store != null)));
     }
 
     private Map<String, String> environment(String member) throws IOException {
@@ -238,6 +250,7 @@ public final class CampaignCluster implements AutoCloseable {
         if (!isRunning(member)) {
             if (process(member).hasEndedByItself()) {
                 restartedAfterOwnExit.add(member);
+                process(member).kill(); // its children may still hold its ports
             }
             boolean hasFirstMembers = lastMemberNumber == config.memberCount() && members.size() == lastMemberNumber;
             launch(member, keepsFlags && hasFirstMembers ? "new" : "existing");
@@ -274,9 +287,7 @@ public final class CampaignCluster implements AutoCloseable {
 
     /** Sends a signal to all processes with one command. */
     public void signal(String name, List<String> targets) throws IOException {
-        List<String> command = new ArrayList<>(List.of("kill", "-" + name));
-        targets.forEach(each -> command.add(Long.toString(process(each).pid())));
-        Shell.run(command);
+        ManagedProcess.signal(name, targets.stream().map(this::process).toList());
     }
 
     /** Of the current process of the member: a restart ends a pause. */

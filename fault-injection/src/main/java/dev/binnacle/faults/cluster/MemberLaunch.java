@@ -12,8 +12,10 @@ import java.util.Map;
  *
  * @param home the directory that the member may write to
  * @param log the file to which the output is appended
+ * @param isGroup whether the command may start further processes, which belong to the member
  */
-public record MemberLaunch(String member, List<String> command, Map<String, String> environment, Path home, Path log) {
+public record MemberLaunch(
+        String member, List<String> command, Map<String, String> environment, Path home, Path log, boolean isGroup) {
     /**
      * Starts the process as a child of this one.
      *
@@ -22,6 +24,8 @@ public record MemberLaunch(String member, List<String> command, Map<String, Stri
     ManagedProcess asProcess(List<String> prefix) throws IOException {
         List<String> commandLine = new ArrayList<>(prefix);
         commandLine.addAll(command);
-        return ManagedProcess.start(commandLine, environment, log);
+        return isGroup
+                ? ManagedProcess.startGroup(commandLine, environment, log)
+                : ManagedProcess.start(commandLine, environment, log);
     }
 }

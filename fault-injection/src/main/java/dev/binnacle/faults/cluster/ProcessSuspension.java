@@ -1,7 +1,6 @@
 package dev.binnacle.faults.cluster;
 
 import dev.binnacle.local.ManagedProcess;
-import dev.binnacle.local.Shell;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProcessSuspension {
     private static final String STOP_AND_CONTINUE_LOOP =
-            "while kill -STOP $0; do sleep 0.18; kill -CONT $0; sleep 0.02; done 2>/dev/null";
+            "while kill -STOP -- $0; do sleep 0.18; kill -CONT -- $0; sleep 0.02; done 2>/dev/null";
 
     /** How much processor time the process gets. */
     public enum Mode {
@@ -59,13 +58,13 @@ public final class ProcessSuspension {
         if (!process.isAlive()) {
             return;
         }
-        String pid = Long.toString(process.pid());
+
         if (modesByFault.isEmpty()) {
-            Shell.run(List.of("kill", "-CONT", pid));
+            ManagedProcess.signal("CONT", List.of(process));
         } else if (isPaused()) {
-            Shell.run(List.of("kill", "-STOP", pid));
+            ManagedProcess.signal("STOP", List.of(process));
         } else {
-            loop = new ProcessBuilder("bash", "-c", STOP_AND_CONTINUE_LOOP, pid).start();
+            loop = new ProcessBuilder("bash", "-c", STOP_AND_CONTINUE_LOOP, process.signalTarget()).start();
         }
     }
 }

@@ -1,6 +1,8 @@
 package dev.binnacle.faults.cluster;
 
 import dev.binnacle.faults.host.Capability;
+import dev.binnacle.faults.store.StoreApi;
+import dev.binnacle.faults.store.StoreFile;
 import dev.binnacle.local.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,16 +13,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The system under test and the command that starts its members. Everything else uses etcd's flags and etcd's API.
+ * The system under test and the command that starts its members.
  *
- * @param name {@code binnacle} or {@code etcd}
+ * @param name {@code binnacle}, {@code etcd}, or that of the store file
  * @param version as printed by the system
  * @param command everything before the flags of the member
  * @param files the files that the command needs, besides a Java runtime
  * @param extraFlags additional flags for every member
  * @param missing unavailable capabilities with the reasons
+ * @param store starts the members in place of the command; null for a system that takes etcd's flags
  */
 public record SystemUnderTest(
         String name,
@@ -28,7 +32,8 @@ public record SystemUnderTest(
         List<String> command,
         List<Path> files,
         List<String> extraFlags,
-        Map<Capability, String> missing) {
+        Map<Capability, String> missing,
+        @Nullable StoreFile store) {
     public static final Path DEBIAN_ETCD = Path.of("/usr/bin/etcd");
 
     public SystemUnderTest {
@@ -38,7 +43,34 @@ public record SystemUnderTest(
         missing = Map.copyOf(missing);
     }
 
-    /** The Binnacle of a checkout. */
+    /** A system that takes etcd's flags. */
+    public SystemUnderTest(
+            String name,
+            String version,
+            List<String> command,
+            List<Path> files,
+            List<String> extraFlags,
+            Map<Capability, String> missing) {
+        this(name, version, command, files, extraFlags, missing, null);
+    }
+
+    /** @param hasProxies whether the backend puts a proxy before each peer port */
+    public static SystemUnderTest of(StoreFile store, List<String> extraFlags, boolean hasProxies) {
+        return new SystemUnderTest(
+                store.name(),
+                store.version(),
+                List.of(store.start().text()),
+                List.of(),
+                extraFlags,
+                store.missingCapabilities(hasProxies),
+                store);
+    }
+
+    public StoreApi api() {
+        return store == null ? StoreApi.ETCD : store.api();
+    }
+
+    /** The Binnacle of a checkout or of an unpacked archive. */
     public static SystemUnderTest binnacle(Path root, List<String> extraFlags) throws IOException {
         BinnacleBuild checkout = BinnacleBuild.build(root);
         // Members run for about a minute on few shared processors, where the C2 compiler costs more than it saves.
@@ -69,7 +101,7 @@ public record SystemUnderTest(
     public SystemUnderTest withExtraFlags(List<String> moreFlags) {
         List<String> flags = new ArrayList<>(extraFlags);
         flags.addAll(moreFlags);
-        return new SystemUnderTest(name, version, command, files, flags, missing);
+        return new SystemUnderTest(name, version, command, files, flags, missing, store);
     }
 
     /**
@@ -77,12 +109,12 @@ public record SystemUnderTest(
      * that an older etcd has only with the prefix {@code experimental-} gets this prefix.
      */
     public SystemUnderTest withScenarioFlags(List<String> scenarioFlags) throws IOException {
-        boolean needsHelp = name.equals("etcd") && !scenarioFlags.isEmpty();
+        boolean needsHelp = store == null && name.equals("etcd") && !scenarioFlags.isEmpty();
         String help = needsHelp ? Shell.run(command.get(0), "--help") : "";
         List<String> flags = new ArrayList<>();
         scenarioFlags.forEach(flag -> flags.add(spelledAsIn(help, flag)));
         flags.addAll(extraFlags);
-        return new SystemUnderTest(name, version, command, files, flags, missing);
+        return new SystemUnderTest(name, version, command, files, flags, missing, store);
     }
 
     static String spelledAsIn(String help, String flag) {
@@ -97,7 +129,7 @@ public record SystemUnderTest(
         List<String> limited = command.stream()
                 .map(word -> word.startsWith("-Xmx") ? "-Xmx" + sizeMegabytes + "m" : word)
                 .toList();
-        return new SystemUnderTest(name, version, limited, files, extraFlags, missing);
+        return new SystemUnderTest(name, version, limited, files, extraFlags, missing, store);
     }
 
     /**
@@ -105,7 +137,7 @@ public record SystemUnderTest(
      * transfer.
      */
     public boolean stopsWithoutFailedWrites() {
-        return name.equals("binnacle");
+        return store == null && name.equals("binnacle");
     }
 
     /**
@@ -113,7 +145,7 @@ public record SystemUnderTest(
      * member which lost data heals by itself.
      */
     public boolean promisesHealing() {
-        return name.equals("binnacle");
+        return store == null && name.equals("binnacle");
     }
 
     /** The value of {@code --election-timeout} among the extra flags, or the default. */
@@ -137,7 +169,7 @@ public record SystemUnderTest(
         patchedCommand.add(classPath - 1, "-javaagent:" + agent + "=" + classes);
         List<Path> patchedFiles = new ArrayList<>(files);
         patchedFiles.addAll(List.of(classes, agent));
-        return new SystemUnderTest(name, version, patchedCommand, patchedFiles, extraFlags, missing);
+        return new SystemUnderTest(name, version, patchedCommand, patchedFiles, extraFlags, missing, store);
     }
 
     private static String firstVersion(String versionOutput) {

@@ -24,6 +24,7 @@ public enum Capability {
     MISHAPS("unmount volumes, make calls fail, restore only some members"),
     CLOCKS("change a member's clock"),
     HEAP("limit a member's heap"),
+    FLAGS("restart a member with other flags"),
     /** Members can be added and removed through the API. */
     MEMBERSHIP("add, remove and replace members"),
     ADMIN("transfer leadership, defragment, compact");

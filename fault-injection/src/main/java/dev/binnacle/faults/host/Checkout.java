@@ -5,12 +5,33 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The checkout whose member a campaign or a benchmark runs. */
+/** The checkout, or the unpacked archive, from which a campaign or a benchmark runs. */
 public final class Checkout {
+    /** Set by the launcher of an archive. */
+    private static final String ARCHIVE = System.getProperty("binnacle.archive", "");
+
     private Checkout() {}
 
-    /** The root directory of the checkout that contains this class: the one with {@code mvnw}. */
+    /** An archive has neither Testcontainers nor the simulation. */
+    public static boolean isArchive() {
+        return !ARCHIVE.isEmpty();
+    }
+
+    /** The launcher below a {@link #root}. */
+    public static Path launcher(Path root) {
+        return root.resolve(isArchive() ? "bin/binnacle" : "binnacle");
+    }
+
+    /** How a user calls the launcher. */
+    public static String commandName() {
+        return isArchive() ? "binnacle" : "./binnacle";
+    }
+
+    /** The folder of the archive, or else the folder with {@code mvnw} that contains this class. */
     public static Path root() throws IOException {
+        if (isArchive()) {
+            return Path.of(ARCHIVE);
+        }
         Path start;
         try {
             start = Path.of(Checkout.class

@@ -40,40 +40,42 @@ final class PressureFaults {
 
     /** While the disks have no room for a copy of the database, a follower returns and backups are taken. */
     static Fault smallDisk(TargetSelector target) {
-        return new AdminOperation("small-disk", Set.of(Capability.DISKS, Capability.PROCESSES), context -> {
-            CampaignCluster cluster = context.cluster();
-            List<String> members = selectServing(context, target);
-            String follower = new TargetSelector("follower").select(context).get(0);
-            List<String> others = new ArrayList<>(cluster.members());
-            others.remove(follower);
-            if (others.size() < 2) {
-                throw new IOException("the cluster has no majority without " + follower);
-            }
-            List<String> failures = new ArrayList<>();
-            cluster.kill(follower);
-            try {
-                FaultWrites.putValues(context, others.get(0), STORED_VALUE_COUNT, FaultWrites.LARGE_BYTES);
-                failures.addAll(fillLog(cluster, others, MISSED_ENTRY_COUNT, 0));
-                for (String member : members) {
-                    cluster.volume(member).limitFreeSpace(FREE_BYTES);
-                }
-                cluster.restart(follower);
-                others.forEach(member -> Backup.failureOf(cluster.client(member))
-                        .ifPresent(failure -> failures.add("a backup of " + member + ": " + failure)));
-                awaitServingUnlessEnded(cluster, follower);
-                context.admin().clock().waitMs(SNAPSHOT_ATTEMPT_MS);
-            } finally {
-                for (String member : members) {
-                    cluster.volume(member).freeSpace();
-                }
-                cluster.restart(follower);
-            }
-            return new AdminOperation.CompletedAction(
-                    members,
-                    "with " + FREE_BYTES + " free bytes, " + follower + " returned and " + others
-                            + " were asked for backups",
-                    failures);
-        });
+        return new AdminOperation(
+                "small-disk", Set.of(Capability.ADMIN, Capability.DISKS, Capability.PROCESSES), context -> {
+                    CampaignCluster cluster = context.cluster();
+                    List<String> members = selectServing(context, target);
+                    String follower =
+                            new TargetSelector("follower").select(context).get(0);
+                    List<String> others = new ArrayList<>(cluster.members());
+                    others.remove(follower);
+                    if (others.size() < 2) {
+                        throw new IOException("the cluster has no majority without " + follower);
+                    }
+                    List<String> failures = new ArrayList<>();
+                    cluster.kill(follower);
+                    try {
+                        FaultWrites.putValues(context, others.get(0), STORED_VALUE_COUNT, FaultWrites.LARGE_BYTES);
+                        failures.addAll(fillLog(cluster, others, MISSED_ENTRY_COUNT, 0));
+                        for (String member : members) {
+                            cluster.volume(member).limitFreeSpace(FREE_BYTES);
+                        }
+                        cluster.restart(follower);
+                        others.forEach(member -> Backup.failureOf(cluster.client(member))
+                                .ifPresent(failure -> failures.add("a backup of " + member + ": " + failure)));
+                        awaitServingUnlessEnded(cluster, follower);
+                        context.admin().clock().waitMs(SNAPSHOT_ATTEMPT_MS);
+                    } finally {
+                        for (String member : members) {
+                            cluster.volume(member).freeSpace();
+                        }
+                        cluster.restart(follower);
+                    }
+                    return new AdminOperation.CompletedAction(
+                            members,
+                            "with " + FREE_BYTES + " free bytes, " + follower + " returned and " + others
+                                    + " were asked for backups",
+                            failures);
+                });
     }
 
     /** A follower that gets the missed entries in place of a snapshot can fill its disk with them, and then stops. */
@@ -101,7 +103,7 @@ final class PressureFaults {
 
     /** Restarts members with other limits, which they keep, and writes values that only they accept from clients. */
     static Fault otherFlags(TargetSelector target) {
-        return new AdminOperation("other-flags", Set.of(Capability.PROCESSES), context -> {
+        return new AdminOperation("other-flags", Set.of(Capability.FLAGS, Capability.PROCESSES), context -> {
             List<String> members = restart(context, target, system -> system.withExtraFlags(OTHER_FLAGS));
             FaultWrites.putValues(context, members.get(0), 2, ABOVE_DEFAULT_LIMIT_BYTES);
             return new AdminOperation.CompletedAction(
@@ -113,23 +115,25 @@ final class PressureFaults {
      * Kills and restarts members while they grant leases. The leases have no keys, so they need not be in the history.
      */
     static Fault killDuringGrants(TargetSelector target) {
-        return new AdminOperation(FaultParser.KILL_DURING_GRANTS, Set.of(Capability.PROCESSES), context -> {
-            CampaignCluster cluster = context.cluster();
-            List<String> members = selectServing(context, target);
-            AtomicInteger requestCount = new AtomicInteger();
-            ConcurrentRequests grants = ConcurrentRequests.start(members, LEASE_COUNT_MAX, member -> {
-                requestCount.incrementAndGet();
-                return cluster.client(member).grant(0, LEASE_TTL_SECONDS, FaultWrites.TIMEOUT_MS);
-            });
-            context.admin().clock().waitMs(GRANTING_MS);
-            cluster.signal("STOP", members);
-            members.forEach(cluster::kill);
-            grants.stop();
-            for (String member : members) {
-                cluster.restart(member);
-            }
-            return new AdminOperation.CompletedAction(members, "killed after " + requestCount + " requests for leases");
-        });
+        return new AdminOperation(
+                FaultParser.KILL_DURING_GRANTS, Set.of(Capability.ADMIN, Capability.PROCESSES), context -> {
+                    CampaignCluster cluster = context.cluster();
+                    List<String> members = selectServing(context, target);
+                    AtomicInteger requestCount = new AtomicInteger();
+                    ConcurrentRequests grants = ConcurrentRequests.start(members, LEASE_COUNT_MAX, member -> {
+                        requestCount.incrementAndGet();
+                        return cluster.client(member).grant(0, LEASE_TTL_SECONDS, FaultWrites.TIMEOUT_MS);
+                    });
+                    context.admin().clock().waitMs(GRANTING_MS);
+                    cluster.signal("STOP", members);
+                    members.forEach(cluster::kill);
+                    grants.stop();
+                    for (String member : members) {
+                        cluster.restart(member);
+                    }
+                    return new AdminOperation.CompletedAction(
+                            members, "killed after " + requestCount + " requests for leases");
+                });
     }
 
     /** Waits for the members that an earlier fault has restarted, and then selects the targets. */

@@ -1,8 +1,10 @@
 package dev.binnacle.faults.recording;
 
 import dev.binnacle.checker.etcd.EtcdRequest;
+import dev.binnacle.checker.etcd.InitialState;
 import dev.binnacle.checker.etcd.Watch;
 import dev.binnacle.faults.client.CallResult;
+import dev.binnacle.faults.store.StoreApi;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,16 +18,40 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class HistoryRecorder implements AutoCloseable {
     private final BufferedWriter history; // guarded by this
     private final RunClock clock;
+    private final StoreApi api;
+    private final InitialState initial;
     private final OperationStatistics statistics;
     private final AtomicLong compactedRevisionMax = new AtomicLong();
     private final AtomicInteger clientCount = new AtomicInteger();
 
-    /** Writes to {@code history.jsonl} in the directory of the run. */
+    /** For an empty store with etcd's whole API. */
     public HistoryRecorder(Path directory, RunClock clock, OperationStatistics statistics) throws IOException {
+        this(directory, clock, statistics, StoreApi.ETCD, InitialState.EMPTY);
+    }
+
+    /** Writes to {@code history.jsonl} in the directory of the run. */
+    public HistoryRecorder(
+            Path directory, RunClock clock, OperationStatistics statistics, StoreApi api, InitialState initial)
+            throws IOException {
+        this.api = api;
+        this.initial = initial;
         this.history = Files.newBufferedWriter(directory.resolve("history.jsonl"), StandardCharsets.UTF_8);
         this.clock = clock;
         this.statistics = statistics;
-        write(HistoryJson.HEADER);
+        write(HistoryJson.header(initial));
+    }
+
+    public InitialState initial() {
+        return initial;
+    }
+
+    public StoreApi api() {
+        return api;
+    }
+
+    /** The oldest revision that the history knows, and so the oldest that clients should ask for. */
+    long oldestRevision() {
+        return initial.revision() <= 1 ? 1 : initial.revision() + 1;
     }
 
     public RunClock clock() {
@@ -36,9 +62,9 @@ public final class HistoryRecorder implements AutoCloseable {
         return statistics;
     }
 
-    /** The revision after the last compaction that may have happened. Revision 1, the empty store, has no events. */
+    /** The revision after the initial state, and after the last compaction that may have happened. */
     public long firstRevisionWithEvents() {
-        return Math.max(1, compactedRevisionMax.get()) + 1;
+        return Math.max(initial.revision(), compactedRevisionMax.get()) + 1;
     }
 
     /** Returns a new client number. */
@@ -68,7 +94,7 @@ public final class HistoryRecorder implements AutoCloseable {
         line.text("outcome", result.outcome().jsonName());
         HistoryJson.addRequest(line, request);
         if (result.response() != null) {
-            HistoryJson.addResponse(line, request, result.response());
+            HistoryJson.addResponse(line, request, api.judged(request, result.response()));
         }
         line.text("err", result.error());
         if (result.term() > 0) {
@@ -85,7 +111,7 @@ public final class HistoryRecorder implements AutoCloseable {
                 .number("call", call.callNs())
                 .number("return", call.returnNs())
                 .text("outcome", "ok");
-        HistoryJson.addWatch(line, watch);
+        HistoryJson.addWatch(line, api.judged(watch));
         write(line.toString());
         statistics.coverage().add(call.workload(), watch);
         statistics.count(call, "watch", CallResult.OutcomeKind.OK);

@@ -5,6 +5,7 @@ import dev.binnacle.checker.etcd.Watch;
 import dev.binnacle.faults.client.CallResult;
 import dev.binnacle.faults.client.Endpoint;
 import dev.binnacle.faults.client.MemberClient;
+import dev.binnacle.faults.store.StoreApi;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
@@ -67,6 +68,15 @@ public final class RecordedClient implements AutoCloseable {
         return member;
     }
 
+    public StoreApi api() {
+        return recorder.api();
+    }
+
+    /** The store may have compacted older revisions before the run began. */
+    public long oldestRevision() {
+        return recorder.oldestRevision();
+    }
+
     public RunClock clock() {
         return recorder.clock();
     }
@@ -78,7 +88,7 @@ public final class RecordedClient implements AutoCloseable {
 
     /** Sends a request, waits for the result and records both. */
     public CallResult call(EtcdRequest request) {
-        EtcdRequest sent = EtcdRequest.askingForPrevious(request);
+        EtcdRequest sent = api().isKubernetes() ? request : EtcdRequest.askingForPrevious(request);
         return call(sent, member -> member.call(sent, TIMEOUT_MS));
     }
 

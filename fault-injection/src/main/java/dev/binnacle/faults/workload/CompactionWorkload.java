@@ -22,7 +22,7 @@ final class CompactionWorkload implements Workload {
     @Override
     public void step(RecordedClient client) {
         long currentRevision = EtcdRequests.revision(client.call(EtcdRequests.get("compaction/probe")));
-        if (currentRevision < 2) {
+        if (currentRevision <= client.oldestRevision()) {
             client.call(EtcdRequests.put("compaction/probe", "probe"));
             return;
         }
@@ -40,7 +40,7 @@ final class CompactionWorkload implements Workload {
             case 3 -> latestRevision;
             default -> currentRevision + 1_000_000;
         };
-        if (revision > 0) {
+        if (revision >= client.oldestRevision()) {
             client.call(EtcdRequests.prefix(PREFIX, revision, 0));
         }
     }
@@ -52,7 +52,8 @@ final class CompactionWorkload implements Workload {
         if (compactedRevision.get() > 1) {
             client.call(EtcdRequests.prefix(PREFIX, compactedRevision.get() - 1, 0));
         }
-        long revision = Math.max(1, currentRevision - client.random().nextInt(100));
+        long revision = Math.max(
+                client.oldestRevision(), currentRevision - client.random().nextInt(100));
         if (client.call(new EtcdRequest.Compact(revision)).isOk()) {
             compactedRevision.accumulateAndGet(revision, Math::max);
         }

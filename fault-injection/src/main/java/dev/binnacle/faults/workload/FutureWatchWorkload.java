@@ -42,22 +42,22 @@ final class FutureWatchWorkload implements Workload {
 
     @Override
     public void step(RecordedClient client) {
-        long now = EtcdRequests.revision(client.call(EtcdRequests.get("watch/probe")));
+        long now = EtcdRequests.revision(client.call(EtcdRequests.get(WatchWorkload.PROBE_KEY)));
         if (now == 0) {
             return;
         }
         boolean isNear = startsByMember.merge(client.member(), 1, Integer::sum) % 2 == 0;
         long start = now + (isNear ? 1 + client.random().nextInt(NEAR_REVISIONS_MAX) : FAR_REVISIONS);
         long callNs = client.clock().nowNs();
-        WatchRecorder stream =
-                WatchRecorder.open(client.connection(), WatchWorkload.ALL_KEYS, WatchWorkload.ALL_KEYS, start);
+        WatchRecorder stream = WatchRecorder.open(
+                client.connection(), client.api().firstKey(), client.api().endKey(), start);
         for (int i = 0; i < PROGRESS_REQUESTS_MAX && !Thread.currentThread().isInterrupted(); i++) {
             if (stream.await(start, PROGRESS_INTERVAL_MS)) {
                 break;
             }
             stream.requestProgress();
         }
-        Watch watch = new Watch(WatchWorkload.ALL_KEYS, WatchWorkload.ALL_KEYS, start, true, stream.close());
+        Watch watch = new Watch(client.api().firstKey(), client.api().endKey(), start, true, stream.close());
         client.record(watch, callNs);
         watchCount.incrementAndGet();
         earlyNotification(watch).ifPresent(violation -> violations.add("On " + client.member() + ", " + violation));

@@ -28,15 +28,17 @@ public final class HistoryWatcher implements Workload {
         return false;
     }
 
-    @Override
+    @Override public int clientCount(int memberCount) { return memberCount; }
+
+@Override
     public void step(RecordedClient client) {
-        long revision = nextRevision.getOrDefault(client, 1L);
+        long revision = nextRevision.getOrDefault(client, client.oldestRevision());
         long callNs = client.clock().nowNs();
-        WatchRecorder stream =
-                WatchRecorder.open(client.connection(), WatchWorkload.ALL_KEYS, WatchWorkload.ALL_KEYS, revision);
+        WatchRecorder stream = WatchRecorder.open(
+                client.connection(), client.api().firstKey(), client.api().endKey(), revision);
         stream.await(Long.MAX_VALUE, WATCH_MS);
         List<Watch.Response> responses = stream.close();
-        client.record(new Watch(WatchWorkload.ALL_KEYS, WatchWorkload.ALL_KEYS, revision, true, responses), callNs);
+        client.record(new Watch(client.api().firstKey(), client.api().endKey(), revision, true, responses), callNs);
         for (Watch.Response response : responses) {
             revision = Math.max(revision, response.compacted());
             for (Watch.Event event : response.events()) {

@@ -33,7 +33,7 @@ public final class KubernetesWorkload implements Workload {
         }
         String key = PREFIX + client.random().nextInt(OBJECT_COUNT);
         if (randomNumber < 5) {
-            client.call(EtcdRequests.ifUnchanged(key, 0, putObject(key)));
+            create(client, key, "pod" + values.incrementAndGet());
             return;
         }
         KeyValue existing =

@@ -24,10 +24,10 @@ final class LongWatchWorkload implements Workload {
     @Override
     public void step(RecordedClient client) {
         long callNs = client.clock().nowNs();
-        WatchRecorder stream =
-                WatchRecorder.open(client.connection(), WatchWorkload.ALL_KEYS, WatchWorkload.ALL_KEYS, 0);
+        WatchRecorder stream = WatchRecorder.open(
+                client.connection(), client.api().firstKey(), client.api().endKey(), 0);
         stream.await(Long.MAX_VALUE, WATCH_MS_MAX);
-        client.record(new Watch(WatchWorkload.ALL_KEYS, WatchWorkload.ALL_KEYS, 0, true, stream.close()), callNs);
+        client.record(new Watch(client.api().firstKey(), client.api().endKey(), 0, true, stream.close()), callNs);
         client.replaceClient();
         client.clock().waitMs(RETRY_PAUSE_MS);
     }

@@ -32,7 +32,7 @@ final class SlowWatchWorkload implements Workload {
 
     @Override
     public void step(RecordedClient client) {
-        long now = EtcdRequests.revision(client.call(EtcdRequests.get("watch/probe")));
+        long now = EtcdRequests.revision(client.call(EtcdRequests.get(WatchWorkload.PROBE_KEY)));
         if (now == 0) {
             return;
         }
@@ -41,8 +41,8 @@ final class SlowWatchWorkload implements Workload {
         for (int i = 0; i < WATCH_COUNT; i++) {
             long start = client.random().nextBoolean()
                     ? 0
-                    : Math.max(1, now - client.random().nextInt(REVISIONS_BACK_MAX));
-            stream.addWatch(WatchWorkload.ALL_KEYS, WatchWorkload.ALL_KEYS, start);
+                    : Math.max(client.oldestRevision(), now - client.random().nextInt(REVISIONS_BACK_MAX));
+            stream.addWatch(client.api().firstKey(), client.api().endKey(), start);
             write(client);
             client.clock().waitMs(WATCH_INTERVAL_MS);
         }

@@ -12,7 +12,10 @@ import java.util.Random;
  */
 public final class WatchWorkload implements Workload {
     /** The range of all keys in etcd's API. */
-    static final String ALL_KEYS = "\0";
+    private static final String ALL_KEYS = "\0";
+
+    /** Clients read this key, which never exists, to learn the current revision. */
+    static final String PROBE_KEY = "/registry/probe";
 
     private static final List<String> PREFIXES =
             List.of("register/", "txn/", KubernetesWorkload.PREFIX, "cas/", ALL_KEYS);
@@ -37,13 +40,15 @@ public final class WatchWorkload implements Workload {
     @Override
     public void step(RecordedClient client) {
         Random random = client.random();
-        long now = EtcdRequests.revision(client.call(EtcdRequests.get("watch/probe")));
+        long now = EtcdRequests.revision(client.call(EtcdRequests.get(PROBE_KEY)));
         long start = switch (random.nextInt(3)) {
-            case 0 -> Math.max(0, now - random.nextInt(300));
-            case 1 -> now + random.nextInt(50);
+            case 0 -> Math.max(client.oldestRevision(), now - random.nextInt(300));
+            case 1 -> Math.max(client.oldestRevision(), now + random.nextInt(50));
             default -> 0;
         };
-        String key = PREFIXES.get(random.nextInt(PREFIXES.size()));
+        List<String> prefixes =
+                client.api().isKubernetes() ? List.of(client.api().firstKey(), KubernetesWorkload.PREFIX) : PREFIXES;
+        String key = prefixes.get(random.nextInt(prefixes.size()));
         String end = key.equals(ALL_KEYS) ? ALL_KEYS : EtcdRequests.end(key);
         long callNs = client.clock().nowNs();
         WatchRecorder stream = WatchRecorder.open(client.connection(), key, end, start);
@@ -64,9 +69,11 @@ public final class WatchWorkload implements Workload {
      */
     public static boolean watchRevisions(RecordedClient client, long fromRevision, long toRevision, long timeoutMs) {
         long callNs = client.clock().nowNs();
-        WatchRecorder stream = WatchRecorder.open(client.connection(), ALL_KEYS, ALL_KEYS, fromRevision);
+        WatchRecorder stream = WatchRecorder.open(
+                client.connection(), client.api().firstKey(), client.api().endKey(), fromRevision);
         stream.await(toRevision, timeoutMs);
-        client.record(new Watch(ALL_KEYS, ALL_KEYS, fromRevision, true, stream.close()), callNs);
+        client.record(
+                new Watch(client.api().firstKey(), client.api().endKey(), fromRevision, true, stream.close()), callNs);
         client.replaceClient();
         return stream.receivedRevision() >= toRevision;
     }

@@ -21,9 +21,12 @@ public interface Workload {
         return true;
     }
 
-    /** The number of clients for a cluster of this size; they are distributed evenly. */
+    /**
+     * The number of clients for a cluster of this size; they are distributed evenly. Even one member has several, so
+     * that requests conflict.
+     */
     default int clientCount(int memberCount) {
-        return memberCount;
+        return Math.max(3, memberCount);
     }
 
     /** Whether the members refuse the requests of all other clients until {@link #cleanUp}. */

@@ -65,6 +65,10 @@ public final class Workloads {
     /** Workloads of clients with wrong assumptions, which no store passes. */
     public static final List<String> KNOWN_ISSUES = List.of("lock-unfenced", "serializable-as-linearizable");
 
+    /** Workloads that need only the requests of Kubernetes' API server. */
+    public static final List<String> OF_KUBERNETES =
+            List.of("kubernetes", "watch", "watch-progress", "watch-long", "watch-future");
+
     private Workloads() {}
 
     /** @throws IllegalArgumentException if the name is unknown */

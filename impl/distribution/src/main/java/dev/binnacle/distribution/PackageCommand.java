@@ -16,7 +16,7 @@ public final class PackageCommand {
 
     /**
      * Arguments: the folder of the module, the version, the time stamp of all packaged files, the etcdctl for the
-     * image or an empty text, and the root of the {@link TargetSystem}.
+     * image or an empty text, the root of the {@link TargetSystem}, and the class path of the {@link ToolsFolder}.
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Path module = Path.of(arguments[0]);
@@ -29,15 +29,16 @@ public final class PackageCommand {
                 ApplicationFolder.create(module, module.resolve("target/binnacle" + suffix), info);
 
         String name = "binnacle-" + info.version();
+        Path tools = ToolsFolder.create(module, arguments[5]);
+        TarWriter.Contents archive = tar -> {
+            tar.addTree(application.root(), name);
+            tar.addTree(tools, name + "/lib/tools");
+        };
         if (system.isBuildMachine()) {
-            TarWriter.write(
-                    packages.resolve(name + "-no-runtime.tar.gz"), info, tar -> tar.addTree(application.root(), name));
+            TarWriter.write(packages.resolve(name + "-no-runtime.tar.gz"), info, archive);
         }
         application.addRuntime(system);
-        TarWriter.write(
-                packages.resolve(name + "-linux-" + info.architecture() + ".tar.gz"),
-                info,
-                tar -> tar.addTree(application.root(), name));
+        TarWriter.write(packages.resolve(name + "-linux-" + info.architecture() + ".tar.gz"), info, archive);
         DebianPackage.write(packages, application, info);
         ContainerImage.write(packages, new ImageFileSystem(application, system, etcdTools(arguments[3])), info);
     }

@@ -44,7 +44,13 @@ public final class ConnectionOwners {
                 return Optional.of(member.getKey());
             }
         }
-        return Optional.empty();
+        // The member may be a shell that has started the store.
+        return pids.entrySet().stream()
+                .filter(member -> ProcessHandle.of(member.getValue()).stream()
+                        .flatMap(ProcessHandle::descendants)
+                        .anyMatch(child -> hasOpenSocket(child.pid(), socket)))
+                .map(Map.Entry::getKey)
+                .findFirst();
     }
 
     /** Both ports count, because Linux uses one local port for connections to different destinations. */

@@ -8,31 +8,40 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A process of a member, in a container or not. A restarted member has a new one. */
 public final class ManagedProcess {
     private static final long POLL_INTERVAL_MS = 50;
+    private static final long GROUP_KILL_TIMEOUT_MS = 30_000;
 
     /** Killed by a shutdown hook, so that an interrupted program leaves no member running. */
-    private static final Set<ProcessHandle> STARTED = ConcurrentHashMap.newKeySet();
+    private static final Set<ManagedProcess> STARTED = ConcurrentHashMap.newKeySet();
 
     static {
         Runtime.getRuntime()
-                .addShutdownHook(new Thread(() -> STARTED.forEach(ProcessHandle::destroyForcibly), "kill members"));
+                .addShutdownHook(new Thread(() -> STARTED.forEach(ManagedProcess::sendKill), "kill members"));
     }
 
     private final ProcessHandle process;
+    private final Optional<ProcessGroup> group;
     private volatile boolean isEndedByHarness;
 
     /** Takes over a process that something else has started, such as a container engine. */
     public ManagedProcess(ProcessHandle process) {
+        this(process, false);
+    }
+
+    private ManagedProcess(ProcessHandle process, boolean leadsGroup) {
         this.process = process;
+        this.group = leadsGroup ? Optional.of(new ProcessGroup(process)) : Optional.empty();
     }
 
     /**
@@ -43,12 +52,23 @@ public final class ManagedProcess {
      */
     public static ManagedProcess start(List<String> command, Map<String, String> environment, Path log)
             throws IOException {
+        return launch(command, environment, log, false);
+    }
+
+    /** As {@link #start}, for a command that starts further processes. Each signal then goes to all of them. */
+    public static ManagedProcess startGroup(List<String> command, Map<String, String> environment, Path log)
+            throws IOException {
+        return launch(Stream.concat(Stream.of("setsid"), command.stream()).toList(), environment, log, true);
+    }
+
+    private static ManagedProcess launch(
+            List<String> command, Map<String, String> environment, Path log, boolean leadsGroup) throws IOException {
         ProcessBuilder builder = builderOf(command).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().putAll(environment);
-        ProcessHandle child = builder.start().toHandle();
-        STARTED.removeIf(earlier -> !earlier.isAlive());
+        ManagedProcess child = new ManagedProcess(builder.start().toHandle(), leadsGroup);
+        STARTED.removeIf(earlier -> !earlier.isAlive() && earlier.processes().isEmpty());
         STARTED.add(child);
-        return new ManagedProcess(child);
+        return child;
     }
 
     /** Prepares a member with one stream of output, and without the {@code ETCD_} variables of this process. */
@@ -90,6 +110,30 @@ public final class ManagedProcess {
         return process.pid();
     }
 
+    /** The running processes of this member. */
+    public List<ProcessHandle> processes() {
+        return group.map(ProcessGroup::processes).orElseGet(() -> isAlive() ? List.of(process) : List.of());
+    }
+
+    /** What the command {@code kill} takes to reach all processes of this member. */
+    public String signalTarget() {
+        return (group.isPresent() ? "-" : "") + pid();
+    }
+
+    /** Sends a signal, such as STOP, to several members with one command. */
+    public static void signal(String name, List<ManagedProcess> members) throws IOException {
+        // Small containers have kill only as a part of the shell.
+        Shell.run(
+                "sh",
+                "-c",
+                "kill -s " + name + " -- "
+                        + members.stream().map(ManagedProcess::signalTarget).collect(Collectors.joining(" ")));
+    }
+
+    private void sendKill() {
+        processes().forEach(ProcessHandle::destroyForcibly);
+    }
+
     public boolean isAlive() {
         return process.isAlive();
     }
@@ -101,6 +145,7 @@ public final class ManagedProcess {
     /** Sends SIGKILL and returns when the process has ended. */
     public void kill() {
         isEndedByHarness |= process.isAlive();
+        group.ifPresent(all -> all.kill(GROUP_KILL_TIMEOUT_MS));
         process.destroyForcibly();
         process.onExit().join();
     }
@@ -108,6 +153,11 @@ public final class ManagedProcess {
     /** Sends SIGTERM, and SIGKILL after a time-out. */
     public void terminate(long timeoutMs) {
         isEndedByHarness |= process.isAlive();
+        if (group.isPresent()) {
+            group.get().terminate(timeoutMs);
+            kill();
+            return;
+        }
         process.destroy();
         try {
             process.onExit().get(timeoutMs, TimeUnit.MILLISECONDS);

@@ -62,4 +62,9 @@ public final class Shell {
     public static String script(String text) throws IOException {
         return run(List.of("bash", "-eu"), text);
     }
+
+    /** Returns the text as one word of a shell's command line. */
+    public static String quote(String text) {
+        return text.matches("[A-Za-z0-9_./=:,+@-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
 }

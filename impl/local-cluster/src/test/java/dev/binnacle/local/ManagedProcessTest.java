@@ -38,4 +38,20 @@ class ManagedProcessTest {
         assertThatThrownBy(() -> member.awaitLog(log, TIMEOUT, "ready")).hasMessageEndingWith("unknown flag\n");
         assertThat(member.hasEndedByItself()).isTrue();
     }
+
+    @Test
+    void a_kill_ends_a_whole_group_with_its_orphans() throws IOException, InterruptedException {
+        Path log = temp.resolve("log");
+        ManagedProcess member = ManagedProcess.startGroup(
+                List.of("sh", "-c", "(sleep 60 &); echo ready; exec sleep 60"), Map.of(), log);
+        member.awaitLog(log, TIMEOUT, "ready");
+        List<ProcessHandle> processes = member.processes();
+        ManagedProcess.signal("STOP", List.of(member));
+
+        member.kill();
+
+        assertThat(processes)
+                .hasSize(2)
+                .allSatisfy(each -> assertThat(new ManagedProcess(each).state()).isIn('X', 'Z'));
+    }
 }

@@ -42,7 +42,7 @@ final class CommonSections {
             return run.identity().title();
         }
         return run.environment().systems().stream()
-                .map(system -> system.name() + " " + system.version())
+                .map(TestedSystem::title)
                 .collect(Collectors.joining(" and ", run.isBench() ? "Bench of " : "Campaign against ", ""));
     }
 
@@ -56,9 +56,7 @@ final class CommonSections {
     }
 
     static String systems(RunSummary run) {
-        return run.environment().systems().stream()
-                .map(system -> system.name() + " " + system.version())
-                .collect(Collectors.joining(", "));
+        return run.environment().systems().stream().map(TestedSystem::title).collect(Collectors.joining(", "));
     }
 
     static String verdicts(RunSummary run) {
@@ -124,7 +122,10 @@ final class CommonSections {
         }
         rowsByLabel.put("backend", setup.backend());
         for (TestedSystem system : setup.systems()) {
-            rowsByLabel.put(system.name(), system.version() + ", members " + String.join(" ", system.members()));
+            rowsByLabel.put(
+                    system.name(),
+                    (system.version().isEmpty() ? "" : system.version() + ", ") + "members "
+                            + String.join(" ", system.members()));
             if (!system.command().isEmpty()) {
                 rowsByLabel.put("command of a member of " + system.name(), system.command());
             }

@@ -40,7 +40,7 @@ final class IndexPage {
                                 "#took",
                                 "#operations",
                                 "#faults",
-                                "failures"))
+                                "failures and exclusions"))
                         + "<tbody>" + rows + "</tbody></table>\n";
         String options = "";
         for (int trend = 0; trend < trends.size(); trend++) {
@@ -70,8 +70,9 @@ final class IndexPage {
     private static String row(RunDirectory directory, Path page) {
         RunSummary run = directory.run();
         String failedValidators = run.validators().stream()
-                .filter(validator ->
-                        validator.verdict() == RunVerdict.INVALID || validator.verdict() == RunVerdict.UNKNOWN)
+                .filter(validator -> validator.verdict() == RunVerdict.INVALID
+                        || validator.verdict() == RunVerdict.UNKNOWN
+                        || validator.listsExclusions())
                 .map(validator -> "<b>" + Html.text(validator.name()) + "</b>: " + Html.text(validator.summary()))
                 .collect(Collectors.joining("<br>"));
         long operations = run.activity().workloads().stream()

@@ -18,6 +18,11 @@ public record TestedSystem(String name, String version, List<String> members, St
         UniqueNames.requireUnique("member", members);
     }
 
+    /** The name, and the version if it is known. */
+    public String title() {
+        return (name + " " + version).strip();
+    }
+
     static TestedSystem read(JsonObjectReader fields) throws MalformedFileException {
         return new TestedSystem(
                 fields.text("name"), fields.text("version"), fields.texts("members"), fields.text("command", ""));

@@ -5,6 +5,7 @@ import dev.binnacle.reports.json.MalformedFileException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ public record ValidatorResult(
         @Nullable Long tookMs,
         List<Evidence> evidence) {
     private static final int VIOLATIONS_MAX = 20;
+    private static final String NOT_JUDGED = "not-judged";
 
     /**
      * Evidence for a verdict.
@@ -69,6 +71,19 @@ public record ValidatorResult(
         return verdict == RunVerdict.VALID && count == 0
                 ? new ValidatorResult(name, RunVerdict.UNKNOWN, reason, 0L, tookMs, List.of())
                 : this;
+    }
+
+    /** Lists what the user has excluded from the checks; nothing if there is no such part. */
+    public static Optional<ValidatorResult> notJudged(List<String> parts) {
+        return parts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        of(NOT_JUDGED, RunVerdict.NOT_APPLICABLE, "Not judged: " + String.join("; ", parts) + ".", 0));
+    }
+
+    /** Whether this is a result of {@link #notJudged}, which even a summary of a run must show. */
+    public boolean listsExclusions() {
+        return name.equals(NOT_JUDGED);
     }
 
     /** The texts of the evidence that do not repeat the summary. */

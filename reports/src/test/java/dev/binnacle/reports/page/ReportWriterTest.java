@@ -6,7 +6,9 @@ import dev.binnacle.reports.BenchFixture;
 import dev.binnacle.reports.CampaignFixture;
 import dev.binnacle.reports.run.DisplayOperation;
 import dev.binnacle.reports.run.RunDirectory;
+import dev.binnacle.reports.run.RunSummary;
 import dev.binnacle.reports.run.RunVerdict;
+import dev.binnacle.reports.run.ValidatorResult;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,6 +35,19 @@ class ReportWriterTest {
                 .contains(">linearizability<", "A read of key k3 returned a stale value.", "data-at=\"19.2\"")
                 .contains("./binnacle campaign --backend netns --seed 7 --time 60s")
                 .contains("skipped: the kernel has no sch_netem", "planned, but not injected");
+    }
+
+    @Test
+    void a_violation_that_is_summary_and_evidence_is_shown_once_with_its_time() throws Exception {
+        RunSummary run = RunDirectory.read(campaign(RunVerdict.VALID)).run();
+        ValidatorResult violation = ValidatorResult.of("watch", RunVerdict.INVALID, "An event is lost.", 1)
+                .withEvidence(List.of(new ValidatorResult.Evidence("An event is lost.", 1_500_000_000L, null)));
+
+        String section = CommonSections.verdicts(
+                new RunSummary(run.identity(), run.environment(), run.timing(), List.of(violation), run.activity()));
+
+        assertThat(section).containsOnlyOnce("An event is lost.").contains("at 1.5");
+        assertThat(violation.details()).isEmpty();
     }
 
     @Test

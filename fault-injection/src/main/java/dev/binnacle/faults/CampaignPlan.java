@@ -1,0 +1,131 @@
+package dev.binnacle.faults;
+
+import dev.binnacle.faults.host.Capability;
+import dev.binnacle.faults.injection.BackupTargetFault;
+import dev.binnacle.faults.nemesis.CampaignScenario;
+import dev.binnacle.faults.nemesis.ScenarioParser;
+import dev.binnacle.faults.nemesis.ScheduledFault;
+import dev.binnacle.faults.nemesis.SwarmScenarioGenerator;
+import dev.binnacle.faults.store.StoreFile;
+import dev.binnacle.faults.workload.Workloads;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the options into the scenarios to run, and refuses those that the system cannot run. */
+final class CampaignPlan {
+    private static final List<String> DEFAULT_WORKLOADS = List.of("register", "cas", "txn", "watch");
+    private static final List<String> DEFAULT_KUBERNETES_WORKLOADS = List.of("kubernetes", "watch", "watch-progress");
+
+    /** Takes the place of the smoke campaign, most of whose faults another store cannot have. */
+    private static final String FAULTS_OF_ANY_STORE = """
+            at 3s kill leader for 1s
+            at 9s pause leader for 2s
+            at 15s partition isolate leader for 3s
+            at 22s kill all for 1s
+            """;
+
+    private final CampaignOptions options;
+    private final TestEnvironment environment;
+    private final @Nullable StoreFile store;
+
+    CampaignPlan(CampaignOptions options, TestEnvironment environment) {
+        this.options = options;
+        this.environment = environment;
+        this.store = environment.system().store();
+    }
+
+    List<PlannedRun> runs() throws IOException {
+        List<PlannedRun> runs = new ArrayList<>();
+        if (options.task() != CampaignOptions.Task.SMOKE) {
+            long first = options.seedOrElse(Instant.now().toEpochMilli() % 1_000_000);
+            Path file = options.scenario();
+            for (long seed = first; seed < first + options.runs(); seed++) {
+                runs.add(file == null ? generate(seed) : read(file, seed));
+            }
+        } else if (store == null) {
+            runs.addAll(SmokeCampaign.runs());
+        } else {
+            runs.add(
+                    new PlannedRun("smoke", ScenarioParser.parse(FAULTS_OF_ANY_STORE, defaults(1, DEFAULT_WORKLOADS))));
+        }
+        runs.forEach(run -> requireSupported(run.scenario()));
+        return options.hasBackup()
+                ? runs.stream().map(CampaignPlan::withFailingBackup).toList()
+                : runs;
+    }
+
+    /** @param workloads for a system with etcd's whole API, if the options name none */
+    private CampaignScenario defaults(long seed, List<String> workloads) {
+        List<String> unnamed = environment.system().api().isKubernetes() ? DEFAULT_KUBERNETES_WORKLOADS : workloads;
+        return new CampaignScenario(
+                seed,
+                options.nodesOrElse(store == null ? 3 : store.memberCount()),
+                options.durationNs(),
+                options.rate(),
+                options.workloads().isEmpty() ? unnamed : options.workloads(),
+                List.of());
+    }
+
+    private PlannedRun generate(long seed) {
+        CampaignScenario defaults = defaults(seed, List.of());
+        Set<Capability> available = TestEnvironment.availableCapabilities(environment.missingCapabilities());
+        if (store != null && defaults.memberCount() == 1) {
+            available.retainAll(Set.of(Capability.PROCESSES, Capability.DISKS, Capability.POWER_CUT));
+        }
+        return new PlannedRun("seed " + seed, SwarmScenarioGenerator.generate(defaults, available, Workloads.STANDARD));
+    }
+
+    private PlannedRun read(Path file, long seed) throws IOException {
+        if (!Files.isReadable(file)) {
+            throw new IOException("the scenario " + file + " does not exist or cannot be read");
+        }
+        CampaignScenario defaults = defaults(seed, DEFAULT_WORKLOADS);
+        try {
+            return new PlannedRun(
+                    "scenario " + file.getFileName(), ScenarioParser.parse(Files.readString(file), defaults));
+        } catch (IllegalArgumentException e) {
+            throw new IOException(file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private void requireSupported(CampaignScenario scenario) {
+        if (store == null) {
+            return;
+        }
+        for (String workload : scenario.workloads()) {
+            if (store.api().isKubernetes() && !Workloads.OF_KUBERNETES.contains(workload)) {
+                throw new IllegalArgumentException(
+                        "the workload " + workload + " needs 'api etcd' in the store file; 'api kubernetes' allows "
+                                + String.join(", ", Workloads.OF_KUBERNETES));
+            }
+        }
+        if (!store.start().uses("flags")
+                && !(scenario.memberFlags().isEmpty() && options.memberFlags().isEmpty())) {
+            throw new IllegalArgumentException(
+                    "flags for the members need {flags} in the start command of " + store.path());
+        }
+        if (options.hasBackup()) {
+            throw new IllegalArgumentException("--backup cannot be combined with --store");
+        }
+    }
+
+    /** The target fails for a quarter of the run, at a time that the seed decides. */
+    private static PlannedRun withFailingBackup(PlannedRun run) {
+        CampaignScenario scenario = run.scenario();
+        long quarterMs = TimeUnit.NANOSECONDS.toMillis(scenario.durationNs()) / 4;
+        long atMs = quarterMs / 2 + Math.floorMod(7_919 * scenario.seed(), 2 * quarterMs + 1);
+        List<ScheduledFault> faults = new ArrayList<>(scenario.faults());
+        faults.add(new ScheduledFault(
+                TimeUnit.MILLISECONDS.toNanos(atMs),
+                List.of(BackupTargetFault.NAME),
+                TimeUnit.MILLISECONDS.toNanos(quarterMs)));
+        return new PlannedRun(run.title(), scenario.withFaults(faults));
+    }
+}
