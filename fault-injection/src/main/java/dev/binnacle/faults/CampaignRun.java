@@ -372,7 +372,8 @@ final class CampaignRun {
     private boolean isViolationFound(HistoryRecorder recorder) {
         try {
             recorder.flush();
-            return checkHistory().stream().anyMatch(result -> result.verdict() == RunVerdict.INVALID);
+            return !recorder.holdsPuts()
+                    && checkHistory().stream().anyMatch(result -> result.verdict() == RunVerdict.INVALID);
         } catch (IOException e) {
             return false; // the final check reads the file again and reports the error
         }

@@ -4,6 +4,7 @@ import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.checker.etcd.InitialState;
 import dev.binnacle.checker.etcd.Watch;
 import dev.binnacle.faults.client.CallResult;
+import dev.binnacle.faults.store.Deviation;
 import dev.binnacle.faults.store.StoreApi;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -19,6 +20,7 @@ public final class HistoryRecorder implements AutoCloseable {
     private final BufferedWriter history; // guarded by this
     private final RunClock clock;
     private final StoreApi api;
+    private final HeldPuts heldPuts = new HeldPuts();
     private final InitialState initial;
     private final OperationStatistics statistics;
     private final AtomicLong compactedRevisionMax = new AtomicLong();
@@ -100,7 +102,9 @@ public final class HistoryRecorder implements AutoCloseable {
         if (result.term() > 0) {
             line.number("term", result.term());
         }
-        write(line.toString());
+        if (!(holdsPuts() && heldPuts.hold(request, result, line))) {
+            write(line.toString());
+        }
         statistics.coverage().add(call.workload(), request, result);
         statistics.count(call, requestKind(request), result.outcome());
     }
@@ -111,6 +115,9 @@ public final class HistoryRecorder implements AutoCloseable {
                 .number("call", call.callNs())
                 .number("return", call.returnNs())
                 .text("outcome", "ok");
+        if (holdsPuts()) {
+            heldPuts.observe(watch);
+        }
         HistoryJson.addWatch(line, api.judged(watch));
         write(line.toString());
         statistics.coverage().add(call.workload(), watch);
@@ -148,13 +155,20 @@ public final class HistoryRecorder implements AutoCloseable {
         }
     }
 
-    /** Makes the file complete up to this operation. */
+    /** Whether the file lacks the puts until {@link #close}. */
+    public boolean holdsPuts() {
+        return api.accepted().contains(Deviation.PUT_REVISION);
+    }
+
+    /** Makes the file complete up to this operation, unless it {@link #holdsPuts}. */
     public synchronized void flush() throws IOException {
         history.flush();
     }
 
     @Override
     public synchronized void close() throws IOException {
-        history.close();
+        try (history) {
+            heldPuts.release().forEach(this::write);
+        }
     }
 }

@@ -12,7 +12,9 @@ public enum Deviation {
     COUNT("the number of keys that a read reports"),
     PREV_CREATE("the create revision of a previous value"),
     PREV_VALUE("the previous value in an event"),
-    READ_REVISION("the revision in the header of a read, or of a transaction that only reads");
+    READ_REVISION("the revision in the header of a read, or of a transaction that only reads"),
+    PUT_REVISION("the revision in the header of a put, for which that of its event counts"),
+    LATE_PROGRESS("a progress notification with a revision that its watch has already passed");
 
     private final String field;
 

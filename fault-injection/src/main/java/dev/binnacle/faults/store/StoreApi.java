@@ -67,13 +67,21 @@ public record StoreApi(boolean isKubernetes, Set<Deviation> accepted) {
         if (accepted.isEmpty()) {
             return watch;
         }
-        List<Watch.Response> responses = watch.responses().stream()
-                .map(each -> new Watch.Response(
-                        each.revision(),
-                        each.events().stream().map(this::judgedEvent).toList(),
-                        each.isProgress(),
-                        each.compacted()))
-                .toList();
+        List<Watch.Response> responses = new ArrayList<>();
+        long reached = 0;
+        for (Watch.Response each : watch.responses()) {
+            if (each.isProgress() && each.revision() < reached && accepted.contains(Deviation.LATE_PROGRESS)) {
+                continue;
+            }
+            List<Watch.Event> events =
+                    each.events().stream().map(this::judgedEvent).toList();
+            responses.add(new Watch.Response(each.revision(), events, each.isProgress(), each.compacted()));
+            reached = Math.max(
+                    reached,
+                    events.isEmpty()
+                            ? each.revision()
+                            : events.get(events.size() - 1).keyValue().mod());
+        }
         return new Watch(
                 watch.key(),
                 watch.end(),

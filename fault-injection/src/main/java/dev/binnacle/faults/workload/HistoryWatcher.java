@@ -28,9 +28,12 @@ public final class HistoryWatcher implements Workload {
         return false;
     }
 
-    @Override public int clientCount(int memberCount) { return memberCount; }
+    @Override
+    public int clientCount(int memberCount) {
+        return memberCount;
+    }
 
-@Override
+    @Override
     public void step(RecordedClient client) {
         long revision = nextRevision.getOrDefault(client, client.oldestRevision());
         long callNs = client.clock().nowNs();

@@ -47,6 +47,21 @@ class AcceptedDeviationsTest {
         assertThat(verdict(deviation, Set.of(deviation))).isEqualTo(RunVerdict.VALID);
     }
 
+    @Test
+    void no_deviation_excuses_a_lost_write() throws Exception {
+        StoreApi api = new StoreApi(true, EnumSet.allOf(Deviation.class));
+        try (var recorder =
+                new HistoryRecorder(directory, new RunClock(), new OperationStatistics(), api, InitialState.EMPTY)) {
+            recorder.add(
+                    callAt(10),
+                    EtcdRequest.single(new EtcdRequest.Put("k", "lost", 0)),
+                    ok(2, EtcdResponse.Result.NOTHING));
+            recorder.add(callAt(20), new EtcdRequest.Range("k", "", 0, 0, false), ok(1, EtcdResponse.Result.NOTHING));
+        }
+
+        assertThat(HistoryCheck.read(directory).check()).anyMatch(result -> result.verdict() == RunVerdict.INVALID);
+    }
+
     private RunVerdict verdict(@Nullable Deviation shown, Set<Deviation> accepted) throws Exception {
         KeyValue key = new KeyValue(
                 "k",
@@ -57,6 +72,7 @@ class AcceptedDeviationsTest {
                 shown == Deviation.LEASE ? 9 : 0);
         KeyValue previous = shown == Deviation.PREV_CREATE ? new KeyValue("k", "old", 0, 4, 1, 0) : INITIAL;
         Watch.Event event = new Watch.Event(true, key, false, shown == Deviation.PREV_VALUE ? null : previous);
+        var progress = new Watch.Response(shown == Deviation.LATE_PROGRESS ? 5 : 6, List.of(), true, 0);
         var read = new EtcdResponse.Result(List.of(key), shown == Deviation.COUNT ? 0 : 1, 0, null);
         try (HistoryRecorder recorder = new HistoryRecorder(
                 directory,
@@ -67,13 +83,14 @@ class AcceptedDeviationsTest {
             recorder.add(
                     callAt(10),
                     EtcdRequest.single(new EtcdRequest.Put("k", "new", 0)),
-                    ok(6, EtcdResponse.Result.NOTHING));
+                    ok(shown == Deviation.PUT_REVISION ? 7 : 6, EtcdResponse.Result.NOTHING));
             recorder.add(
                     callAt(20),
                     new EtcdRequest.Range("k", "", 0, 0, false),
                     ok(shown == Deviation.READ_REVISION ? 5 : 6, read));
             recorder.add(
-                    callAt(30), new Watch("k", "", 6, true, List.of(new Watch.Response(6, List.of(event), false, 0))));
+                    callAt(30),
+                    new Watch("k", "", 6, true, List.of(new Watch.Response(6, List.of(event), false, 0), progress)));
         }
         return RunVerdict.worst(HistoryCheck.read(directory).check().stream()
                 .map(ValidatorResult::verdict)

@@ -37,13 +37,18 @@ class ConnectionOwnersTest {
     }
 
     @Test
-    void a_connection_of_another_process_has_no_member() throws IOException {
-        owners.addMember("n1", ProcessHandle.current().parent().orElseThrow().pid());
+    void a_connection_belongs_to_a_member_only_if_its_process_or_a_descendant_has_it() throws IOException {
+        owners.addMember(
+                "ended", new ProcessBuilder("true").start().onExit().join().pid());
         try (ServerSocket server = new ServerSocket(0, 1, LOOPBACK);
                 Socket caller = connect(0, server);
                 Socket accepted = server.accept()) {
             assertThat(accepted.getPort()).isEqualTo(caller.getLocalPort());
             assertThat(owners.memberOf(accepted)).isEmpty();
+
+            owners.addMember(
+                    "n1", ProcessHandle.current().parent().orElseThrow().pid());
+            assertThat(owners.memberOf(accepted)).contains("n1");
         }
     }
 
