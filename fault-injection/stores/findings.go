@@ -38,13 +38,19 @@ func putRevision() string {
 	})
 }
 
-// The second create of a key fails. Its response must not be older than that of the first.
+// All clients create and delete one key. If a create fails, the key must exist at the revision of the response.
 func readRevision() string {
+	const key = "/registry/shared"
 	return race(func(writer, round int) string {
-		key := fmt.Sprint("/registry/twice/", writer, "-", round)
-		first := create(key)
-		second := create(key)
-		return when(second < first, "a failed create returned revision %d after %d", second, first)
+		response := must(ifRevision(key, 0).Then(etcd.OpPut(key, "v")).Commit())
+		if response.Succeeded {
+			stored := must(client.Get(ctx, key)).Kvs[0].ModRevision
+			must(ifRevision(key, stored).Then(etcd.OpDelete(key)).Else(etcd.OpGet(key)).Commit())
+			return ""
+		}
+		revision := response.Header.Revision
+		isAbsent := must(client.Get(ctx, key, etcd.WithRev(revision))).Count == 0
+		return when(isAbsent, "a create failed at revision %d, at which its key does not exist", revision)
 	})
 }
 
@@ -119,14 +125,15 @@ func report(name, finding string) {
 	}
 }
 
-// race repeats a step in eight clients, until one has a finding.
+// race repeats a step in eight clients, until one has a finding or ten seconds are over.
 func race(step func(writer, round int) string) string {
 	var finding atomic.Value
 	var writers sync.WaitGroup
 	finding.Store("")
+	start := time.Now()
 	for writer := range 8 {
 		writers.Go(func() {
-			for round := 0; round < 100 && finding.Load() == ""; round++ {
+			for round := 0; time.Since(start) < 10*time.Second && finding.Load() == ""; round++ {
 				finding.CompareAndSwap("", step(writer, round))
 			}
 		})

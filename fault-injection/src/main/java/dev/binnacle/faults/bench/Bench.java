@@ -1,5 +1,6 @@
 package dev.binnacle.faults.bench;
 
+import dev.binnacle.reports.run.BenchCase;
 import dev.binnacle.reports.run.LatencyHistogram;
 import dev.binnacle.reports.run.Measurement;
 import dev.binnacle.reports.run.RunWriter;
@@ -148,7 +149,15 @@ final class Bench {
     private void measure(Experiment experiment, BenchCluster cluster, int round)
             throws IOException, InterruptedException {
         CaseRecorder recorder = new CaseRecorder(cluster, plan, round, this::nowNs);
-        experiment.steps().run(cluster, recorder);
+        try {
+            experiment.steps().run(cluster, recorder);
+        } catch (IOException e) {
+            throw new IOException(
+                    cluster.system().name() + " failed in "
+                            + experiment.cases().stream().map(BenchCase::name).toList() + ": " + e.getMessage()
+                            + "; --cases selects other cases",
+                    e);
+        }
         for (LatencyHistogram histogram : recorder.histograms()) {
             writer.latency(histogram);
         }

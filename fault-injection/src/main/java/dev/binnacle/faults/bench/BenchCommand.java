@@ -240,7 +240,7 @@ public final class BenchCommand extends Subcommand {
         StoreFile store = storeFile == null ? null : StoreFile.read(storeFile);
         List<BenchCase> allCases = new ArrayList<>(BenchPlan.casesOf(scope(), apiServer));
         if (store != null && store.api().isKubernetes() && scope() == BenchPlan.Scope.QUICK) {
-            allCases.add(KubernetesTraffic.fullLoad()); // in place of the puts
+            allCases.addAll(KubernetesTraffic.calmStart().cases()); // in place of the puts
         }
         List<BenchCase> selectedCases = allCases.stream()
                 .filter(benchCase -> namePattern.matcher(benchCase.name()).matches())

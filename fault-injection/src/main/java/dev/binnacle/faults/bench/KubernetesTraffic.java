@@ -65,7 +65,7 @@ final class KubernetesTraffic {
     /** A new cluster under full load, the same after that, again when the compilers are done, and at a calm rate. */
     static Experiment updates() {
         BenchCase first = saturated("kubernetes-first");
-        BenchCase second = fullLoad();
+        BenchCase second = saturated("kubernetes-" + WRITER_COUNT);
         BenchCase warm = saturated("kubernetes-warm");
         BenchCase calm = calm("kubernetes-open-" + CALM_UPDATES_PER_SECOND);
         return new Experiment(List.of(first, second, warm, calm), BenchPlan.MEMBER_COUNT, true, (cluster, recorder) -> {
@@ -84,10 +84,6 @@ final class KubernetesTraffic {
                 recorder.recordLoad(calm, VALUE_BYTES, (warmUpNs, ns) -> paced.run(0, FIRST_DURATION_FACTOR * ns));
             }
         });
-    }
-
-    static BenchCase fullLoad() {
-        return saturated("kubernetes-" + WRITER_COUNT);
     }
 
     /** A new cluster at a calm rate, from its first write on. */

@@ -14,7 +14,7 @@ public enum Deviation {
     PREV_VALUE("the previous value in an event"),
     READ_REVISION("the revision in the header of a read, or of a transaction that only reads"),
     PUT_REVISION("the revision in the header of a put, for which that of its event counts"),
-    LATE_PROGRESS("a progress notification with a revision that its watch has already passed");
+    LATE_PROGRESS("a progress notification with a revision that its watch may have passed already");
 
     private final String field;
 

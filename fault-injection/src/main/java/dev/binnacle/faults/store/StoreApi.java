@@ -68,7 +68,8 @@ public record StoreApi(boolean isKubernetes, Set<Deviation> accepted) {
             return watch;
         }
         List<Watch.Response> responses = new ArrayList<>();
-        long reached = 0;
+        // Until its first event, a watch of new events may be at any revision.
+        long reached = watch.start() == 0 ? Long.MAX_VALUE : 0;
         for (Watch.Response each : watch.responses()) {
             if (each.isProgress() && each.revision() < reached && accepted.contains(Deviation.LATE_PROGRESS)) {
                 continue;
@@ -76,11 +77,9 @@ public record StoreApi(boolean isKubernetes, Set<Deviation> accepted) {
             List<Watch.Event> events =
                     each.events().stream().map(this::judgedEvent).toList();
             responses.add(new Watch.Response(each.revision(), events, each.isProgress(), each.compacted()));
-            reached = Math.max(
-                    reached,
-                    events.isEmpty()
-                            ? each.revision()
-                            : events.get(events.size() - 1).keyValue().mod());
+            reached = events.isEmpty()
+                    ? each.revision()
+                    : events.get(events.size() - 1).keyValue().mod();
         }
         return new Watch(
                 watch.key(),

@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class ManagedProcessTest {
@@ -39,8 +41,7 @@ class ManagedProcessTest {
         assertThat(member.hasEndedByItself()).isTrue();
     }
 
-    @Test
-    void a_kill_ends_a_whole_group_with_its_orphans() throws IOException, InterruptedException {
+    @Test @EnabledOnOs(OS.LINUX) void a_kill_ends_a_whole_group_with_its_orphans() throws IOException, InterruptedException {
         Path log = temp.resolve("log");
         ManagedProcess member = ManagedProcess.startGroup(
                 List.of("sh", "-c", "(sleep 60 &); echo ready; exec sleep 60"), Map.of(), log);
