@@ -41,7 +41,9 @@ class ManagedProcessTest {
         assertThat(member.hasEndedByItself()).isTrue();
     }
 
-    @Test @EnabledOnOs(OS.LINUX) void a_kill_ends_a_whole_group_with_its_orphans() throws IOException, InterruptedException {
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void a_kill_ends_a_whole_group_with_its_orphans() throws IOException, InterruptedException {
         Path log = temp.resolve("log");
         ManagedProcess member = ManagedProcess.startGroup(
                 List.of("sh", "-c", "(sleep 60 &); echo ready; exec sleep 60"), Map.of(), log);
