@@ -5,11 +5,11 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class StateFingerprint {
     private static final String OWN_PACKAGES = "dev.binnacle.";
     private static final Set<String> EXCLUDED_TYPES = Set.of("SplitMix64", "RaftConfig");
-    private static final Map<Class<?>, Field[]> FIELDS = new HashMap<>();
+    private static final Map<Class<?>, Field[]> FIELDS = new ConcurrentHashMap<>();
 
     private final IdentityHashMap<Object, Integer> seen = new IdentityHashMap<>();
     private long hash = 0xCBF29CE484222325L;
