@@ -192,6 +192,8 @@ public final class EtcdReturn {
             setAside(dataDir.wal(), path -> !isOfLog(path) && !outdated.contains(path));
             DurableFiles.DISK.rename(preparedWal(), dataDir.wal().resolve(FIRST_WAL_FILE));
             DurableFiles.DISK.forceDirectory(dataDir.wal());
+        } else if (EtcdWalFiles.list(dataDir.wal()).isEmpty()) {
+            throw new IOException("there is no log for etcd in " + dataDir.wal() + "; pass the member's --wal-dir");
         } else {
             setAside(dataDir.wal(), path -> !isOfLog(path));
         }

@@ -27,10 +27,12 @@ import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.wal.log.RecoveredLog;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -188,5 +190,15 @@ class EtcdReturnTest {
 
         assertThatThrownBy(this::returnToEtcd).hasMessageContaining("start Binnacle on all members");
         assertThat(directory.resolve("member/snap")).isRegularFile();
+    }
+
+    @Test
+    void an_interrupted_return_is_not_finished_without_its_log() throws IOException {
+        DataDir withOtherLog = new DataDir(directory, directory.resolve("elsewhere"));
+        Files.move(withOtherLog.etcdSnapBeforeMove(), withOtherLog.etcdSnapForReturn());
+        Map<String, Integer> before = etcd.files();
+
+        assertThatThrownBy(new EtcdReturn(withOtherLog)::finish).hasMessageContaining("--wal-dir");
+        assertThat(etcd.files()).isEqualTo(before);
     }
 }
