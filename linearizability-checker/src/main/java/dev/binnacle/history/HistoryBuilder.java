@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects operations in one of the two ways in which formats record them: as events in order ({@link #invoke}, {@link
- * #complete}), or as intervals in any order ({@link #add}). A builder supports only one way at a time.
+ * #complete}), or as intervals in any order ({@link #add}).
+ *
+ * <p>Thread-safe. If several threads record events, or if both ways are mixed, the times must come from one clock, such
+ * as {@link System#nanoTime}: they decide the order wherever the order of the recording contradicts them.
  */
 public final class HistoryBuilder {
     private static final int FIRST_CAPACITY = 1 << 8;
@@ -28,6 +31,9 @@ public final class HistoryBuilder {
     private int[] events = new int[FIRST_CAPACITY];
     private int size;
     private int eventCount;
+    private @Nullable Thread lastThread; // that added an event
+    private boolean hasSeveralThreads;
+    private int invokedCount;
 
     private EventPlaces places = EventPlaces.NONE;
     private @Nullable Map<Object, Integer> namedClients; // those whose name is not a small whole number
@@ -73,7 +79,7 @@ public final class HistoryBuilder {
      *
      * @param index the {@code :index} of the event, -1 if it has none
      */
-    public void locate(int operation, boolean isReturn, long line, long index) {
+    public synchronized void locate(int operation, boolean isReturn, long line, long index) {
         if (places == EventPlaces.NONE) {
             places = new EventPlaces();
         }
@@ -81,20 +87,21 @@ public final class HistoryBuilder {
     }
 
     /** Marks a read that the test made after the system had time to converge, as Jepsen's {@code :final?} does. */
-    public void markFinal(int operation) {
+    public synchronized void markFinal(int operation) {
         if (places == EventPlaces.NONE) {
             places = new EventPlaces();
         }
         places.markFinal(operation);
     }
 
-    public int size() {
+    public synchronized int size() {
         return size;
     }
 
     /** Adds a call, in event order. Returns the number to pass to {@link #complete}. */
-    public int invoke(int client, long atNs, String function, Object key, Object argument) {
+    public synchronized int invoke(int client, long atNs, String function, Object key, Object argument) {
         int operation = addRow(client, atNs, Operation.NEVER);
+        invokedCount++;
         openCalls.put(operation, new Shape(function, key, argument, Nil.NIL, Outcome.UNKNOWN));
         addEvent(History.eventOf(operation, false));
         return operation;
@@ -103,7 +110,7 @@ public final class HistoryBuilder {
     /**
      * Adds the result of a call, in event order. An operation that is never completed stays {@link Outcome#UNKNOWN}.
      */
-    public void complete(int operation, long atNs, Outcome outcome, Object result) {
+    public synchronized void complete(int operation, long atNs, Outcome outcome, Object result) {
         Shape call = removeOpenCall(operation);
         shapeOf[operation] = intern(new Shape(call.function(), call.key(), call.argument(), result, outcome));
         if (outcome != Outcome.UNKNOWN) {
@@ -113,20 +120,20 @@ public final class HistoryBuilder {
     }
 
     /** Removes a call that certainly had no effect and returned no information. */
-    public void drop(int operation) {
+    public synchronized void drop(int operation) {
         removeOpenCall(operation);
         shapeOf[operation] = -1;
     }
 
     /** Adds an operation with its interval. {@code returnAtNs} is ignored if the outcome is unknown. */
-    public int add(int client, long callAtNs, long returnAtNs, Shape shape) {
+    public synchronized int add(int client, long callAtNs, long returnAtNs, Shape shape) {
         int operation = addRow(client, callAtNs, shape.outcome() == Outcome.UNKNOWN ? Operation.NEVER : returnAtNs);
         shapeOf[operation] = intern(shape);
         return operation;
     }
 
     /** Like {@link #add}, but does not look for an equal shape; for formats in which equal shapes are rare. */
-    public int addDistinct(int client, long callAtNs, long returnAtNs, Shape shape) {
+    public synchronized int addDistinct(int client, long callAtNs, long returnAtNs, Shape shape) {
         int operation = addRow(client, callAtNs, shape.outcome() == Outcome.UNKNOWN ? Operation.NEVER : returnAtNs);
         shapeOf[operation] = shapes.size();
         shapes.add(shape);
@@ -162,9 +169,22 @@ public final class HistoryBuilder {
         openCalls.clear();
     }
 
-    public History build(HistorySource source) {
+    public synchronized History build(HistorySource source) {
         closeOpenCalls();
-        return eventCount > 0 ? fromEvents(source) : fromIntervals(source);
+        boolean usesTimes = invokedCount < size || (hasSeveralThreads && !areEventsInTimeOrder());
+        return usesTimes ? fromIntervals(source) : fromEvents(source);
+    }
+
+    private boolean areEventsInTimeOrder() {
+        long latestNs = Long.MIN_VALUE;
+        for (int position = 0; position < eventCount; position++) {
+            long atNs = (History.isReturn(events[position]) ? returnNs : callNs)[History.operationOf(events[position])];
+            if (atNs < latestNs) {
+                return false;
+            }
+            latestNs = atNs;
+        }
+        return true;
     }
 
     private History fromEvents(HistorySource source) {
@@ -197,18 +217,23 @@ public final class HistoryBuilder {
     }
 
     private History fromIntervals(HistorySource source) {
-        int[] byCall = TimestampSorter.sort(callNs, size);
-        long[] returns = new long[size];
-        for (int rank = 0; rank < size; rank++) {
+        int[] sorted = TimestampSorter.sort(callNs, size);
+        int[] byCall = invokedCount == 0
+                ? sorted
+                : Arrays.stream(sorted)
+                        .filter(operation -> shapeOf[operation] >= 0)
+                        .toArray();
+        long[] returns = new long[byCall.length];
+        for (int rank = 0; rank < byCall.length; rank++) {
             returns[rank] = returnNs[byCall[rank]];
         }
-        int[] byReturn = TimestampSorter.sort(returns, size);
-        int[] merged = new int[2 * size];
+        int[] byReturn = TimestampSorter.sort(returns, byCall.length);
+        int[] merged = new int[2 * byCall.length];
         int count = 0;
         int nextCall = 0;
         for (int rank : byReturn) {
             long returnAt = returns[rank];
-            while (nextCall < size && (callNs[byCall[nextCall]] <= returnAt || nextCall <= rank)) {
+            while (nextCall < byCall.length && (callNs[byCall[nextCall]] <= returnAt || nextCall <= rank)) {
                 merged[count++] = History.eventOf(nextCall++, false);
             }
             if (returnAt != Operation.NEVER) {
@@ -264,6 +289,8 @@ public final class HistoryBuilder {
     }
 
     private void addEvent(int code) {
+        hasSeveralThreads |= lastThread != null && !lastThread.equals(Thread.currentThread());
+        lastThread = Thread.currentThread();
         if (eventCount == events.length) {
             events = Arrays.copyOf(events, eventCount * 2);
         }

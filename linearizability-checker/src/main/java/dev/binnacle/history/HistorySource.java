@@ -45,7 +45,7 @@ public record HistorySource(
 
     /** Whether the format records which operation returned before another was called, and not only sessions. */
     public boolean hasRealTime() {
-        return !format.equals(PlumeFormat.NAME);
+        return !format.equals(PlumeFormat.NAME) && !format.equals(JepsenEvents.COMPLETIONS_FORMAT);
     }
 
     /** Whether a call and its completion have one field for their values, so that a write's completion repeats it. */

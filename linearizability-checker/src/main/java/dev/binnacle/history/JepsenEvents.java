@@ -4,6 +4,7 @@ import dev.binnacle.history.input.Numbers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,8 +15,13 @@ import org.jspecify.annotations.Nullable;
  * Collects the events of a Jepsen history, whatever it was written in: maps with {@code :process}, {@code :type},
  * {@code :f} and {@code :value}. {@code :fail} means that the operation did not happen, {@code :info} that its outcome
  * is unknown. Events of the nemesis are skipped, and so is everything that is not an event.
+ *
+ * <p>As in Elle, a history of transactions may list only their completions. It then has no real time: all transactions
+ * overlap, and their calls have the order of the file.
  */
 final class JepsenEvents {
+    static final String COMPLETIONS_FORMAT = "jepsen-completions";
+
     /** Those of the models. */
     static final Set<String> FUNCTIONS = Set.of(
             "read",
@@ -55,6 +61,7 @@ final class JepsenEvents {
     private final OpenCalls calls = new OpenCalls(builder);
     private final FunctionRenames renames;
     private final SkippedInput skipped = new SkippedInput();
+    private final List<Completion> withoutCalls = new ArrayList<>();
     private int eventCount;
     private boolean hasKeys; // a field :key, as in porcupine's key-value histories
     private boolean hasKeyValueFunctions;
@@ -63,6 +70,8 @@ final class JepsenEvents {
     private boolean hasUnusualNames; // of fields: with a namespace, or in another letter case
     private int nemesisEvents;
     private @Nullable Map<?, ?> other; // the first map that is not an event
+
+    private record Completion(int operation, long line, Outcome outcome, Object result) {}
 
     JepsenEvents(FunctionRenames renames) {
         this.renames = renames;
@@ -105,8 +114,12 @@ final class JepsenEvents {
             nemesisEvents++;
             return;
         }
-        int client = builder.client(process);
         boolean isCall = type.equals("invoke");
+        if (!withoutCalls.isEmpty() || (!isCall && builder.size() == 0 && isTransactionEvent(event))) {
+            addWithoutCall(event, type, line);
+            return;
+        }
+        int client = builder.client(process);
         long timeNs = line;
         if (field(event, "time") instanceof Long instant) {
             hasClock = true;
@@ -131,8 +144,41 @@ final class JepsenEvents {
             }
             case "fail" -> completeFailed(call, timeNs);
             case "info" -> builder.complete(call.operation(), timeNs, Outcome.UNKNOWN, Nil.NIL);
-            default -> throw new IOException("unknown :type '" + type + "'; there are :invoke :ok :fail :info");
+            default -> throw unknownType(type);
         }
+    }
+
+    private static IOException unknownType(String type) {
+        return new IOException("unknown :type '" + type + "'; there are :invoke :ok :fail :info");
+    }
+
+    private boolean isTransactionEvent(Map<?, ?> event) {
+        Object named = field(event, "f");
+        return named == Nil.NIL
+                ? isTransaction(field(event, "value"))
+                : function(named.toString()).equals("txn");
+    }
+
+    private void addWithoutCall(Map<?, ?> event, String type, long line) throws IOException {
+        if (type.equals("invoke") || !isTransactionEvent(event)) {
+            throw new IOException(
+                    "line " + withoutCalls.get(0).line + " has a response without an open call, which is possible only"
+                            + " if all events are completions of transactions");
+        }
+        Outcome outcome = switch (type) {
+            case "ok" -> Outcome.OK;
+            case "fail" -> Outcome.REFUSED;
+            case "info" -> Outcome.UNKNOWN;
+            default -> throw unknownType(type);
+        };
+        Object process = field(event, "process");
+        Object steps = renames.steps("txn", field(event, "value"));
+        values.noteCall("txn", steps);
+        int client = builder.client(process == Nil.NIL ? "of transaction " + (builder.size() + 1) : process);
+        int operation = builder.invoke(client, line, "txn", field(event, "key"), steps);
+        builder.locate(operation, false, line, -1);
+        builder.locate(operation, true, line, -1);
+        withoutCalls.add(new Completion(operation, line, outcome, outcome == Outcome.OK ? steps : Nil.NIL));
     }
 
     /** A transaction may have no function, because Elle needs none. */
@@ -188,8 +234,13 @@ final class JepsenEvents {
         if (builder.size() == 0) {
             throw new MalformedHistoryException(file, 0, describeContent(file));
         }
+        for (Completion each : withoutCalls) {
+            builder.complete(each.operation, each.line, each.outcome, each.result);
+        }
         builder.changeShapes(file, values);
-        HistorySource source = HistorySource.of(file.toString(), hasKeys ? "porcupine-kv" : format)
+        HistorySource source = HistorySource.of(
+                        file.toString(),
+                        hasKeys ? "porcupine-kv" : withoutCalls.isEmpty() ? format : COMPLETIONS_FORMAT)
                 .withClock(hasClock)
                 .withOmissions(skipped.describe());
         History history = builder.build(hasKeys && hasKeyValueFunctions ? source.withModel("key-value") : source);

@@ -1,8 +1,7 @@
 package dev.binnacle.checker.command;
 
 import dev.binnacle.checker.CheckOptions;
-import dev.binnacle.history.Nil;
-import dev.binnacle.history.input.Numbers;
+import dev.binnacle.history.History;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,13 +28,14 @@ final class CheckArguments {
               --model NAME         what the history must satisfy (--models lists the names; default: inferred), or the
                                    name of a class that implements Specification
               --class-path PATH    where that class is, such as target/classes:lib/model.jar
-              --initial VALUE      initial value of registers and counters, total of a bank (default: absent)
+              --initial VALUE      initial value of registers and counters, total of a bank, in EDN or JSON,
+                                   such as 0, false, '"0"' or '[1 2]' (default: absent)
               --consistency MODEL  for transactions: such as snapshot-isolation or serializable (default:
                                    strict-serializable); all anomalies are reported
                                    for registers: sequential or causal (default: linearizable)
               --rename OLD=NEW     give a function the name that the model has for it, such as fetch=read,store=write
               --count-nil-reads    in Jepsen's formats: a read of nil says that the register was absent
-                                   (default: it matches every value, as in knossos)
+                                   (default without --consistency: it matches every value, as in knossos)
               --time-limit TIME    for each file, such as 500ms, 60s or 5m (default: 60s)
               --memory-limit SIZE  for the search, such as 512m (default: a third of the heap)
               --threads N          number of threads (default: the number of processors)
@@ -66,7 +66,7 @@ final class CheckArguments {
     private String model = "";
     private String consistency = "";
     private String classPath = "";
-    private Object initial = Nil.NIL;
+    private String initial = "nil";
     private long timeLimitNs = 60_000_000_000L;
     private long memoryLimitBytes = Runtime.getRuntime().maxMemory() / 3;
     private int threads = Runtime.getRuntime().availableProcessors();
@@ -134,7 +134,7 @@ final class CheckArguments {
             case "--consistency" -> consistency = value;
             case "--rename" -> addRenames(value);
             case "--class-path" -> classPath = value;
-            case "--initial" -> initial = value(value);
+            case "--initial" -> initial = value;
             case "--time-limit" -> timeLimitNs = timeNs(value);
             case "--memory-limit" -> memoryLimitBytes = sizeBytes(value);
             case "--threads" -> threads = count(value);
@@ -161,15 +161,6 @@ final class CheckArguments {
 
     private static String functionName(String text) {
         return text.strip().startsWith(":") ? text.strip().substring(1) : text.strip();
-    }
-
-    private static Object value(String text) {
-        if (text.equals("nil")) {
-            return Nil.NIL;
-        }
-        Object number =
-                text.isEmpty() || !Character.isDigit(text.charAt(text.length() - 1)) ? null : Numbers.parse(text);
-        return number == null ? text : number;
     }
 
     private static int count(String text) {
@@ -238,13 +229,13 @@ final class CheckArguments {
         return classPath;
     }
 
-    CheckOptions options() {
+    CheckOptions options(History history) {
         CheckOptions options = CheckOptions.defaults()
                 .withTimeLimit(Duration.ofNanos(timeLimitNs))
                 .withMemoryLimitBytes(memoryLimitBytes)
                 .withThreads(threads)
                 .withModel(ModelClasses.isClassName(model) ? "" : model)
-                .withInitial(initial)
+                .withInitial(InitialValue.of(initial, history))
                 .withConsistency(consistency);
         return countsReadsOfNil ? options.withReadsOfNilCounted() : options;
     }

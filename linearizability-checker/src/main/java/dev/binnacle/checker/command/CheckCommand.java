@@ -185,7 +185,7 @@ final class CheckCommand {
     }
 
     private static Report check(History history, CheckArguments arguments, Progress progress) {
-        CheckOptions options = arguments.options().withProgress(progress);
+        CheckOptions options = arguments.options(history).withProgress(progress);
         return ModelClasses.isClassName(arguments.model())
                 ? Checker.report(history, ModelClasses.create(arguments.model(), arguments.classPath()), options)
                 : Checker.report(history, options);

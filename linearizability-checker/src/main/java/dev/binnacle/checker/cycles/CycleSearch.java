@@ -1,5 +1,6 @@
 package dev.binnacle.checker.cycles;
 
+import dev.binnacle.checker.search.Budget;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -39,6 +40,7 @@ final class CycleSearch {
     private static final int HAS_SECOND_RW = 2;
 
     private final DependencyGraph graph;
+    private final Budget budget;
     private final Map<String, Cycle> found = new LinkedHashMap<>();
     private final int[] arrivedBy; // by state of the search: edge + 1
     private final int[] previous; // by state: the state before
@@ -47,7 +49,8 @@ final class CycleSearch {
     private long edgesLeft;
     private boolean isComplete = true;
 
-    CycleSearch(DependencyGraph graph) {
+    CycleSearch(DependencyGraph graph, Budget budget) {
+        this.budget = budget;
         this.graph = graph;
         this.arrivedBy = new int[4 * graph.nodeCount()];
         this.previous = new int[4 * graph.nodeCount()];
@@ -124,7 +127,7 @@ final class CycleSearch {
                             return;
                         }
                     }
-                    if (edgesLeft < 0) {
+                    if (edgesLeft < 0 || budget.timeLeft().isZero()) {
                         isComplete = false;
                         return;
                     }

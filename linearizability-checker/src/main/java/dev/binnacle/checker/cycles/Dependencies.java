@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The edges that hold in every order of versions that fits the reads, and the orders of clients and of real time. */
@@ -63,11 +64,11 @@ final class Dependencies {
     }
 
     /** A writer of a register that read anything from another one of its writers has the later version. */
-    private static Map<Integer, List<Integer>> successorsByReading(
-            Versions versions, Map<Integer, Set<Integer>> sourcesOf) {
+    private Map<Integer, List<Integer>> successorsByReading(Versions versions, Map<Integer, Set<Integer>> sourcesOf) {
         Map<Integer, List<Integer>> successors = new HashMap<>();
         for (int writer : versions.writers()) {
             for (int source : sourcesOf.getOrDefault(writer, Set.of())) {
+                observations.budget.requireTime();
                 if (versions.isWrittenBy(source)) {
                     successors
                             .computeIfAbsent(source, each -> new ArrayList<>(2))
@@ -154,11 +155,18 @@ final class Dependencies {
     }
 
     private String describe(int from, int target, int reason) {
-        for (MicroOperation first : (reason & DependencyGraph.DATA) == 0
-                ? List.<MicroOperation>of()
-                : transactions.get(from).steps()) {
-            for (MicroOperation second : transactions.get(target).steps()) {
-                String values = first.key().equals(second.key()) ? values(first, second, reason) : "";
+        if ((reason & DependencyGraph.DATA) == 0) {
+            return DependencyGraph.name(reason);
+        }
+        Map<Object, List<MicroOperation>> ofTarget = transactions.get(target).steps().stream()
+                .filter(step -> step.isRead() == (reason == DependencyGraph.WR))
+                .collect(Collectors.groupingBy(MicroOperation::key));
+        for (MicroOperation first : transactions.get(from).steps()) {
+            for (MicroOperation second : ofTarget.getOrDefault(first.key(), List.of())) {
+                if (observations.budget.isExhausted()) {
+                    return DependencyGraph.name(reason);
+                }
+                String values = values(first, second, reason);
                 if (!values.isEmpty()) {
                     return DependencyGraph.name(reason) + " " + Shape.text(first.key()) + " " + values;
                 }

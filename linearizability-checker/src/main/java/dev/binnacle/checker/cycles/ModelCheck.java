@@ -3,12 +3,14 @@ package dev.binnacle.checker.cycles;
 import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.model.MicroOperation;
 import dev.binnacle.checker.search.Budget;
+import dev.binnacle.checker.search.ChoiceSearch;
 import dev.binnacle.history.Nil;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Decides whether transactions on one independent key satisfy a consistency model. */
 final class ModelCheck {
@@ -38,35 +40,34 @@ final class ModelCheck {
         this.budget = budget;
     }
 
-    /**
-     * Tries the writes that each read of a repeated value may have seen, depth first. Without the reads whose choice is
-     * open a history has fewer constraints, so a violation then holds for all their choices.
-     */
+    /** With repeated values, tries a serial order first, and then the writes that each read may have seen. */
     Findings check(RepeatedValues values) {
         int[] chosen = new int[values.choiceCount()];
-        Arrays.fill(chosen, RepeatedValues.OPEN);
+        Arrays.fill(chosen, ChoiceSearch.OPEN);
         Findings certain = check(values.resolve(chosen));
         if (chosen.length == 0 || certain.verdict() != Verdict.LINEARIZABLE) {
             return certain;
+        }
+        Optional<int[]> serial =
+                serialOrder(values.transactions(), true).or(() -> serialOrder(values.transactions(), false));
+        if (serial.isPresent()) {
+            return new Findings(Verdict.LINEARIZABLE, certain.anomalies(), certain.isListComplete(), serial.get());
         }
         Findings likeliest = check(values.resolve(new int[chosen.length]));
         if (likeliest.verdict() != Verdict.VIOLATION) {
             return new Findings(likeliest.verdict(), certain.anomalies(), certain.isListComplete(), likeliest.order());
         }
 
-        for (int depth = 0; depth >= 0; ) {
-            if (++chosen[depth] == values.alternativeCount(depth)) {
-                chosen[depth--] = RepeatedValues.OPEN;
-                continue;
-            }
-            Findings found = check(values.resolve(chosen));
-            depth += found.verdict() == Verdict.LINEARIZABLE ? 1 : 0;
-            if (found.verdict() == Verdict.UNDECIDED || depth == chosen.length) {
-                return new Findings(found.verdict(), certain.anomalies(), certain.isListComplete(), found.order());
-            }
-            if (budget.isExhaustedNow()) {
-                return Findings.withoutOrder(Verdict.UNDECIDED, certain.anomalies(), certain.isListComplete());
-            }
+        Findings[] last = {certain};
+        Verdict verdict = ChoiceSearch.search(
+                values.alternativeCounts(),
+                choices -> {
+                    last[0] = check(values.resolve(choices));
+                    return last[0].verdict();
+                },
+                budget);
+        if (verdict != Verdict.VIOLATION) {
+            return new Findings(verdict, certain.anomalies(), certain.isListComplete(), last[0].order());
         }
         Anomaly example = likeliest.anomalies().stream()
                 .filter(each -> each.violates(required))
@@ -81,11 +82,29 @@ final class ModelCheck {
                 true);
     }
 
+    private Optional<int[]> serialOrder(List<RecordedTransaction> transactions, boolean keepsRealTime) {
+        return !keepsRealTime && required.implies(ConsistencyModel.STRONG_READ_COMMITTED)
+                ? Optional.empty()
+                : new SerialSearch(transactions, isList, initial, keepsRealTime)
+                        .search(budget)
+                        .filter(order -> SerialReplay.accepts(transactions, order, isList, initial, keepsRealTime));
+    }
+
+    /** An anomaly that was found before the time ran out still decides. */
     private Findings check(List<RecordedTransaction> transactions) {
-        Observations observations = new Observations(transactions, isList, initial);
-        Dependencies dependencies = new Dependencies(observations);
-        CycleSearch cycles = new CycleSearch(dependencies.graph);
+        Observations observations = new Observations(transactions, isList, initial, budget);
         List<Anomaly> anomalies = new ArrayList<>(observations.anomalies());
+        try {
+            return check(observations, anomalies);
+        } catch (Budget.ExhaustedException e) {
+            boolean isViolated = anomalies.stream().anyMatch(each -> each.violates(required));
+            return Findings.withoutOrder(isViolated ? Verdict.VIOLATION : Verdict.UNDECIDED, anomalies, false);
+        }
+    }
+
+    private Findings check(Observations observations, List<Anomaly> anomalies) {
+        Dependencies dependencies = new Dependencies(observations);
+        CycleSearch cycles = new CycleSearch(dependencies.graph, budget);
         cycles.findAll().forEach(cycle -> anomalies.add(dependencies.anomaly(cycle)));
         if (!anomalies.isEmpty()
                 || !cycles.isComplete()
@@ -99,10 +118,15 @@ final class ModelCheck {
         List<AtomicVisibility.Requirement> causal =
                 required == ConsistencyModel.CAUSAL && anomalies.stream().noneMatch(each -> each.violates(required))
                         ? CausalVisibility.requirements(observations, budget)
-                        : List.of();
+                        : required == ConsistencyModel.STRONG_SESSION_READ_ATOMIC
+                                ? SessionVisibility.requirements(observations)
+                                : List.of();
         for (AtomicVisibility.Requirement each : causal) {
             if (each.versions().isKnownToFollow(each.seen(), each.source())) {
-                anomalies.add(CausalVisibility.anomaly(each));
+                anomalies.add(
+                        required == ConsistencyModel.CAUSAL
+                                ? CausalVisibility.anomaly(each)
+                                : SessionVisibility.anomaly(each));
             }
         }
         if (required == ConsistencyModel.READ_UNCOMMITTED
@@ -126,7 +150,7 @@ final class ModelCheck {
                         .map(step -> withCommittedOnly(all, step))
                         .toList()))
                 .toList();
-        Observations observations = new Observations(stripped, true, Nil.NIL);
+        Observations observations = new Observations(stripped, true, Nil.NIL, all.budget);
         Dependencies dependencies = new Dependencies(observations);
         List<Anomaly> anomalies = new ArrayList<>();
         for (Anomaly each : observations.anomalies()) {
@@ -135,7 +159,7 @@ final class ModelCheck {
                         "G0", "without uncommitted values, " + each.description(), each.transactions(), List.of()));
             }
         }
-        new CycleSearch(dependencies.graph)
+        new CycleSearch(dependencies.graph, all.budget)
                 .findAll().stream()
                         .filter(cycle -> cycle.name().equals("G0"))
                         .forEach(cycle -> anomalies.add(dependencies.anomaly(cycle)));

@@ -1,6 +1,7 @@
 package dev.binnacle.checker.cycles;
 
 import dev.binnacle.checker.model.MicroOperation;
+import dev.binnacle.checker.search.Budget;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Shape;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.Objects;
 final class Observations {
     final List<RecordedTransaction> transactions;
     final boolean isList;
+    final Budget budget;
     final boolean[] isCommitted;
 
     private final Map<Object, Versions> byKey = new LinkedHashMap<>();
@@ -27,7 +29,8 @@ final class Observations {
 
     private final Object initial;
 
-    Observations(List<RecordedTransaction> transactions, boolean isList, Object initial) {
+    Observations(List<RecordedTransaction> transactions, boolean isList, Object initial, Budget budget) {
+        this.budget = budget;
         this.initial = initial;
         this.transactions = transactions;
         this.isList = isList;

@@ -1,6 +1,8 @@
 package dev.binnacle.checker.cycles;
 
 import dev.binnacle.checker.model.MicroOperation;
+import dev.binnacle.checker.search.Budget;
+import dev.binnacle.checker.search.ChoiceSearch;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Shape;
 import java.util.ArrayList;
@@ -15,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * choice for each read of it. So is the initial value if it was also written.
  */
 final class RepeatedValues {
-    /** Stands for a choice that is not made yet. */
-    static final int OPEN = -1;
 
     /** A value that is told apart from equal ones by the step that wrote it. */
     private record Written(Object value, int transaction, int step) {
@@ -32,12 +32,19 @@ final class RepeatedValues {
     private final boolean isList;
     private final Object initial;
     private final boolean readsCommitted;
+    private final Budget budget;
     private final Map<KeyValue, List<Written>> repeated = new HashMap<>();
     private final Map<List<Object>, Integer> choiceAt = new HashMap<>(); // by the place of a value in the reads
     private final List<List<Object>> alternatives = new ArrayList<>(); // by choice
 
     /** @param readsCommitted whether reads see only committed writes; those of one list then agree at each position */
-    RepeatedValues(List<RecordedTransaction> transactions, boolean isList, Object initial, boolean readsCommitted) {
+    RepeatedValues(
+            List<RecordedTransaction> transactions,
+            boolean isList,
+            Object initial,
+            boolean readsCommitted,
+            Budget budget) {
+        this.budget = budget;
         this.transactions = transactions;
         this.isList = isList;
         this.initial = initial;
@@ -65,14 +72,18 @@ final class RepeatedValues {
         return alternatives.size();
     }
 
-    int alternativeCount(int choice) {
-        return alternatives.get(choice).size();
+    int[] alternativeCounts() {
+        return alternatives.stream().mapToInt(List::size).toArray();
+    }
+
+    List<RecordedTransaction> transactions() {
+        return transactions;
     }
 
     /**
      * Returns the transactions with unique values. A read with an open choice is left out.
      *
-     * @param chosen by choice: the alternative, or {@link #OPEN}, like all after its end
+     * @param chosen by choice: the alternative, or {@link ChoiceSearch#OPEN}, like all after its end
      */
     List<RecordedTransaction> resolve(int[] chosen) {
         if (repeated.isEmpty() && initial == Nil.NIL) {
@@ -140,6 +151,7 @@ final class RepeatedValues {
         if (writes == null) {
             return isInitial ? Nil.NIL : isSpecial(read.value) ? new Written(read.value, -1, -1) : read.value;
         }
+        budget.requireTime();
         List<Written> possible = readsCommitted
                 ? writes.stream()
                         .filter(write -> !transactions.get(write.transaction).hasFailed())
@@ -156,16 +168,20 @@ final class RepeatedValues {
             alternatives.add(sources);
             return alternatives.size() - 1;
         });
-        return choice < chosen.length && chosen[choice] != OPEN
+        return choice < chosen.length && chosen[choice] != ChoiceSearch.OPEN
                 ? alternatives.get(choice).get(chosen[choice])
                 : null;
     }
 
     /** The latest write that was called before the read returned is the most likely one. */
     private List<Written> likeliestFirst(List<Written> writes, RecordedTransaction reader) {
+        // If all transactions overlap, only the order of the calls gives a hint.
+        boolean hasRealTime =
+                reader.returnAt() < transactions.get(transactions.size() - 1).callAt()
+                        || transactions.get(0).returnAt() < reader.callAt();
         return writes.stream()
                 .sorted(Comparator.comparingLong(write -> {
-                    long distance = (long) reader.returnAt()
+                    long distance = (long) (hasRealTime ? reader.returnAt() : reader.callAt())
                             - transactions.get(write.transaction).callAt();
                     return distance < 0 ? Integer.MAX_VALUE - distance : distance;
                 }))

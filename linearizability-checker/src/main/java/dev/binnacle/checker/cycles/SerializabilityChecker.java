@@ -23,8 +23,13 @@ public final class SerializabilityChecker {
     public static Optional<Report> check(
             History history, Specification<?> specification, Object initial, ConsistencyModel required) {
         boolean isList = specification.name().equals("list-append");
-        return Optional.of(new TransactionChecker(history, isList, initial, required)
-                        .check(Budget.of(TIME_LIMIT.toNanos(), 0)))
-                .filter(report -> report.verdict() != Verdict.UNDECIDED);
+        try {
+            return Optional.of(new TransactionChecker(
+                                    history, isList, initial, required, Budget.of(TIME_LIMIT.toNanos(), 0))
+                            .check())
+                    .filter(report -> report.verdict() != Verdict.UNDECIDED);
+        } catch (Budget.ExhaustedException e) {
+            return Optional.empty();
+        }
     }
 }

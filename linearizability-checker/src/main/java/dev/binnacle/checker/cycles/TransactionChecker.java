@@ -18,6 +18,7 @@ public final class TransactionChecker {
     private final long startNs = System.nanoTime();
     private final History history;
     private final boolean isList;
+    private final Budget budget;
     private final Object initial;
     private final ConsistencyModel required;
     private final List<List<RecordedTransaction>> parts = new ArrayList<>();
@@ -27,8 +28,11 @@ public final class TransactionChecker {
      * @param isList whether the keys hold lists and not registers
      * @param initial the value that registers start with
      * @throws IllegalArgumentException if an operation is no such transaction
+     * @throws Budget.ExhaustedException if the time runs out
      */
-    public TransactionChecker(History history, boolean isList, Object initial, ConsistencyModel required) {
+    public TransactionChecker(
+            History history, boolean isList, Object initial, ConsistencyModel required, Budget budget) {
+        this.budget = budget;
         this.history = history;
         this.isList = isList;
         this.initial = Values.canonical(initial);
@@ -38,8 +42,8 @@ public final class TransactionChecker {
             List<RecordedTransaction> part =
                     Arrays.stream(operations).mapToObj(all::get).toList();
             parts.add(part);
-            repeatedValues.add(
-                    new RepeatedValues(part, isList, this.initial, required != ConsistencyModel.READ_UNCOMMITTED));
+            repeatedValues.add(new RepeatedValues(
+                    part, isList, this.initial, required != ConsistencyModel.READ_UNCOMMITTED, budget));
         }
     }
 
@@ -48,12 +52,17 @@ public final class TransactionChecker {
         return repeatedValues.stream().mapToInt(RepeatedValues::choiceCount).sum();
     }
 
-    public Report check(Budget budget) {
+    public Report check() {
         ModelCheck check = new ModelCheck(isList, initial, required, budget);
         TransactionReport report = new TransactionReport(history, required, ambiguousReadCount() > 0);
         for (int index = 0; index < parts.size(); index++) {
             List<RecordedTransaction> part = parts.get(index);
-            Findings findings = check.check(repeatedValues.get(index));
+            Findings findings;
+            try {
+                findings = check.check(repeatedValues.get(index));
+            } catch (Budget.ExhaustedException e) {
+                findings = Findings.withoutOrder(Verdict.UNDECIDED, List.of(), false);
+            }
             boolean isSerial =
                     findings.verdict() == Verdict.LINEARIZABLE && required.implies(ConsistencyModel.SERIALIZABLE);
             boolean isStrict = required == ConsistencyModel.STRICT_SERIALIZABLE;

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /** Collects the findings for all independent keys of a history of transactions, and describes them. */
 final class TransactionReport {
     private static final int EXAMPLES_MAX = 3;
+    private static final int TEXT_LENGTH_MAX = 2_000;
 
     private final History history;
     private final ConsistencyModel required;
@@ -101,6 +102,7 @@ final class TransactionReport {
     private List<String> undecided() {
         List<String> open = required.forbiddenAnomalies().stream()
                 .filter(name -> hasRepeatedValues
+                        || !isListComplete
                         || name.startsWith("G-")
                         || name.startsWith("G2")
                         || name.equals("lost-update"))
@@ -134,8 +136,9 @@ final class TransactionReport {
         String text = shape.outcome() == Outcome.OK && shape.result() instanceof List
                 ? new Shape(shape.function(), shape.key(), shape.result(), Nil.NIL, Outcome.OK).call()
                 : shape.describe();
-        return history.clientName(operation) + ": " + text + " (" + EventPlace.interval(history, operation, false)
-                + ")";
+        return history.clientName(operation) + ": "
+                + (text.length() > TEXT_LENGTH_MAX ? text.substring(0, TEXT_LENGTH_MAX) + " ..." : text) + " ("
+                + EventPlace.interval(history, operation, false) + ")";
     }
 
     /** Only the required model is decided; the others may hide anomalies that only a search shows. */

@@ -1,5 +1,6 @@
 package dev.binnacle.checker.cycles;
 
+import dev.binnacle.checker.search.Budget;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +26,7 @@ public final class ValueOrders {
     }
 
     /** Returns reads each of which must precede the next one, and the last one the first. */
-    public Optional<List<Integer>> findCycle() {
+    public Optional<List<Integer>> findCycle(Budget budget) {
         DependencyGraph graph = new DependencyGraph(clients.length);
         Map<Integer, Integer> lastOfClient = new HashMap<>();
         boolean[] isRead = new boolean[clients.length];
@@ -48,7 +49,11 @@ public final class ValueOrders {
                 graph.add(before == null ? -1 : before, operation, DependencyGraph.PROCESS);
             }
         }
-        List<CycleSearch.Cycle> cycles = new CycleSearch(graph).findAll();
+        CycleSearch search = new CycleSearch(graph, budget);
+        List<CycleSearch.Cycle> cycles = search.findAll();
+        if (cycles.isEmpty() && !search.isComplete()) {
+            budget.requireTimeNow();
+        }
         return cycles.isEmpty()
                 ? Optional.empty()
                 : Optional.of(cycles.get(0).nodes().stream()

@@ -5,6 +5,7 @@ import dev.binnacle.checker.Expectation;
 import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.cycles.ConsistencyModel;
 import dev.binnacle.checker.cycles.TransactionChecker;
+import dev.binnacle.checker.etcd.EtcdCounts;
 import dev.binnacle.checker.etcd.EtcdKeySpace;
 import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.checker.etcd.EtcdResponse;
@@ -19,6 +20,7 @@ import dev.binnacle.checker.model.Specifications;
 import dev.binnacle.checker.model.UnorderedQueue;
 import dev.binnacle.checker.model.Values;
 import dev.binnacle.checker.parallel.ParallelCheck;
+import dev.binnacle.checker.report.HistoryTimeline;
 import dev.binnacle.checker.report.Report;
 import dev.binnacle.checker.report.SearchReport;
 import dev.binnacle.checker.revisions.EtcdReport;
@@ -51,10 +53,13 @@ public final class MethodChoice {
     private final History recorded;
     private final CheckOptions options;
     private final Expectation expected;
+    private final long startNs = System.nanoTime();
+    private final Budget budget;
 
     public MethodChoice(History recorded, CheckOptions options) {
         this.recorded = recorded.withRenamedFunctions(options.expectation().renamedFunctions());
         this.options = options;
+        this.budget = Budget.of(options.timeLimitNs(), options.frontierBytesMax());
         this.expected = options.expectation();
     }
 
@@ -71,29 +76,46 @@ public final class MethodChoice {
         }
         Object initial = expected.initial() == Nil.NIL ? recorded.source().initial() : expected.initial();
         if (!recorded.source().hasRealTime()
+                && recorded.source().initial() != Nil.NIL
                 && !Values.canonical(initial).equals(recorded.source().initial())) {
             throw new IllegalArgumentException("in this format every key starts with 0; leave out the initial value");
         }
         History all = recorded.withReadsOfNil().withLowerCaseFunctions();
         Signature signature = ModelChoice.choose(all, Workload.canonicalName(expected.model()), initial);
-        boolean isCausalRegister = expected.consistency().strip().equalsIgnoreCase("causal")
-                && List.of("register", "cas-register").contains(signature.name());
-        Report report;
-        if (isCausalRegister) {
-            report = reportWorkload(ModelChoice.choose(all, "causal", initial).name(), all, initial);
-        } else if (Workload.exists(signature.name())) {
-            if (!expected.consistency().isEmpty()) {
-                throw new IllegalArgumentException("the consistency model " + expected.consistency()
-                        + " cannot apply: the workload " + signature.name() + " has its own rule");
+        try {
+            Report report = reportAs(signature.name(), all, initial);
+            if (report.verdict() == Verdict.VIOLATION && !ModelChoice.isNamed(recorded, expected.model())) {
+                requireCertainModel(signature, all, initial);
             }
-            report = reportWorkload(signature.name(), all, initial);
-        } else {
-            report = reportModel(Specifications.named(signature.name(), initial), initial);
+            return report.withNotJudged(signature.describeUnused(all));
+        } catch (Budget.ExhaustedException e) {
+            return new Report(
+                    new Report.ReportHeader(
+                            recorded.source().name(),
+                            signature.name(),
+                            Verdict.UNDECIDED,
+                            System.nanoTime() - startNs,
+                            expected.consistency()),
+                    HistoryTimeline.of(all),
+                    List.of("Undecided: out of time. More time (--time-limit) may decide it."),
+                    Report.Core.none(),
+                    Report.Witness.none());
         }
-        if (report.verdict() == Verdict.VIOLATION && !ModelChoice.isNamed(recorded, expected.model())) {
-            requireCertainModel(signature, all, initial);
+    }
+
+    private Report reportAs(String model, History all, Object initial) {
+        if (OptionRules.isCausal(expected)
+                && List.of("register", "cas-register", "causal").contains(model)) {
+            return reportWorkload("causal", all, initial);
         }
-        return report.withNotJudged(signature.describeUnused(all));
+        if (!Workload.exists(model)) {
+            return reportModel(Specifications.named(model, initial), initial);
+        }
+        if (!expected.consistency().isEmpty()) {
+            throw new IllegalArgumentException("the consistency model " + expected.consistency()
+                    + " cannot apply: the workload " + model + " has its own rule");
+        }
+        return reportWorkload(model, all, initial);
     }
 
     /** Checks the history against a specification that a program has created. */
@@ -118,7 +140,7 @@ public final class MethodChoice {
             throw e;
         }
         if (report.isValid()) {
-            requireObservation(history, specification, readsOfNil);
+            report = report.withJudgedCount(countObservations(history, specification, readsOfNil));
         }
         return report.withNotJudged(NotJudged.of(history, readsOfNil)).withNotJudged(unused);
     }
@@ -136,7 +158,7 @@ public final class MethodChoice {
     }
 
     /** A violation of a model that was only inferred must not blame a history that may mean something else. */
-    private static void requireCertainModel(Signature signature, History history, Object initial) {
+    private void requireCertainModel(Signature signature, History history, Object initial) {
         String remedy = "; to judge the history by that model all the same, name it with --model " + signature.name();
         Optional<Misfit> doubt = signature.findDoubt(history, initial);
         if (doubt.isPresent()) {
@@ -153,7 +175,7 @@ public final class MethodChoice {
                 .orElse(-1);
         if (finalRead >= 0
                 && Signatures.of(eventual).findMisfit(history, initial).isEmpty()
-                && Workload.check(eventual, history, initial).isValid()) {
+                && Workload.check(eventual, history, initial, budget).isValid()) {
             throw new IllegalArgumentException(new Misfit(
                             finalRead,
                             false,
@@ -165,11 +187,11 @@ public final class MethodChoice {
         }
     }
 
-    private static Report reportWorkload(String name, History history, Object initial) {
+    private Report reportWorkload(String name, History history, Object initial) {
         if (name.equals("causal") || name.equals("monotonic")) {
             OptionRules.requireSessions(history, "the workload " + name);
         }
-        return Workload.check(name, history, initial).withNotJudged(NotJudged.of(history, 0));
+        return Workload.check(name, history, initial, budget).withNotJudged(NotJudged.of(history, 0));
     }
 
     private Report reportModel(Specification<?> specification, Object initial) {
@@ -178,7 +200,7 @@ public final class MethodChoice {
         int readsOfNil = recorded.withReadsOfNil().size() - history.size();
         Report report = report(history, specification, initial);
         if (report.isValid()) {
-            requireObservation(history, specification, readsOfNil);
+            report = report.withJudgedCount(countObservations(history, specification, readsOfNil));
         }
         return report.withNotJudged(NotJudged.of(history, readsOfNil));
     }
@@ -211,8 +233,9 @@ public final class MethodChoice {
         return new Report(report.header(), report.timeline(), findings, report.witness());
     }
 
-    private static <S> Report search(History history, Specification<S> specification, CheckOptions limits) {
-        return SearchReport.of(ParallelCheck.check(history, specification, limits));
+    private <S> Report search(History history, Specification<S> specification, CheckOptions limits) {
+        return SearchReport.of(
+                ParallelCheck.check(history, specification, limits), Duration.ofNanos(options.timeLimitNs()));
     }
 
     /** A linearization satisfies every consistency model, and without one only the strictest is violated. */
@@ -229,12 +252,14 @@ public final class MethodChoice {
         }
         boolean isStrict = required == ConsistencyModel.STRICT_SERIALIZABLE;
         TransactionChecker checker =
-                new TransactionChecker(history, specification instanceof ListAppend, initial, required);
+                new TransactionChecker(history, specification instanceof ListAppend, initial, required, budget);
         int ambiguous = hasRealTime ? checker.ambiguousReadCount() : 0;
-        Budget budget = Budget.of(options.timeLimitNs(), options.frontierBytesMax());
+
         if (ambiguous > AMBIGUOUS_READS_FEW || (ambiguous > 0 && isStrict && history.size() <= SHORT_HISTORY)) {
-            Report searched =
-                    search(history, specification, options.withTimeLimit(Duration.ofNanos(options.timeLimitNs() / 2)));
+            Report searched = search(
+                    history,
+                    specification,
+                    options.withTimeLimit(budget.timeLeft().dividedBy(2)));
             if (isStrict && searched.verdict() != Verdict.UNDECIDED) {
                 return searched;
             }
@@ -253,7 +278,7 @@ public final class MethodChoice {
             }
         }
         boolean ignoresSessions = !hasRealTime && !required.implies(ConsistencyModel.STRONG_SESSION_READ_COMMITTED);
-        return checker.check(budget)
+        return checker.check()
                 .withNotJudged(
                         ignoresSessions
                                 ? List.of("the order within each session, which causal and the models that"
@@ -262,18 +287,24 @@ public final class MethodChoice {
     }
 
     /** A history in which nothing can be wrong is not evidence, so it must not pass. */
-    private static void requireObservation(History history, Specification<?> specification, int ignoredReads) {
+    private static long countObservations(History history, Specification<?> specification, int ignoredReads) {
         int returned = 0;
-        boolean[] isKnown = new boolean[history.shapes().size()];
+        int[] counts = new int[history.shapes().size()];
         for (int operation = 0; operation < history.size(); operation++) {
             returned += history.returnNs(operation) == Operation.NEVER ? 0 : 1;
-            Shape shape = history.shape(operation);
-            if (!isKnown[history.shapeIndex(operation)] && observes(specification, shape)) {
-                return;
-            }
-            isKnown[history.shapeIndex(operation)] = true;
+            counts[history.shapeIndex(operation)]++;
         }
-        throw nothingToJudge(history, returned, ignoredReads);
+        long observations = 0;
+        for (int shape = 0; shape < counts.length; shape++) {
+            observations += counts[shape] > 0
+                            && observes(specification, history.shapes().get(shape))
+                    ? counts[shape]
+                    : 0;
+        }
+        if (observations == 0) {
+            throw nothingToJudge(history, returned, ignoredReads);
+        }
+        return observations;
     }
 
     private static boolean observes(Specification<?> specification, Shape shape) {
@@ -316,7 +347,8 @@ public final class MethodChoice {
         if (replayed.verdict() != Verdict.UNDECIDED || !EtcdKeySpace.isExactFor(recorded)) {
             return replayed;
         }
-        Report searched = search(recorded, new EtcdKeySpace(), options);
+        Report searched = search(recorded, new EtcdKeySpace(), options.withTimeLimit(budget.timeLeft()))
+                .withJudgedCount(EtcdCounts.of(recorded).total());
         return searched.verdict() == Verdict.UNDECIDED ? replayed : searched;
     }
 

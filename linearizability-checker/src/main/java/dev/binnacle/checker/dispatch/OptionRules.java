@@ -11,6 +11,7 @@ import dev.binnacle.checker.signature.Misfit;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
 
 /** Which options apply to which model. An option that would be ignored is an error. */
@@ -68,13 +69,12 @@ public final class OptionRules {
     }
 
     /**
-     * A read of nil says something about a set or a counter. Whether it does about a linearizable register is an
-     * option. Under sequential consistency it is the usual result of a stale read, so it counts, as it does under
-     * causal.
+     * A read of nil says something about a set or a counter. Whether it does about a register is an option. It is the
+     * usual result of a stale read, so it counts under every consistency model that is named: all judge the same reads.
      */
     public static History operationsFor(History history, Specification<?> specification, CheckOptions options) {
         boolean counts = options.expectation().countsReadsOfNil()
-                || isSequential(options.expectation())
+                || !options.expectation().consistency().isEmpty()
                 || specification.name().equals("set")
                 || specification.name().equals("counter");
         if (counts) {
@@ -98,6 +98,11 @@ public final class OptionRules {
                     + history.source().format() + " does not record; name a consistency model such as"
                     + " strong-session-serializable");
         }
+    }
+
+    static boolean isCausal(Expectation expected) {
+        return List.of("causal", "causal-consistency")
+                .contains(expected.consistency().strip().toLowerCase(Locale.ROOT));
     }
 
     static boolean isSequential(Expectation expected) {

@@ -5,6 +5,7 @@ import dev.binnacle.checker.model.Action;
 import dev.binnacle.checker.model.Guarded;
 import dev.binnacle.checker.model.Specification;
 import dev.binnacle.checker.parallel.ParallelCheck;
+import dev.binnacle.checker.search.Budget;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Operation;
 import dev.binnacle.history.Shape;
@@ -38,7 +39,9 @@ record Blame(int operation, boolean isCondition) {
         }
         long workLeft = WORK_MAX;
         for (int candidate : candidates) {
-            Verdict without = workLeft > 0 ? verdict(select(part, candidate), part.specification()) : Verdict.UNDECIDED;
+            Verdict without = workLeft > 0
+                    ? verdict(select(part, candidate), part.specification(), part.time())
+                    : Verdict.UNDECIDED;
             if (without != Verdict.VIOLATION) {
                 return new Blame(without == Verdict.LINEARIZABLE ? candidate : -1, false);
             }
@@ -47,7 +50,7 @@ record Blame(int operation, boolean isCondition) {
             if (workLeft > 0 && changed.isPresent()) {
                 History all =
                         part.history().replace(candidate, changed.get().shape).select(ids(part, -1));
-                if (verdict(all, changed.get()) == Verdict.LINEARIZABLE) {
+                if (verdict(all, changed.get(), part.time()) == Verdict.LINEARIZABLE) {
                     return new Blame(candidate, true);
                 }
                 workLeft -= part.size();
@@ -56,8 +59,9 @@ record Blame(int operation, boolean isCondition) {
         return new Blame(-1, false);
     }
 
-    private static <S> Verdict verdict(History history, Specification<S> specification) {
-        return ParallelCheck.verdict(history, specification, STEPS_MIN + (long) STEPS_PER_OPERATION * history.size());
+    private static <S> Verdict verdict(History history, Specification<S> specification, Budget time) {
+        return ParallelCheck.verdict(
+                history, specification, STEPS_MIN + (long) STEPS_PER_OPERATION * history.size(), time);
     }
 
     private static History select(PartHistory<?> part, int without) {

@@ -2,9 +2,13 @@ package dev.binnacle.checker.explain;
 
 import dev.binnacle.history.History;
 import dev.binnacle.history.Operation;
+import java.math.BigDecimal;
 
 /** Where the file has the events of an operation, in the one unit that text and page use for a history. */
 public final class EventPlace {
+    private static final long SECONDS_FROM_NS = 1_000_000;
+    private static final long DURATION_NS_MIN = 10_000;
+
     private EventPlace() {}
 
     /** What orders the events of a history for its reader. */
@@ -55,12 +59,33 @@ public final class EventPlace {
             case LINE -> "in line " + place;
             case INDEX -> "at index " + place;
             case TIME ->
-                "at " + place + nanoseconds(history) + (line == 0 || isNamedLater ? "" : " (line " + line + ")");
+                "at " + time(history, operation, place) + timeUnit(history, operation)
+                        + (line == 0 || isNamedLater ? "" : " (line " + line + ")");
         };
     }
 
-    private static String nanoseconds(History history) {
-        return history.source().hasClock() ? " ns" : "";
+    /** Long times are shown in seconds, unless microseconds are too coarse for the operation. */
+    private static boolean isInSeconds(History history, int operation) {
+        return history.source().hasClock()
+                && history.callNs(operation) >= SECONDS_FROM_NS
+                && history.returnNs(operation) - history.callNs(operation) >= DURATION_NS_MIN;
+    }
+
+    /** Returns an instant with its unit. */
+    public static String time(long instantNs) {
+        return instantNs >= SECONDS_FROM_NS ? seconds(instantNs) + " s" : instantNs + " ns";
+    }
+
+    private static String time(History history, int operation, long place) {
+        return isInSeconds(history, operation) ? seconds(place) : Long.toString(place);
+    }
+
+    private static String seconds(long instantNs) {
+        return BigDecimal.valueOf(instantNs / 1_000, 6).toPlainString();
+    }
+
+    private static String timeUnit(History history, int operation) {
+        return isInSeconds(history, operation) ? " s" : history.source().hasClock() ? " ns" : "";
     }
 
     /**
@@ -80,9 +105,9 @@ public final class EventPlace {
             case INDEX -> end == call ? "index " + call : "indexes " + call + joint + end;
             case TIME ->
                 (line > 0 ? "line " + line + ", " : "")
-                        + call
-                        + (isAnswered && !isOpen ? " to " + end : "")
-                        + nanoseconds(history);
+                        + time(history, operation, call)
+                        + (isAnswered && !isOpen ? " to " + time(history, operation, end) : "")
+                        + timeUnit(history, operation);
         };
         return place + (!isAnswered ? ", no response" : isOpen ? ", not returned by then" : "");
     }

@@ -5,15 +5,18 @@ import dev.binnacle.checker.Judgement;
 import dev.binnacle.checker.model.DrainedQueue;
 import dev.binnacle.checker.model.FencedLock;
 import dev.binnacle.checker.model.UnorderedQueue;
+import dev.binnacle.checker.search.Budget;
 import dev.binnacle.checker.search.PartVerdict;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Operation;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -34,10 +37,10 @@ public final class Explainer<S> {
     private final String scope;
     private final int reported; // rank among the returns
 
-    private Explainer(CheckResult<S> checkResult, PartVerdict.Violation violation) {
+    private Explainer(CheckResult<S> checkResult, PartVerdict.Violation violation, Budget time) {
         this.history = checkResult.history();
         this.part = new PartHistory<>(
-                history, checkResult.specification(), checkResult.split().operations(violation.part()));
+                history, checkResult.specification(), checkResult.split().operations(violation.part()), time);
         this.windows = new WindowFinder<>(part);
         this.reported = part.rankOfReturn(violation.failingOperation());
         Shape shape = history.shape(violation.failingOperation());
@@ -49,7 +52,20 @@ public final class Explainer<S> {
 
     /** Explains a violation of the result. */
     public static <S> Explanation explain(CheckResult<S> checkResult, PartVerdict.Violation violation) {
-        return new Explainer<>(checkResult, violation).explain();
+        return new Explainer<>(checkResult, violation, Budget.unlimited()).explain();
+    }
+
+    /** Returns empty if the explanation takes longer than the limit, and longer than two seconds. */
+    public static <S> Optional<Explanation> explain(
+            CheckResult<S> checkResult, PartVerdict.Violation violation, Duration timeLimit) {
+        Budget time = Budget.forExplanation(timeLimit.toNanos());
+        try {
+            Explanation explanation = new Explainer<>(checkResult, violation, time).explain();
+            time.requireTimeNow(); // otherwise it may rest on a search that was cut short
+            return Optional.of(explanation);
+        } catch (Budget.ExhaustedException e) {
+            return Optional.empty();
+        }
     }
 
     /** @deprecated pass the result as a {@link CheckResult} */

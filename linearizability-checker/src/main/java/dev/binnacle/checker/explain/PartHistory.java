@@ -4,6 +4,7 @@ import dev.binnacle.checker.model.Action;
 import dev.binnacle.checker.model.Effect;
 import dev.binnacle.checker.model.Guarded;
 import dev.binnacle.checker.model.Specification;
+import dev.binnacle.checker.search.Budget;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Operation;
@@ -23,6 +24,7 @@ final class PartHistory<S> {
     static final int NEVER = Integer.MAX_VALUE;
 
     private final History history;
+    private final Budget time;
     private final Specification<S> specification;
     private final int[] ids;
     private final int[] callAt; // by index in ids
@@ -30,7 +32,8 @@ final class PartHistory<S> {
     private final int[] byReturn; // indexes of those that returned, in that order
     private final Map<Integer, Optional<Action<S>>> actionOfShape = new HashMap<>();
 
-    PartHistory(History history, Specification<S> specification, int[] ids) {
+    PartHistory(History history, Specification<S> specification, int[] ids, Budget time) {
+        this.time = time;
         this.history = history;
         this.specification = specification;
         this.ids = ids;
@@ -55,6 +58,11 @@ final class PartHistory<S> {
             }
         }
         this.byReturn = Arrays.copyOf(returned, count);
+    }
+
+    /** The deadline of the explanation. */
+    Budget time() {
+        return time;
     }
 
     History history() {

@@ -135,7 +135,7 @@ final class ViolationText<S> {
         History ofKey =
                 history.select(IntStream.range(0, part.size()).map(part::id).toArray());
         Verdict verdict = ParallelCheck.verdict(
-                ofKey, specification.startingWith(wanted), STEPS_MIN + STEPS_PER_OPERATION * part.size());
+                ofKey, specification.startingWith(wanted), STEPS_MIN + STEPS_PER_OPERATION * part.size(), part.time());
         return verdict == Verdict.LINEARIZABLE
                 ? " If that is the value at the start, name it with --initial; this violation is then gone."
                 : "";

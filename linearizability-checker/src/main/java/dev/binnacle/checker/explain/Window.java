@@ -5,6 +5,7 @@ import dev.binnacle.checker.WitnessVerifier;
 import dev.binnacle.checker.model.Guarded;
 import dev.binnacle.checker.model.Specification;
 import dev.binnacle.checker.parallel.ParallelCheck;
+import dev.binnacle.checker.search.Budget;
 import dev.binnacle.history.History;
 import dev.binnacle.history.HistoryBuilder;
 import dev.binnacle.history.HistorySource;
@@ -24,7 +25,8 @@ import java.util.Set;
  * @param isAnywhere whether the starts are all states that were possible; states that no operation names have one
  *     representative
  */
-record Window<S>(Specification<S> specification, List<Operation> operations, List<S> starts, boolean isAnywhere) {
+record Window<S>(
+        Specification<S> specification, List<Operation> operations, List<S> starts, boolean isAnywhere, Budget time) {
     private static final long STEPS_MIN = 200_000;
     private static final long STEPS_PER_OPERATION = 100;
 
@@ -34,7 +36,7 @@ record Window<S>(Specification<S> specification, List<Operation> operations, Lis
     }
 
     Window<S> with(List<Operation> others) {
-        return new Window<>(specification, others, starts, isAnywhere);
+        return new Window<>(specification, others, starts, isAnywhere, time);
     }
 
     /** Returns what was known of the operations at an event. */
@@ -61,7 +63,7 @@ record Window<S>(Specification<S> specification, List<Operation> operations, Lis
         var history = builder.build(HistorySource.of("window", "window"));
         long steps = STEPS_MIN + STEPS_PER_OPERATION * operations.size();
         for (S start : starts) {
-            if (ParallelCheck.verdict(history, from(start), steps) != Verdict.VIOLATION) {
+            if (ParallelCheck.verdict(history, from(start), steps, time) != Verdict.VIOLATION) {
                 return false;
             }
         }
@@ -71,6 +73,7 @@ record Window<S>(Specification<S> specification, List<Operation> operations, Lis
     /** Whether a search of all orders, without any reduction, confirms the violation. False if there are too many. */
     boolean isRefutedExhaustively() {
         for (S start : starts) {
+            time.requireTimeNow();
             if (!WitnessVerifier.refutesAll(operations, from(start)).orElse(false)) {
                 return false;
             }
@@ -95,7 +98,8 @@ record Window<S>(Specification<S> specification, List<Operation> operations, Lis
         boolean hasOtherState = !named.containsAll(starts);
         starts.forEach(named::remove);
         return (hasOtherState || !fitsOtherStates)
-                && (named.isEmpty() || new Window<>(specification, operations, List.copyOf(named), true).isViolation());
+                && (named.isEmpty()
+                        || new Window<>(specification, operations, List.copyOf(named), true, time).isViolation());
     }
 
     /** Returns the longest legal orders, from each state. */

@@ -43,7 +43,7 @@ final class WindowFinder<S> {
             operations.add(part.until(index, end));
         }
         return new Window<>(
-                part.specification(), operations, List.of(part.specification().initial()), false);
+                part.specification(), operations, List.of(part.specification().initial()), false, part.time());
     }
 
     /** Returns the shortest violation found among the operations up to an event; {@code null} if there is none. */
@@ -116,7 +116,9 @@ final class WindowFinder<S> {
             operations.add(0, part.maybeHappened(open.get(index)));
         }
         List<S> starts = statesBefore(start, named);
-        return starts.size() > STARTS_MAX ? null : new Window<>(part.specification(), operations, starts, true);
+        return starts.size() > STARTS_MAX
+                ? null
+                : new Window<>(part.specification(), operations, starts, true, part.time());
     }
 
     /**
@@ -202,6 +204,7 @@ final class WindowFinder<S> {
                 part.specification(),
                 operations,
                 state == null ? List.of(part.specification().initial()) : List.of(state),
-                false);
+                false,
+                part.time());
     }
 }

@@ -52,8 +52,18 @@ public final class ParallelCheck<S> {
 
     /** Searches with a limit of steps instead of time, so that the verdict is the same in every run. */
     public static <S> Verdict verdict(History history, Specification<S> specification, long stepsMax) {
+        return verdict(history, specification, stepsMax, Budget.unlimited());
+    }
+
+    /**
+     * Searches with a limit of steps, and gives up at the deadline.
+     *
+     * @throws Budget.ExhaustedException if the deadline has passed already
+     */
+    public static <S> Verdict verdict(History history, Specification<S> specification, long stepsMax, Budget time) {
+        time.requireTimeNow();
         CheckOptions options = CheckOptions.defaults();
-        Budget budget = Budget.ofSteps(stepsMax, options.frontierBytesMax());
+        Budget budget = time.withSteps(stepsMax, options.frontierBytesMax());
         return new ParallelCheck<>(history, specification, options, budget)
                 .run()
                 .verdict();

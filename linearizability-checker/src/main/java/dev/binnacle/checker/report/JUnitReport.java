@@ -41,13 +41,13 @@ public final class JUnitReport {
                 failures += isViolation ? 1 : 0;
                 errors += isViolation ? 0 : 1;
                 String element = isViolation ? "failure" : "error";
-                String text = String.join("\n", report.sentences());
+                String text = String.join("\n", report.details());
                 cases.append("    <" + element + " message=\"" + header.verdict() + "\">")
                         .append(escape(text))
                         .append("</" + element + ">\n");
-            } else if (!report.notJudged().isEmpty()) {
+            } else if (!report.details().isEmpty()) {
                 cases.append("    <system-out>")
-                        .append(escape(String.join("\n", report.notJudgedSentences())))
+                        .append(escape(String.join("\n", report.details())))
                         .append("</system-out>\n");
             }
             cases.append("  </testcase>\n");

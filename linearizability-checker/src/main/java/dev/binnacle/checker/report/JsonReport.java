@@ -33,6 +33,8 @@ public final class JsonReport {
                     .append(JsonStrings.quote(header.word()))
                     .append(",\"operations\":")
                     .append(report.timeline().size())
+                    .append(",\"judged\":")
+                    .append(report.judgedCount())
                     .append(",\"checkNs\":")
                     .append(header.checkNs())
                     .append(",\"failing\":")

@@ -16,15 +16,27 @@ import java.util.function.Supplier;
  * @param findings the explanation; computed on demand, as it may take longer than the check
  * @param witness the order that explains the history; computed on demand, as only the page shows it
  * @param notJudged what the verdict does not cover, each as a phrase such as {@code 2 failed operations}
+ * @param judgedCount for a history that passed, the number of its results that could have been wrong; otherwise 0
  */
 public record Report(
         ReportHeader header,
         Timeline timeline,
         Supplier<Findings> findings,
         Supplier<Witness> witness,
-        List<String> notJudged) {
+        List<String> notJudged,
+        long judgedCount) {
     public Report {
         notJudged = List.copyOf(notJudged);
+    }
+
+    /** A report that does not count what was judged. */
+    public Report(
+            ReportHeader header,
+            Timeline timeline,
+            Supplier<Findings> findings,
+            Supplier<Witness> witness,
+            List<String> notJudged) {
+        this(header, timeline, findings, witness, notJudged, 0);
     }
 
     /** A report whose verdict covers the whole history. */
@@ -36,7 +48,24 @@ public record Report(
     public Report withNotJudged(List<String> phrases) {
         List<String> all = new ArrayList<>(notJudged);
         all.addAll(phrases);
-        return new Report(header, timeline, findings, witness, all);
+        return new Report(header, timeline, findings, witness, all, judgedCount);
+    }
+
+    public Report withJudgedCount(long count) {
+        return new Report(header, timeline, findings, witness, notJudged, isValid() ? count : 0);
+    }
+
+    /** Returns the lines that follow the headline: the explanation, what was violated or judged, and what was not. */
+    List<String> details() {
+        List<String> lines =
+                new ArrayList<>(isValid() && header.guarantee().isEmpty() ? List.of() : findings.get().sentences);
+        if (verdict() == Verdict.VIOLATION) {
+            lines.add("Violated: " + header.requirement() + ".");
+        } else if (judgedCount > 0) {
+            lines.add("Judged: " + SkippedInput.count(judgedCount, "result") + " that could have been wrong.");
+        }
+        lines.addAll(notJudgedSentences());
+        return lines;
     }
 
     /**
@@ -92,6 +121,16 @@ public record Report(
             this(title, model, verdict, checkNs, "");
         }
 
+        private String requirement() {
+            boolean hasTransactions = model.equals("list-append") || model.equals("multi-register");
+            if (guarantee.isEmpty() && !hasTransactions) {
+                return "linearizability of the model " + model;
+            }
+            return guarantee.contains("workload")
+                    ? "the rule of the workload " + model
+                    : "the consistency model " + (guarantee.isEmpty() ? "strict-serializable" : guarantee);
+        }
+
         /**
          * The verdict as reports show it: {@code VALID} for a history that satisfies something else than
          * linearizability.
@@ -123,9 +162,7 @@ public record Report(
     /** The verdict and its explanation as text, as the command prints it. */
     public String text() {
         StringBuilder text = new StringBuilder(headline());
-        boolean isExplained =
-                verdict() != Verdict.LINEARIZABLE || !header.guarantee().isEmpty();
-        for (String sentence : isExplained ? sentences() : notJudgedSentences()) {
+        for (String sentence : details()) {
             text.append("\n    ").append(sentence);
         }
         return text.toString();

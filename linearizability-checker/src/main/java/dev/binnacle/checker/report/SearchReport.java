@@ -9,6 +9,7 @@ import dev.binnacle.checker.model.Specification;
 import dev.binnacle.checker.search.PartVerdict;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Operation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,13 +23,22 @@ public final class SearchReport {
 
     /** A violation is explained only when the explanation is asked for. */
     public static <S> Report of(CheckResult<S> result) {
+        return of(result, Duration.ofNanos(Long.MAX_VALUE));
+    }
+
+    /** @param timeLimit for the explanation */
+    public static <S> Report of(CheckResult<S> result, Duration timeLimit) {
         History history = result.history();
         Report.ReportHeader header = new Report.ReportHeader(
                 history.source().name(), result.specification().name(), result.verdict(), result.checkNs());
         HistoryTimeline timeline = HistoryTimeline.of(history);
         Optional<PartVerdict.Violation> violation = result.violation();
         if (violation.isPresent()) {
-            return new Report(header, timeline, new ExplainedOnDemand<>(result, violation.get()), Report.Witness::none);
+            return new Report(
+                    header,
+                    timeline,
+                    new ExplainedOnDemand<>(result, violation.get(), timeLimit),
+                    Report.Witness::none);
         }
         List<String> sentences = result.verdict() == Verdict.UNDECIDED
                 ? undecided(result)
@@ -40,9 +50,11 @@ public final class SearchReport {
     private static final class ExplainedOnDemand<S> implements Supplier<Report.Findings> {
         private final CheckResult<S> result;
         private final PartVerdict.Violation violation;
+        private final Duration timeLimit;
         private Report.@Nullable Findings findings;
 
-        ExplainedOnDemand(CheckResult<S> result, PartVerdict.Violation violation) {
+        ExplainedOnDemand(CheckResult<S> result, PartVerdict.Violation violation, Duration timeLimit) {
+            this.timeLimit = timeLimit;
             this.result = result;
             this.violation = violation;
         }
@@ -51,12 +63,23 @@ public final class SearchReport {
         public synchronized Report.Findings get() {
             Report.Findings known = findings;
             if (known == null) {
-                Explanation explanation = Explainer.explain(result, violation);
-                known = new Report.Findings(sentences(explanation), core(explanation));
+                known = Explainer.explain(result, violation, timeLimit)
+                        .map(explanation -> new Report.Findings(sentences(explanation), core(explanation)))
+                        .orElseGet(() -> unexplained(result.history(), violation.failingOperation()));
                 findings = known;
             }
             return known;
         }
+    }
+
+    private static Report.Findings unexplained(History history, int failing) {
+        return new Report.Findings(
+                List.of(
+                        "No order was left at the return of '"
+                                + history.shape(failing).describe() + "' by " + history.clientName(failing) + " ("
+                                + EventPlace.interval(history, failing, false) + ").",
+                        "The time ran out before the operations that contradict it were found; raise --time-limit."),
+                Report.Core.of(List.of(failing)));
     }
 
     private static List<String> sentences(Explanation explanation) {

@@ -7,6 +7,7 @@ import dev.binnacle.checker.etcd.EtcdRequest.Range;
 import dev.binnacle.checker.etcd.EtcdRequest.Revoke;
 import dev.binnacle.checker.etcd.EtcdRequest.Step;
 import dev.binnacle.checker.etcd.EtcdResponse;
+import dev.binnacle.checker.explain.EventPlace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -114,7 +115,8 @@ final class RealTimeRules {
                 ? Optional.of(EtcdFinding.violation(
                         "REFUSED_AS_FUTURE",
                         operations.describe(operation) + " failed because the revision did not exist yet, but a"
-                                + " response had shown it by " + claims.deadlineNs((int) range.at()) + " ns.",
+                                + " response had shown it by " + EventPlace.time(claims.deadlineNs((int) range.at()))
+                                + ".",
                         operation))
                 : Optional.empty();
     }

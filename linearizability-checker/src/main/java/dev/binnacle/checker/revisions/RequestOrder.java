@@ -4,9 +4,11 @@ import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.checker.etcd.EtcdResponse;
 import dev.binnacle.checker.etcd.EtcdState;
+import dev.binnacle.checker.etcd.Watch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
@@ -15,7 +17,9 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class RequestOrder {
     private static final int STEPS_MIN = 200_000;
     private static final int STEPS_PER_REQUEST = 20;
+    private static final int RELATED_MAX = 4;
 
     /** The entry of a move that creates the next revision by a writer that has no response. */
     private static final int NO_ENTRY = -1;
@@ -432,7 +437,42 @@ final class RequestOrder {
     EtcdFinding finding() {
         String sentence =
                 "no order of the grants, revocations, compactions and writes explains all responses. " + describeEnd();
-        return EtcdFinding.violation("NO_ORDER", sentence, blocked);
+        return EtcdFinding.violation("NO_ORDER", sentence, blocked).involving(operations, relatedTo(blocked));
+    }
+
+    /** Returns the latest requests before the return of an operation that concern its revision, keys or leases. */
+    private List<Integer> relatedTo(int operation) {
+        EtcdRequest request = operations.request(operation);
+        Set<Long> named = leasesNamed(request);
+        boolean namesRevision = request instanceof EtcdRequest.Compact
+                || (request instanceof EtcdRequest.Range range && range.at() > 0);
+        List<Integer> related = IntStream.range(0, operations.size())
+                .filter(other -> other != operation && operations.callNs(other) <= operations.returnNs(operation))
+                .filter(other -> namesRevision
+                        ? operations.request(other) instanceof EtcdRequest.Compact
+                        : request instanceof EtcdRequest.Range range
+                                ? writesKeyOf(other, range)
+                                : !Collections.disjoint(named, leasesNamed(operations.request(other))))
+                .boxed()
+                .toList();
+        return related.subList(Math.max(0, related.size() - RELATED_MAX), related.size());
+    }
+
+    private boolean writesKeyOf(int operation, EtcdRequest.Range range) {
+        Watch covered = new Watch(range.key(), range.end(), 0, false, List.of());
+        return operations.stepsTaken(operation).stream()
+                .anyMatch(step -> (step instanceof EtcdRequest.Put put && covered.covers(put.key()))
+                        || (step instanceof EtcdRequest.Delete delete && covered.covers(delete.key())));
+    }
+
+    private static Set<Long> leasesNamed(@Nullable EtcdRequest request) {
+        if (request instanceof EtcdRequest.Txn txn) {
+            return Stream.concat(leasesOf(txn.success()).stream(), leasesOf(txn.failure()).stream())
+                    .collect(Collectors.toSet());
+        }
+        return request instanceof EtcdRequest.Grant grant
+                ? Set.of(grant.lease())
+                : request instanceof EtcdRequest.Revoke revoke ? Set.of(revoke.lease()) : Set.of();
     }
 
     /** Names the request that cannot follow the longest order. */

@@ -8,6 +8,7 @@ import dev.binnacle.checker.etcd.EtcdResponse;
 import dev.binnacle.checker.etcd.EtcdState;
 import dev.binnacle.checker.etcd.EtcdState.KeyChange;
 import dev.binnacle.checker.etcd.KeyValue;
+import dev.binnacle.checker.etcd.Watch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -158,12 +159,29 @@ final class RevisionReplay {
             }
             GapChoice choice = popRelevant(contradiction.get());
             if (choice == null) {
-                return Optional.of(hasSkipped ? tooManyAssignments() : furthestFinding);
+                return Optional.of(hasSkipped ? tooManyAssignments() : withOperations(furthestFinding));
             }
             revision = choice.revision;
             contradiction = assignNext(choice);
         }
         return Optional.empty();
+    }
+
+    /** A revision without a writer contradicts the first response that shows it or a later one. */
+    private EtcdFinding withOperations(EtcdFinding finding) {
+        return !finding.operations().isEmpty()
+                ? finding
+                : finding.involving(
+                        operations,
+                        IntStream.range(0, operations.size())
+                                .filter(operation -> {
+                                    Watch watch = operations.watch(operation);
+                                    return (watch == null ? operations.revision(operation) : watch.lastRevision())
+                                            >= furthestRevision;
+                                })
+                                .limit(1)
+                                .boxed()
+                                .toList());
     }
 
     private EtcdFinding tooManyAssignments() {

@@ -1,5 +1,6 @@
 package dev.binnacle.checker.search;
 
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -8,6 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class Budget {
     private static final int POLL_INTERVAL = 256;
+    private static final long EXPLANATION_NS_MIN = 2_000_000_000L;
 
     private final long deadlineNs;
     private final long stepsMax;
@@ -16,6 +18,7 @@ public final class Budget {
     private final AtomicBoolean cancelled;
     private int untilPoll = POLL_INTERVAL;
     private boolean isExhausted;
+    private int untilTimePoll = POLL_INTERVAL;
 
     private Budget(long deadlineNs, long stepsMax, long frontierBytesMax, AtomicBoolean cancelled) {
         this.deadlineNs = deadlineNs;
@@ -79,6 +82,28 @@ public final class Budget {
         }
     }
 
+    /** Like {@link #requireTime}, after a long step: it looks at the clock at once. */
+    public void requireTimeNow() {
+        if (deadlineNs != Long.MAX_VALUE && System.nanoTime() - deadlineNs > 0) {
+            throw new ExhaustedException();
+        }
+    }
+
+    /** Returns a budget with the same deadline and a limit of steps. */
+    public Budget withSteps(long steps, long bytesMax) {
+        return new Budget(deadlineNs, steps, bytesMax, new AtomicBoolean());
+    }
+
+    /** The explanation of a violation may take as long as the check, and two seconds in any case. */
+    public static Budget forExplanation(long timeLimitNs) {
+        return of(Math.max(timeLimitNs, EXPLANATION_NS_MIN), 0);
+    }
+
+    public Duration timeLeft() {
+        return Duration.ofNanos(
+                deadlineNs == Long.MAX_VALUE ? Long.MAX_VALUE : Math.max(0, deadlineNs - System.nanoTime()));
+    }
+
     public static Budget unlimited() {
         return ofSteps(Long.MAX_VALUE, Long.MAX_VALUE);
     }
@@ -89,8 +114,9 @@ public final class Budget {
      * @throws ExhaustedException if the deadline has passed
      */
     public void requireTime() {
-        if (deadlineNs != Long.MAX_VALUE && isExhausted()) {
-            throw new ExhaustedException();
+        if (--untilTimePoll <= 0) {
+            untilTimePoll = POLL_INTERVAL;
+            requireTimeNow();
         }
     }
 }

@@ -16,8 +16,12 @@ import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -37,10 +41,12 @@ public final class SequentialCheck {
     private static final long WORK_MAX = 500_000;
 
     private static final long STEPS_MIN = 20_000;
+    private static final long QUICK_STEPS_MIN = 200_000;
     private static final long STEPS_PER_OPERATION = 20;
 
     private final History history; // without the operations that have neither an effect nor information
     private final CasRegister model;
+    private long workLeft = WORK_MAX;
 
     private SequentialCheck(History history, CasRegister model) {
         this.history = history;
@@ -50,9 +56,7 @@ public final class SequentialCheck {
     public static Report report(History recorded, CasRegister model, CheckOptions options) {
         long startNs = System.nanoTime();
         Budget budget = Budget.of(options.timeLimitNs(), options.frontierBytesMax());
-        int[] kept = IntStream.range(0, recorded.size())
-                .filter(operation -> model.action(recorded.shape(operation)).isPresent())
-                .toArray();
+        int[] kept = withAction(recorded, model);
         SequentialCheck check = new SequentialCheck(recorded.select(kept), model);
         boolean isLinearizable = !recorded.hasOverlappingCallsOfOneClient()
                 && ParallelCheck.check(
@@ -62,7 +66,7 @@ public final class SequentialCheck {
         Report.ReportHeader header = new Report.ReportHeader(
                 recorded.source().name(), model.name(), verdict, System.nanoTime() - startNs, "sequential");
         if (verdict == Verdict.VIOLATION) {
-            List<Integer> core = check.contradictingObservations();
+            List<Integer> core = check.contradiction(Budget.forExplanation(options.timeLimitNs()));
             return new Report(
                     header,
                     HistoryTimeline.of(recorded),
@@ -73,9 +77,26 @@ public final class SequentialCheck {
         }
         String sentence = verdict == Verdict.LINEARIZABLE
                 ? "One order of the operations on all keys keeps the order of each client and explains every result."
-                : "Undecided: out of time. More time (--time-limit) may decide it; writing each value once makes it easier.";
+                : "Undecided: out of time. More time (--time-limit) may decide it; writing each value once"
+                        + " makes it easier.";
         return new Report(
                 header, HistoryTimeline.of(recorded), List.of(sentence), Report.Core.none(), Report.Witness.none());
+    }
+
+    /** Whether a short search finds an order. If not, the history may still be sequentially consistent. */
+    public static boolean hasObviousOrder(History recorded, CasRegister model, Budget time) {
+        long steps = QUICK_STEPS_MIN + STEPS_PER_OPERATION * recorded.size();
+        return (!recorded.hasOverlappingCallsOfOneClient()
+                        && ParallelCheck.verdict(recorded, model, steps, time) == Verdict.LINEARIZABLE)
+                || new SequentialSearch(recorded.select(withAction(recorded, model)), model)
+                                .search(time.withSteps(steps, 0))
+                        == Verdict.LINEARIZABLE;
+    }
+
+    private static int[] withAction(History recorded, CasRegister model) {
+        return IntStream.range(0, recorded.size())
+                .filter(operation -> model.action(recorded.shape(operation)).isPresent())
+                .toArray();
     }
 
     private Guarded<Object> rule(Shape shape) {
@@ -105,9 +126,10 @@ public final class SequentialCheck {
                 operations.replace(IntStream.range(0, transactions.length).toArray(), transactions),
                 false,
                 model.initial(),
-                ConsistencyModel.STRONG_SESSION_SERIALIZABLE);
+                ConsistencyModel.STRONG_SESSION_SERIALIZABLE,
+                budget);
         if (checker.ambiguousReadCount() <= AMBIGUOUS_READS_FEW) {
-            Verdict verdict = checker.check(budget).verdict();
+            Verdict verdict = checker.check().verdict();
             if (verdict != Verdict.LINEARIZABLE || isExact) {
                 return verdict;
             }
@@ -115,41 +137,74 @@ public final class SequentialCheck {
         return new SequentialSearch(operations, model).search(budget);
     }
 
-    /** Leaves out reads and refusals, in large groups first, as long as the rest has no order. */
-    private List<Integer> contradictingObservations() {
-        List<Integer> kept = IntStream.range(0, history.size())
-                .filter(this::observes)
-                .boxed()
-                .toList();
-        long workLeft = WORK_MAX;
+    /** Returns operations that have no order among themselves, whatever the other operations do. */
+    private List<Integer> contradiction(Budget time) {
+        List<Integer> kept = IntStream.range(0, history.size()).boxed().toList();
+        for (int before = Integer.MAX_VALUE; kept.size() < before; ) {
+            before = kept.size();
+            kept = shorten(kept, time);
+        }
+        return kept;
+    }
+
+    /** Leaves out operations, in large groups first, as long as the rest has no order. */
+    private List<Integer> shorten(List<Integer> operations, Budget time) {
+        List<Integer> kept = operations;
         for (int chunk = (kept.size() + 1) / 2; chunk >= 1; chunk /= 2) {
-            for (int start = 0; start < kept.size() && workLeft > 0; start += chunk) {
-                Set<Integer> rest = new TreeSet<>(kept);
-                kept.subList(start, Math.min(kept.size(), start + chunk)).forEach(rest::remove);
-                History fewer = history.select(IntStream.range(0, history.size())
-                        .filter(operation -> !observes(operation) || rest.contains(operation))
-                        .toArray());
-                workLeft -= history.size();
-                if (decide(fewer, Budget.ofSteps(STEPS_MIN + STEPS_PER_OPERATION * fewer.size(), 0))
-                        == Verdict.VIOLATION) {
-                    kept = List.copyOf(rest);
-                    start -= chunk;
-                }
+            for (int end = kept.size(); end > 0 && workLeft > 0 && !time.isExhaustedNow(); end -= chunk) {
+                List<Integer> rest = without(kept, Set.copyOf(kept.subList(Math.max(0, end - chunk), end)));
+                workLeft -= kept.size();
+                kept = rest.size() < kept.size() && hasNoOrder(rest, time) ? rest : kept;
             }
         }
         return kept;
     }
 
-    private boolean observes(int operation) {
-        return rule(history.shape(operation)).next() == null;
+    /** A write stays if a remaining operation may have seen it. Leaving out any other keeps every order possible. */
+    private List<Integer> without(List<Integer> operations, Set<Integer> unwanted) {
+        Map<Object, Map<Object, List<Integer>>> unseenWrites = new HashMap<>(); // by key and value
+        Deque<Integer> staying = new ArrayDeque<>();
+        for (int operation : operations) {
+            Object written = rule(history.shape(operation)).next();
+            if (!unwanted.contains(operation)) {
+                staying.add(operation);
+            } else if (written != null) {
+                unseenWrites
+                        .computeIfAbsent(model.part(history.shape(operation)), each -> new HashMap<>())
+                        .computeIfAbsent(written, each -> new ArrayList<>())
+                        .add(operation);
+            }
+        }
+        Set<Integer> rest = new TreeSet<>();
+        while (!staying.isEmpty()) {
+            Shape shape = history.shape(staying.element());
+            rest.add(staying.remove());
+            Map<Object, List<Integer>> byValue = unseenWrites.getOrDefault(model.part(shape), new HashMap<>());
+            if (rule(shape).when() == Guarded.When.EXCEPT_IN) {
+                byValue.values().forEach(staying::addAll);
+                byValue.clear();
+            } else if (rule(shape).when() == Guarded.When.ONLY_IN) {
+                staying.addAll(
+                        Objects.requireNonNullElse(byValue.remove(rule(shape).state()), List.of()));
+            }
+        }
+        return List.copyOf(rest);
+    }
+
+    private boolean hasNoOrder(List<Integer> operations, Budget time) {
+        History fewer =
+                history.select(operations.stream().mapToInt(Integer::intValue).toArray());
+        try {
+            return decide(fewer, time.withSteps(STEPS_MIN + STEPS_PER_OPERATION * fewer.size(), 0))
+                    == Verdict.VIOLATION;
+        } catch (Budget.ExhaustedException e) {
+            return false;
+        }
     }
 
     private List<String> describe(List<Integer> core) {
         List<String> sentences = new ArrayList<>();
-        sentences.add(
-                core.isEmpty()
-                        ? "No order of the writes keeps the order of each client and lets every successful cas find its value."
-                        : "No order of the writes and these operations keeps the order of each client and explains their results:");
+        sentences.add("No order of these operations keeps the order of each client and explains their results:");
         for (int operation : core.subList(0, Math.min(LISTED_MAX, core.size()))) {
             sentences.add("  " + history.clientName(operation) + ": "
                     + history.shape(operation).describe() + " (" + EventPlace.interval(history, operation, false)

@@ -57,7 +57,8 @@ final class BankCheck {
         if (different.isEmpty()) {
             return findStrayAccount(history, operations, totals.keySet())
                     .or(() -> Optional.of(WorkloadResult.valid(
-                            "Each of the reads, " + totals.size() + " in all, shows a total of " + expected + ".")));
+                            "Each of the reads, " + totals.size() + " in all, shows a total of " + expected + ".",
+                            totals.size())));
         }
         return Optional.of(
                 total == Nil.NIL

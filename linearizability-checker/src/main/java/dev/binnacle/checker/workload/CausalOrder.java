@@ -1,6 +1,7 @@
 package dev.binnacle.checker.workload;
 
 import dev.binnacle.checker.model.Values;
+import dev.binnacle.checker.search.Budget;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
@@ -12,10 +13,12 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The causal order of operations on registers, as vector clocks, given the write that each read saw. A write without a
@@ -24,9 +27,13 @@ import java.util.stream.IntStream;
 final class CausalOrder {
     static final int NONE = -1;
 
+    /** The source of a read whose write is not chosen yet. Such a read is not checked. */
+    static final int OPEN = -2;
+
     private static final long CLOCK_ENTRIES_MAX = 1L << 27;
 
     private final History history;
+    private final Budget budget;
     private final int[] source; // by operation: the write that a read returned
     private final List<List<Integer>> chains =
             new ArrayList<>(); // of each client, and of each write without a response
@@ -35,8 +42,9 @@ final class CausalOrder {
     private final int[] previous; // the last operation of its client with a response
     private final int[][] clocks; // how many operations of each chain precede it, with itself
 
-    CausalOrder(History history, int[] source) {
+    CausalOrder(History history, int[] source, Budget budget) {
         this.history = history;
+        this.budget = budget;
         this.source = source;
         this.chainOf = new int[history.size()];
         this.rank = new int[history.size()];
@@ -63,8 +71,30 @@ final class CausalOrder {
         }
     }
 
-    static boolean isWrite(Shape shape) {
-        return shape.function().equals("write") || shape.function().equals("w");
+    /** Returns what the operation wrote or may have written, or null. */
+    static @Nullable Object valueWritten(Shape shape) {
+        return shape.outcome() == Outcome.REFUSED
+                ? null
+                : switch (shape.function()) {
+                    case "write", "w", "put" -> shape.argument();
+                    case "cas", "compare-and-set" ->
+                        Boolean.FALSE.equals(shape.result()) ? null : ((List<?>) shape.argument()).get(1);
+                    default -> null;
+                };
+    }
+
+    /**
+     * Returns what the operation is known to have read, or null. A cas that succeeded has read the value it expected.
+     */
+    static @Nullable Object valueRead(Shape shape) {
+        return shape.outcome() != Outcome.OK
+                ? null
+                : switch (shape.function()) {
+                    case "write", "w", "put" -> null;
+                    case "cas", "compare-and-set" ->
+                        Boolean.FALSE.equals(shape.result()) ? null : ((List<?>) shape.argument()).get(0);
+                    default -> shape.result();
+                };
     }
 
     Optional<WorkloadResult> findViolation() {
@@ -78,7 +108,9 @@ final class CausalOrder {
             }
         }
         for (int operation = 0; operation < history.size(); operation++) {
-            int newer = chainOf[operation] == NONE || isWrite(history.shape(operation)) ? NONE : replacement(operation);
+            int newer = source[operation] == OPEN || valueRead(history.shape(operation)) == null
+                    ? NONE
+                    : replacement(operation);
             if (newer != NONE) {
                 String sentence = returned(operation) + ", but it depends on " + describe(history, newer)
                         + ", which replaced that value.";
@@ -101,14 +133,19 @@ final class CausalOrder {
     }
 
     private boolean lacksClock(int operation) {
-        return operation != NONE && clocks[operation] == null;
+        return operation >= 0 && clocks[operation] == null;
     }
 
     private String returned(int read) {
-        return describe(history, read) + " returned "
+        return describe(history, read)
+                + verb(history.shape(read))
                 + (source[read] == NONE
-                        ? "the initial value " + Shape.text(history.shape(read).result())
+                        ? "the initial value " + Shape.text(Objects.requireNonNull(valueRead(history.shape(read))))
                         : "the value of " + describe(history, source[read]));
+    }
+
+    static String verb(Shape read) {
+        return valueWritten(read) == null ? " returned " : " found ";
     }
 
     static String describe(History history, int operation) {
@@ -135,6 +172,7 @@ final class CausalOrder {
         }
         while (!ready.isEmpty()) {
             int operation = ready.remove();
+            budget.requireTime();
             int[] clock = new int[chains.size()];
             for (int before : predecessors(operation)) {
                 Arrays.setAll(clock, chain -> Math.max(clock[chain], clocks[before][chain]));
@@ -151,7 +189,7 @@ final class CausalOrder {
 
     private int[] predecessors(int operation) {
         return IntStream.of(previous[operation], source[operation])
-                .filter(each -> each != NONE)
+                .filter(each -> each >= 0)
                 .toArray();
     }
 
@@ -160,13 +198,15 @@ final class CausalOrder {
         Object key = Values.canonical(history.shape(read).key());
         for (int chain = 0; chain < chains.size(); chain++) {
             for (int at = clocks[read][chain] - 1; at >= 0; at--) {
+                budget.requireTime();
                 int write = chains.get(chain).get(at);
                 if (source[read] != NONE && clocks[write][chainOf[source[read]]] <= rank[source[read]]) {
                     break; // neither this operation nor an earlier one follows the write that was read
                 }
                 Shape shape = history.shape(write);
                 if (write != source[read]
-                        && isWrite(shape)
+                        && write != read
+                        && valueWritten(shape) != null
                         && Values.canonical(shape.key()).equals(key)) {
                     return write;
                 }

@@ -2,6 +2,7 @@ package dev.binnacle.checker.workload;
 
 import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.model.Values;
+import dev.binnacle.checker.search.Budget;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
@@ -29,12 +30,14 @@ final class EventualCounterCheck {
 
     private EventualCounterCheck() {}
 
-    static Optional<WorkloadResult> check(History history, int[] positions, int[] operations, Object initial) {
+    static Optional<WorkloadResult> check(
+            History history, int[] positions, int[] operations, Object initial, Budget budget) {
         if (initial != Nil.NIL && !(Values.canonical(initial) instanceof Long)) {
             throw new IllegalArgumentException("a counter starts with a whole number, not " + Shape.text(initial));
         }
         List<Integer> reads = finalReads(history, positions, operations);
         for (int read : reads) {
+            budget.requireTime();
             long certain = number(initial, 0);
             List<Long> uncertain = new ArrayList<>();
             for (int operation : operations) {
@@ -47,7 +50,7 @@ final class EventualCounterCheck {
                     uncertain.add(amount(shape));
                 }
             }
-            Optional<WorkloadResult> failure = judge(history, read, certain, uncertain);
+            Optional<WorkloadResult> failure = judge(history, read, certain, uncertain, budget);
             if (failure.isPresent()) {
                 return failure;
             }
@@ -55,10 +58,12 @@ final class EventualCounterCheck {
         return reads.isEmpty()
                 ? Optional.empty()
                 : Optional.of(WorkloadResult.valid(
-                        "Each of the final reads, " + reads.size() + " in all, is a possible sum of the additions."));
+                        "Each of the final reads, " + reads.size() + " in all, is a possible sum of the additions.",
+                        reads.size()));
     }
 
-    private static Optional<WorkloadResult> judge(History history, int read, long certain, List<Long> uncertain) {
+    private static Optional<WorkloadResult> judge(
+            History history, int read, long certain, List<Long> uncertain, Budget budget) {
         long value = number(history.shape(read).result(), 0);
         Set<Long> sums = new HashSet<>(Set.of(certain));
         for (int index = 0; index < uncertain.size() && !sums.contains(value); index++) {
@@ -67,9 +72,11 @@ final class EventualCounterCheck {
                         Verdict.UNDECIDED,
                         List.of("Undecided: the additions without a response have more than " + SUMS_MAX
                                 + " different sums."),
-                        List.of()));
+                        List.of(),
+                        0));
             }
             for (long sum : List.copyOf(sums)) {
+                budget.requireTime();
                 sums.add(sum + uncertain.get(index));
             }
         }

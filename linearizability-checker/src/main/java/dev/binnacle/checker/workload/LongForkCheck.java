@@ -1,6 +1,7 @@
 package dev.binnacle.checker.workload;
 
 import dev.binnacle.checker.model.MicroOperation;
+import dev.binnacle.checker.search.Budget;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
@@ -20,6 +21,7 @@ import java.util.Set;
 final class LongForkCheck {
 
     private final History history;
+    private final Budget budget;
     private final Map<Object, Object> written = new HashMap<>();
     private final Map<Object, Sighting> firstSeen = new HashMap<>(); // by key
     private final Map<List<Object>, Integer> seenWithout = new HashMap<>(); // by a present and an absent key: a reader
@@ -28,14 +30,17 @@ final class LongForkCheck {
 
     private record Sighting(int operation, Object value) {}
 
-    private LongForkCheck(History history) {
+    private LongForkCheck(History history, Budget budget) {
+        this.budget = budget;
         this.history = history;
     }
 
-    static Optional<WorkloadResult> check(History history, int[] operations) {
-        LongForkCheck check = new LongForkCheck(history);
+    static Optional<WorkloadResult> check(History history, int[] operations, Budget budget) {
+        LongForkCheck check = new LongForkCheck(history, budget);
+        int readers = 0;
         for (int operation : operations) {
             Map<Object, Object> values = check.readValues(history.shape(operation));
+            readers += values.isEmpty() ? 0 : 1;
             Optional<WorkloadResult> violation =
                     check.compareValues(operation, values).or(() -> check.compareOrders(operation, values));
             if (violation.isPresent()) {
@@ -43,7 +48,7 @@ final class LongForkCheck {
             }
         }
         return check.hasComparison
-                ? Optional.of(WorkloadResult.valid("No two reads disagree about the order of two writes."))
+                ? Optional.of(WorkloadResult.valid("No two reads disagree about the order of two writes.", readers))
                 : Optional.empty();
     }
 
@@ -88,6 +93,7 @@ final class LongForkCheck {
     private Optional<WorkloadResult> compareOrders(int operation, Map<Object, Object> values) {
         for (Map.Entry<Object, Object> one : values.entrySet()) {
             for (Map.Entry<Object, Object> other : values.entrySet()) {
+                budget.requireTime();
                 List<Object> pair = List.of(one.getKey(), other.getKey());
                 hasComparison = hasComparison || (!one.equals(other) && !pairsRead.add(pair));
                 if (one.getValue() == Nil.NIL || other.getValue() != Nil.NIL) {

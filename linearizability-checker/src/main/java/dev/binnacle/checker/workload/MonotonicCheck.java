@@ -3,6 +3,7 @@ package dev.binnacle.checker.workload;
 import dev.binnacle.checker.cycles.ValueOrders;
 import dev.binnacle.checker.model.MicroOperation;
 import dev.binnacle.checker.model.Values;
+import dev.binnacle.checker.search.Budget;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
@@ -23,7 +24,7 @@ final class MonotonicCheck {
 
     private MonotonicCheck() {}
 
-    static Optional<WorkloadResult> check(History history, int[] operations) {
+    static Optional<WorkloadResult> check(History history, int[] operations, Budget budget) {
         ValueOrders orders =
                 new ValueOrders(Arrays.stream(operations).map(history::client).toArray());
         int reads = 0;
@@ -43,13 +44,15 @@ final class MonotonicCheck {
         if (reads < 2) {
             return Optional.empty();
         }
-        return Optional.of(orders.findCycle()
+        return Optional.of(orders.findCycle(budget)
                 .map(cycle -> violation(
                         history,
-                        "These reads form a cycle. Each must precede the next one, because it shows a lower value of a register"
+                        "These reads form a cycle. Each must precede the next one, because it shows a lower"
+                                + " value of a register"
                                 + " or is an earlier read of the same client:",
                         cycle.stream().map(index -> operations[index]).toList()))
-                .orElse(WorkloadResult.valid("All " + reads + " reads fit one order in which every register grows.")));
+                .orElse(WorkloadResult.valid(
+                        "All " + reads + " reads fit one order in which every register grows.", reads)));
     }
 
     private static WorkloadResult violation(History history, String sentence, List<Integer> operations) {

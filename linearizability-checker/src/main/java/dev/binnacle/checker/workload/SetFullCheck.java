@@ -31,6 +31,7 @@ final class SetFullCheck {
         Map<Object, Integer> adds = new HashMap<>(); // by element: the first that may have happened
         Map<Object, Integer> knownAt = new LinkedHashMap<>(); // since when an element is known
         int lastRead = -1;
+        int reads = 0;
         for (int operation : operations) {
             Shape shape = history.shape(operation);
             boolean isAdd = !shape.function().equals("read");
@@ -44,6 +45,7 @@ final class SetFullCheck {
             }
             if (shape.outcome() == Outcome.OK) {
                 lastRead = isAdd ? lastRead : operation;
+                reads += isAdd ? 0 : 1;
                 for (Object element : isAdd ? Set.of(Values.canonical(shape.argument())) : elements(shape)) {
                     knownAt.merge(element, positions[History.eventOf(operation, true)], Math::min);
                 }
@@ -51,7 +53,7 @@ final class SetFullCheck {
         }
         return lastRead < 0 || (adds.isEmpty() && knownAt.isEmpty())
                 ? Optional.empty()
-                : Optional.of(judge(history, positions, adds, knownAt, lastRead));
+                : Optional.of(judge(history, positions, adds, knownAt, lastRead, reads));
     }
 
     private static WorkloadResult duplicates(History history, int read, List<?> elements) {
@@ -75,7 +77,12 @@ final class SetFullCheck {
     }
 
     private static WorkloadResult judge(
-            History history, int[] positions, Map<Object, Integer> adds, Map<Object, Integer> knownAt, int lastRead) {
+            History history,
+            int[] positions,
+            Map<Object, Integer> adds,
+            Map<Object, Integer> knownAt,
+            int lastRead,
+            int reads) {
         Set<Object> last = elements(history.shape(lastRead));
         List<Object> lost = new ArrayList<>();
         List<Object> unexpected = new ArrayList<>();
@@ -93,12 +100,14 @@ final class SetFullCheck {
             long later = adds.keySet().stream()
                     .filter(element -> !last.contains(element))
                     .count();
-            return WorkloadResult.valid("The last read has " + SkippedInput.count(last.size(), "element")
-                    + ", and misses none that was known before its call."
-                    + (later == 0
-                            ? ""
-                            : " It lacks " + SkippedInput.count(later, "element")
-                                    + " whose addition was not known by then."));
+            return WorkloadResult.valid(
+                    "The last read has " + SkippedInput.count(last.size(), "element")
+                            + ", and misses none that was known before its call."
+                            + (later == 0
+                                    ? ""
+                                    : " It lacks " + SkippedInput.count(later, "element")
+                                            + " whose addition was not known by then."),
+                    reads);
         }
         List<String> sentences = new ArrayList<>();
         if (!lost.isEmpty()) {
@@ -108,6 +117,7 @@ final class SetFullCheck {
         }
         List<Integer> shown = new ArrayList<>(operations.subList(0, Math.min(SHOWN_MAX, operations.size())));
         shown.sort(null);
+        shown.forEach(add -> sentences.add("  lost: " + CausalOrder.describe(history, add)));
         if (!lost.isEmpty()) {
             shown.add(lastRead);
         }

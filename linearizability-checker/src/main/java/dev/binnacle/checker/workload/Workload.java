@@ -4,6 +4,7 @@ import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.explain.EventPlace;
 import dev.binnacle.checker.report.HistoryTimeline;
 import dev.binnacle.checker.report.Report;
+import dev.binnacle.checker.search.Budget;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
@@ -47,7 +48,7 @@ public final class Workload {
      * @throws IllegalArgumentException if nothing can be judged, or if the operations or the initial value are not
      *     those of the workload
      */
-    public static Report check(String name, History history, Object initial) {
+    public static Report check(String name, History history, Object initial, Budget budget) {
         long startNs = System.nanoTime();
         if (initial != Nil.NIL && !name.equals("bank") && !name.equals("causal") && !name.equals("eventual-counter")) {
             throw new IllegalArgumentException("the workload " + name + " has no initial value; leave it out");
@@ -62,7 +63,7 @@ public final class Workload {
             case "long-fork" ->
                 eachKey(
                         history,
-                        operations -> LongForkCheck.check(history, operations),
+                        operations -> LongForkCheck.check(history, operations, budget),
                         "two transactions that read the same two keys");
             case "set-full" ->
                 eachKey(
@@ -72,13 +73,17 @@ public final class Workload {
             case "eventual-counter" ->
                 eachKey(
                         history,
-                        operations -> EventualCounterCheck.check(history, positions, operations, initial),
+                        operations -> EventualCounterCheck.check(history, positions, operations, initial, budget),
                         history.marksFinalReads()
                                 ? "read marked as final that succeeded"
-                                : "final read: one marked :final?, or the last operation of a client after all additions");
+                                : "final read: one marked :final?, or the last operation of a client after"
+                                        + " all additions");
             case "monotonic" ->
-                eachKey(history, operations -> MonotonicCheck.check(history, operations), "two reads of numbers");
-            case "causal" -> CausalCheck.check(history, initial);
+                eachKey(
+                        history,
+                        operations -> MonotonicCheck.check(history, operations, budget),
+                        "two reads of numbers");
+            case "causal" -> CausalCheck.check(history, initial, budget);
             default -> throw new IllegalArgumentException("no workload '" + name + "'; there are " + NAMES);
         };
         return new Report(
@@ -92,6 +97,7 @@ public final class Workload {
                         result.sentences(),
                         Report.Core.of(result.operations()),
                         Report.Witness.none())
+                .withJudgedCount(result.judgedCount())
                 .withNotJudged(notJudged(name, history));
     }
 
@@ -102,6 +108,12 @@ public final class Workload {
             case "set-full" -> List.of("whether reads before the last one were late, which the model set forbids");
             case "eventual-counter" -> EventualCounterCheck.notJudged(history);
             case "monotonic", "long-fork" -> List.of("whether the values that were read are those that were written");
+            case "causal" ->
+                history.shapes().stream()
+                                .anyMatch(shape ->
+                                        List.of("cas", "compare-and-set").contains(shape.function()))
+                        ? List.of("the condition of a cas that was refused or has no response")
+                        : List.of();
             default -> List.of();
         };
     }
@@ -129,7 +141,8 @@ public final class Workload {
                 return new WorkloadResult(
                         result.get().verdict(),
                         Stream.concat(title, result.get().sentences().stream()).toList(),
-                        result.get().operations());
+                        result.get().operations(),
+                        0);
             }
             result.ifPresent(judged::add);
         }
@@ -139,8 +152,10 @@ public final class Workload {
         int others = keys.size() - judged.size();
         return keys.size() == 1
                 ? judged.get(0)
-                : WorkloadResult.valid("The reads of " + judged.size() + " of " + keys.size() + " keys are correct"
-                        + (others == 0 ? "." : "; the other keys have nothing to judge."));
+                : WorkloadResult.valid(
+                        "The reads of " + judged.size() + " of " + keys.size() + " keys are correct"
+                                + (others == 0 ? "." : "; the other keys have nothing to judge."),
+                        judged.stream().mapToLong(WorkloadResult::judgedCount).sum());
     }
 
     static boolean isOk(History history, int operation, String function) {

@@ -8,18 +8,19 @@ import java.util.List;
  *
  * @param sentences the explanation; lines that start with two blanks are a list
  * @param operations those that contradict each other, the one that is most likely wrong last
+ * @param judgedCount for a pass, the number of reads that could have been wrong
  */
-record WorkloadResult(Verdict verdict, List<String> sentences, List<Integer> operations) {
+record WorkloadResult(Verdict verdict, List<String> sentences, List<Integer> operations, long judgedCount) {
     WorkloadResult {
         sentences = List.copyOf(sentences);
         operations = List.copyOf(operations);
     }
 
-    static WorkloadResult valid(String sentence) {
-        return new WorkloadResult(Verdict.LINEARIZABLE, List.of(sentence), List.of());
+    static WorkloadResult valid(String sentence, long judgedCount) {
+        return new WorkloadResult(Verdict.LINEARIZABLE, List.of(sentence), List.of(), judgedCount);
     }
 
     static WorkloadResult violation(List<String> sentences, List<Integer> operations) {
-        return new WorkloadResult(Verdict.VIOLATION, sentences, operations);
+        return new WorkloadResult(Verdict.VIOLATION, sentences, operations, 0);
     }
 }

@@ -76,6 +76,7 @@ class VerdictsOfOptionsTest {
                 "strong-session-serializable | 0 txn [[:w :x 1]]; 0 txn [[:w :x 2]]; 0 txn [[:r :x 1]]"
                         + " | no-version-order",
                 "read-committed | 0 txn [[:r :x 1] [:w :x 1]] | future-read",
+                "strong-session-read-atomic | 0 txn [[:w :x 1]]; 0 txn [[:r :x nil]] | missed-own-write",
                 "read-uncommitted | 0 txn [[:r :x 1]] | garbage-read"
             })
     void a_model_refuses_the_anomaly_that_defines_it(String model, String operations, String anomaly)
@@ -83,7 +84,7 @@ class VerdictsOfOptionsTest {
         Output output = check(operations, "--consistency " + model);
 
         assertThat(output.code).as(output.text).isEqualTo(1);
-        assertThat(output.text).contains(anomaly + ": ");
+        assertThat(output.text).contains(anomaly + ": ", "Violated: the consistency model " + model + ".");
     }
 
     @Test
@@ -157,6 +158,19 @@ class VerdictsOfOptionsTest {
             delimiter = '|',
             value = {
                 "0 write 1; 1 read nil | --count-nil-reads | 1",
+                "0 read-init nil -> 0; 0 write 1; 0 read 1 | --consistency causal | 0",
+                "0 write 1; 0 cas [1 2]; 1 read 1 | --consistency causal | 0",
+                "0 write 1; 0 cas [1 2]; 0 cas [1 3] | --consistency causal | 1",
+                "0 read false; 0 write true | --initial false | 0",
+                "0 read \"false\"; 0 write \"a\" | --initial false | 0",
+                "0 read \"0\"; 0 write \"1\" | --initial \"0\" | 0",
+                "0 read :idle; 0 write :busy | --initial :idle | 0",
+                "0 read [1 2 3] | --initial [1,2,3] | 0",
+                "0 read [1 2 3] | --initial [1,2,4] | 1",
+                "0 read {:a 1} | --initial {\"a\":1} | 0",
+                "0 read {:a 1} | --initial {:a,1} | 0",
+                "0 read #{} | --initial #{} | 0",
+                "0 read 5 | --initial 5N | 0",
                 "0 add 1; 1 read nil; 1 read #{1} | --model set | 1",
                 "0 enqueue 1; 1 dequeue 1 -> 1 | --model queue | 0",
                 "0 enqueue 1; 0 enqueue 2; 1 drain nil -> [1 2] | --threads 1 | 0",
@@ -228,5 +242,57 @@ class VerdictsOfOptionsTest {
 
         assertThat(output.code).isEqualTo(CheckCommand.BAD_INPUT);
         assertThat(output.text).contains("history:2:");
+    }
+
+    @Test
+    void sequential_consistency_names_the_writes_and_the_reads_that_contradict_each_other() throws IOException {
+        Output output = check(
+                "2 write [:other 1]; 0 write [:data 1]; 0 write [:flag 1];"
+                        + " 1 read [:flag nil] -> [:flag 1]; 1 read [:data nil] -> [:data nil]",
+                "--consistency sequential");
+
+        assertThat(output.text)
+                .startsWith("VIOLATION")
+                .contains("write data 1", "write flag 1", "read flag -> 1", "read data -> nil")
+                .doesNotContain("write other");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"snapshot-isolation, VALID", "serializable, G2-item", "strict-serializable, depends on real time"})
+    void transactions_need_no_invocations_unless_real_time_counts(String model, String text) throws IOException {
+        String writeSkew = """
+                {:process 0 :type :ok :f :txn :value [[:r :a nil] [:append :b 1]]}
+                {:process 1 :type :ok :f :txn :value [[:r :b nil] [:append :a 1]]}
+                """;
+
+        assertThat(run(writeSkew, "--consistency " + model).text).contains(text);
+        assertThat(run(writeSkew + "{:process 0 :type :invoke :f :txn :value []}", "").text)
+                .contains("line 1 has a response without an open call");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "--consistency sequential", "--consistency causal", "--model monotonic"})
+    void a_pass_counts_the_results_that_it_has_judged(String options) throws IOException {
+        assertThat(check(REGISTER + "; 0 write 2; 2 read 2", options).text).contains("Judged: 2 results");
+    }
+
+    /** Each history is valid, and takes more steps than a method makes between two looks at the clock. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "0 write N; 1 read N | --consistency causal",
+                "0 txn [[:w :x N]]; 1 txn [[:r :x N]] | --consistency read-atomic",
+                "0 txn [[:w :x 1]]; 1 txn [[:r :x 1]] | --consistency read-committed",
+                "0 txn [[:r :x nil] [:r :y nil]] | --model long-fork",
+                "N read 0 | --model eventual-counter"
+            })
+    void every_method_ends_at_the_time_limit(String pattern, String options) throws IOException {
+        String operations = IntStream.rangeClosed(1, 300)
+                .mapToObj(number -> pattern.replace("N", "" + number))
+                .collect(Collectors.joining("; "));
+
+        assertThat(check(operations, options + " --quiet").code).isZero();
+        assertThat(check(operations, options + " --quiet --time-limit 0s").code).isEqualTo(2);
     }
 }

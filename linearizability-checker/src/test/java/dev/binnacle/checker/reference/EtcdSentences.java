@@ -48,6 +48,11 @@ final class EtcdSentences {
                 noOrder + ", which returned '%'.",
                 (facts, parts) -> returned(facts.call(parts, 0), parts.text(1)) && !facts.isValid());
         forms.add(noOrder + ".", (facts, parts) -> facts.call(parts, 0).response() == null && !facts.isValid());
+        forms.add(
+                "Also involved: %.",
+                (facts, parts) -> parts.text(0).contains("'watch ")
+                        ? !facts.watch(parts).deliveries().isEmpty()
+                        : facts.history().calls.contains(facts.call(parts, 0)));
         String phantom =
                 "PHANTOM_WRITE: revision # exists, but no write claims it. Neither a request without a response nor"
                         + " the end of a lease explains it together with all responses.";

@@ -158,6 +158,22 @@ final class RandomEtcdHistory {
         return choices.get(random.nextInt(choices.size()));
     }
 
+    /** Returns the JSON lines with the state after the first requests in place of them. */
+    String jsonLinesFrom(int first) {
+        EtcdStore start = past.get(first);
+        Map<String, Object> initial = Map.of(
+                "revision",
+                start.revision(),
+                "leases",
+                List.copyOf(start.leases()),
+                "kvs",
+                start.keysAt(start.revision()).values().stream()
+                        .map(RandomEtcdHistory::json)
+                        .toList());
+        return Notation.json(Map.of("format", "binnacle-history", "version", 1, "model", "etcd", "initial", initial))
+                + "\n" + jsonLines().lines().skip(1L + first).collect(Collectors.joining("\n"));
+    }
+
     /** Returns the history as Binnacle's JSON lines. */
     String jsonLines() {
         return jsonLines("");

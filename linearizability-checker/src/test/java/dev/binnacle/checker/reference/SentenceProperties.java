@@ -118,7 +118,7 @@ class SentenceProperties {
                         .filter(call -> listed.contains(call) || !(call.f().equals("read") || call.is("refused")))
                         .toList();
                 require(
-                        !SequentialReference.isSequential(claimed),
+                        !SequentialReference.isSequential(claimed) && !SequentialReference.isSequential(listed),
                         report.sentences().get(0),
                         calls,
                         report);

@@ -146,7 +146,7 @@ final class TransactionReference {
     }
 
     private boolean isAtomic() {
-        return level.equals("read-atomic") || level.equals("causal") || level.startsWith("parallel");
+        return level.endsWith("read-atomic") || level.equals("causal") || level.startsWith("parallel");
     }
 
     /** Each model names the writers that a read must not miss. */
@@ -154,12 +154,15 @@ final class TransactionReference {
         return IntStream.range(read.source + 1, read.reader)
                 .filter(missed -> writes(missed, read.key))
                 .noneMatch(missed -> switch (level) {
-                    case "monotonic-atomic-view", "read-atomic" ->
-                        all.stream()
-                                .anyMatch(other -> other.reader == read.reader
-                                        && (isAtomic() || other.step < read.step)
-                                        && (other.source == missed
-                                                || (isList && other.source > missed && writes(missed, other.key))));
+                    case "monotonic-atomic-view", "read-atomic", "strong-session-read-atomic" ->
+                        mustPrecede(order.get(missed), order.get(read.reader))
+                                || all.stream()
+                                        .anyMatch(other -> other.reader == read.reader
+                                                && (isAtomic() || other.step < read.step)
+                                                && (other.source == missed
+                                                        || (isList
+                                                                && other.source > missed
+                                                                && writes(missed, other.key))));
                     case "causal" -> sees(read.reader, missed, all);
                     case "cursor-stability" -> writes(read.reader, read.key);
                     case "consistent-view", "parallel-snapshot-isolation" -> dependsOn(read.reader, missed, all);

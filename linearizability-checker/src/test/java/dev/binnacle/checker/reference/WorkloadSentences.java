@@ -261,6 +261,10 @@ final class WorkloadSentences {
                                                 .noneMatch(read -> WorkloadReference.unexpected(read, facts.calls())
                                                         .contains(each))))));
         forms.add(
+                "  lost: %",
+                (facts, parts) -> WorkloadReference.lost(facts.calls())
+                        .contains(facts.call(parts, 0).argument()));
+        forms.add(
                 "Reads show elements that nobody had added by then, %. The first such read is by %.",
                 (facts, parts) -> {
                     List<Call> wrong = facts.reads().stream()
@@ -360,7 +364,8 @@ final class WorkloadSentences {
                                 order -> order.source(facts.call(parts, 0)).isEmpty()
                                         && order.hasReplaced(facts.call(parts, 2), facts.call(parts, 0))));
         forms.add(
-                "Some values that were read have several possible origins. The sentence above holds for one choice of the"
+                "Some values that were read have several possible origins. The sentence above holds for one"
+                        + " choice of the"
                         + " origins, and every other choice fails too.",
                 (facts, parts) -> CausalReference.choices(facts.calls()).count() > 1 && !facts.isValid());
     }
@@ -368,8 +373,9 @@ final class WorkloadSentences {
     /** The condition must hold for every choice of the origins, unless the explanation says that it made one. */
     private static boolean holdsInCausalOrder(Facts facts, Predicate<CausalReference> condition) {
         List<CausalReference> choices = CausalReference.choices(facts.calls()).toList();
-        return choices.stream().anyMatch(condition)
-                && (choices.size() == 1 || facts.sentences.get(1).contains("one choice"));
+        return facts.sentences.stream().anyMatch(each -> each.contains("one choice"))
+                ? choices.stream().anyMatch(condition)
+                : !choices.isEmpty() && choices.stream().allMatch(condition);
     }
 
     private static String count(Stream<?> things, String noun) {

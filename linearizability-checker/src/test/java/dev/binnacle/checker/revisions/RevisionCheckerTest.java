@@ -8,6 +8,7 @@ import dev.binnacle.checker.etcd.RobustnessDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -268,5 +269,60 @@ class RevisionCheckerTest {
                 : "\"Txn\":{\"Failure\":false,\"Results\":[{\"KVs\":null,\"Count\":0,\"Deleted\":0}]}";
         return "{\n \"ClientId\": 1,\n \"Input\": {" + input + "},\n \"Call\": " + call + ",\n \"Output\": {" + output
                 + ",\"Revision\":" + revision + ",\"Error\":\"\"},\n \"Return\": " + (call + 5) + "\n}\n";
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 5, ''", "2, 5, WATCH_PREV_KV", "3, 9, WATCH_PREV_KV"})
+    void only_an_earlier_compaction_of_the_previous_value_lets_an_event_lack_it(int at, int call, String name)
+            throws Exception {
+        String compaction = request(call, "\"f\":\"compact\",\"revision\":3,\"at\":" + at);
+        String watch = request(
+                7, "\"f\":\"watch\",\"key\":\"a\",\"at\":3,\"prevKv\":true,\"responses\":[" + event(KV_2, "") + "]");
+
+        assertThat(check(PUT_A, PUT_B, compaction, watch).name()).isEqualTo(name);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"f\":\"put\"", "\"f\":\"delete\",\"deleted\":1"})
+    void a_write_must_return_the_previous_key_if_it_was_requested(String write) throws Exception {
+        String fields = write + ",\"key\":\"a\",\"revision\":3";
+
+        assertThat(check(PUT_A, request(3, fields)).verdict()).isEqualTo(Verdict.LINEARIZABLE);
+        assertThat(check(PUT_A, request(3, fields + ",\"prevKv\":true")).name()).isEqualTo("WRONG_ANSWER");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000000000, 1, ''", "1000000000, 2, WRONG_READ", "999999999, 1, REVISION_BACKWARDS"})
+    void a_history_may_start_from_the_state_in_its_header(long revision, int value, String name) throws Exception {
+        Path file = Files.writeString(
+                directory.resolve("history.jsonl"),
+                HEADER.replace("}", ",\"initial\":{\"revision\":1000000000,\"kvs\":[" + KV_1 + "]}}")
+                        + request(1, "\"f\":\"range\",\"key\":\"a\",\"at\":5,\"error\":\"compacted\"")
+                        + request(
+                                3,
+                                "\"f\":\"range\",\"key\":\"a\",\"revision\":" + revision + ",\"kvs\":["
+                                        + (value == 1 ? KV_1 : KV_2) + "]"));
+
+        EtcdFinding finding = RevisionChecker.check(EtcdJsonLines.read(file)).finding();
+
+        assertThat(finding.name()).isEqualTo(name);
+        assertThat(finding.verdict()).isNotEqualTo(Verdict.UNDECIDED);
+    }
+
+    @Test
+    void a_report_is_undecided_without_anything_to_judge_or_without_time() throws Exception {
+        Path refused = Files.writeString(
+                directory.resolve("refused"),
+                HEADER + request(1, "\"f\":\"put\",\"key\":\"a\",\"error\":\"no space\""));
+        Path reads = Files.writeString(
+                directory.resolve("reads"),
+                HEADER
+                        + request(1, "\"f\":\"range\",\"key\":\"a\",\"revision\":1")
+                                .repeat(300));
+
+        assertThat(EtcdReport.of(EtcdJsonLines.read(refused)).text()).contains("UNDECIDED", "nothing can be judged");
+        assertThat(EtcdReport.of(EtcdJsonLines.read(reads), Duration.ZERO).text())
+                .contains("UNDECIDED", "out of time");
+        assertThat(EtcdReport.of(EtcdJsonLines.read(reads)).judgedCount()).isEqualTo(300);
     }
 }
