@@ -42,6 +42,16 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-reports</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-translation</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-spec</artifactId>
       <scope>test</scope>
     </dependency>
@@ -61,7 +71,7 @@
       <scope>test</scope>
     </dependency>
     <!-- The rules of the architecture read the class files of every module, so a parallel build must finish these first.
-         Nothing is added to the class path. -->
+         The type pom adds nothing to the class path. -->
     <dependency>
       <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-mutation</artifactId>
@@ -77,9 +87,9 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
+      <!-- LyingStoreTest uses the clients and checks of campaigns, but none of their backends. -->
       <artifactId>binnacle-fault-injection</artifactId>
       <version>${project.version}</version>
-      <type>pom</type>
       <scope>test</scope>
       <exclusions>
         <exclusion>

@@ -8,7 +8,6 @@ import dev.binnacle.checker.cycles.TransactionChecker;
 import dev.binnacle.checker.etcd.EtcdCounts;
 import dev.binnacle.checker.etcd.EtcdKeySpace;
 import dev.binnacle.checker.etcd.EtcdRequest;
-import dev.binnacle.checker.etcd.EtcdResponse;
 import dev.binnacle.checker.etcd.Watch;
 import dev.binnacle.checker.model.CasRegister;
 import dev.binnacle.checker.model.DrainedQueue;
@@ -335,7 +334,8 @@ public final class MethodChoice {
     /** The search may decide what the revisions leave undecided. */
     private Report reportEtcd() {
         OptionRules.requireFitForEtcd(expected);
-        if (recorded.shapes().stream().noneMatch(MethodChoice::isEtcdObservation)) {
+        Report replayed = EtcdReport.of(recorded, budget.timeLeft());
+        if (replayed.verdict() == Verdict.UNDECIDED && EtcdCounts.of(recorded).total() == 0) {
             throw nothingToJudge(
                     recorded,
                     (int) recorded.shapes().stream()
@@ -343,19 +343,12 @@ public final class MethodChoice {
                             .count(),
                     0);
         }
-        Report replayed = EtcdReport.of(recorded, Duration.ofNanos(options.timeLimitNs()));
+
         if (replayed.verdict() != Verdict.UNDECIDED || !EtcdKeySpace.isExactFor(recorded)) {
             return replayed;
         }
         Report searched = search(recorded, new EtcdKeySpace(), options.withTimeLimit(budget.timeLeft()))
                 .withJudgedCount(EtcdCounts.of(recorded).total());
         return searched.verdict() == Verdict.UNDECIDED ? replayed : searched;
-    }
-
-    private static boolean isEtcdObservation(Shape shape) {
-        if (shape.result() instanceof EtcdResponse response) {
-            return response.isJudged();
-        }
-        return shape.argument() instanceof Watch watch && watch.lastRevision() > 0;
     }
 }

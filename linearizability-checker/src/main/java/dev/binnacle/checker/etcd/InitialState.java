@@ -49,8 +49,9 @@ public record InitialState(long revision, List<KeyValue> keys, Set<Long> leases)
     }
 
     /** Whether the response depends on what happened before this state, so that it cannot be judged. */
+    @SuppressWarnings("ReferenceEquality") // a store that was found empty may have been compacted
     public boolean hides(EtcdRequest request, EtcdResponse response) {
-        if (revision == 1) {
+        if (this == EMPTY) {
             return false;
         }
         if (request instanceof EtcdRequest.Compact compact) {

@@ -1,6 +1,7 @@
 package dev.binnacle.checker.revisions;
 
 import dev.binnacle.checker.etcd.InitialState;
+import dev.binnacle.checker.etcd.KeyValue;
 import dev.binnacle.checker.etcd.Watch;
 import java.util.Collection;
 import java.util.HashMap;
@@ -75,9 +76,12 @@ final class WatchDeliveries {
     private Optional<EtcdFinding> addEvent(Watch.Event event, long before) {
         String key = event.keyValue().key();
         long revision = event.keyValue().mod();
-        if (revision < 1) {
+        if (revision == KeyValue.UNSEEN) {
             return Optional.of(EtcdFinding.undecided(
                     "an event of " + operations.describe(operation) + " has no revision, which the check needs"));
+        }
+        if (revision < 1) {
+            return violation("RELIABLE", "an event of key " + key + " has the impossible revision " + revision);
         }
         if (revision < lastEvent) {
             return violation("ORDERED", "an event of revision " + revision + " follows one of revision " + lastEvent);
