@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Decides whether transactions on one independent key satisfy a consistency model. */
 final class ModelCheck {
@@ -40,7 +41,7 @@ final class ModelCheck {
         this.budget = budget;
     }
 
-    /** With repeated values, tries a serial order first, and then the writes that each read may have seen. */
+    /** With repeated values, tries the likeliest write for each read, then a serial order, and then all writes. */
     Findings check(RepeatedValues values) {
         int[] chosen = new int[values.choiceCount()];
         Arrays.fill(chosen, ChoiceSearch.OPEN);
@@ -48,16 +49,22 @@ final class ModelCheck {
         if (chosen.length == 0 || certain.verdict() != Verdict.LINEARIZABLE) {
             return certain;
         }
-        Optional<int[]> serial =
-                serialOrder(values.transactions(), true).or(() -> serialOrder(values.transactions(), false));
-        if (serial.isPresent()) {
-            return new Findings(Verdict.LINEARIZABLE, certain.anomalies(), certain.isListComplete(), serial.get());
+
+        int[] asCalled = IntStream.range(0, values.transactions().size())
+                .filter(index -> values.transactions().get(index).isOk())
+                .toArray();
+        if (SerialReplay.accepts(values.transactions(), asCalled, isList, initial, true)) {
+            return new Findings(Verdict.LINEARIZABLE, certain.anomalies(), certain.isListComplete(), asCalled);
         }
         Findings likeliest = check(values.resolve(new int[chosen.length]));
         if (likeliest.verdict() != Verdict.VIOLATION) {
             return new Findings(likeliest.verdict(), certain.anomalies(), certain.isListComplete(), likeliest.order());
         }
 
+        Optional<int[]> serial = serialOrder(values.transactions());
+        if (serial.isPresent()) {
+            return new Findings(Verdict.LINEARIZABLE, certain.anomalies(), certain.isListComplete(), serial.get());
+        }
         Findings[] last = {certain};
         Verdict verdict = ChoiceSearch.search(
                 values.alternativeCounts(),
@@ -82,12 +89,26 @@ final class ModelCheck {
                 true);
     }
 
+    /** An order is found sooner if real time or the clients restrict it, even if the model does not require that. */
+    private Optional<int[]> serialOrder(List<RecordedTransaction> transactions) {
+        Optional<int[]> order = serialOrder(transactions, true);
+        if (order.isEmpty() && !required.implies(ConsistencyModel.STRONG_READ_COMMITTED)) {
+            order = serialOrder(transactions, false);
+        }
+        if (order.isEmpty() && !required.implies(ConsistencyModel.STRONG_SESSION_READ_COMMITTED)) {
+            order = serialOrder(
+                    transactions.stream()
+                            .map(RecordedTransaction::withOwnClient)
+                            .toList(),
+                    false);
+        }
+        return order;
+    }
+
     private Optional<int[]> serialOrder(List<RecordedTransaction> transactions, boolean keepsRealTime) {
-        return !keepsRealTime && required.implies(ConsistencyModel.STRONG_READ_COMMITTED)
-                ? Optional.empty()
-                : new SerialSearch(transactions, isList, initial, keepsRealTime)
-                        .search(budget)
-                        .filter(order -> SerialReplay.accepts(transactions, order, isList, initial, keepsRealTime));
+        return new SerialSearch(transactions, isList, initial, keepsRealTime)
+                .search(budget)
+                .filter(order -> SerialReplay.accepts(transactions, order, isList, initial, keepsRealTime));
     }
 
     /** An anomaly that was found before the time ran out still decides. */

@@ -48,6 +48,10 @@ record RecordedTransaction(
         return new RecordedTransaction(operation, client, callAt, returnAt, outcome, others);
     }
 
+    RecordedTransaction withOwnClient() {
+        return new RecordedTransaction(operation, operation, callAt, returnAt, outcome, steps);
+    }
+
     boolean isOk() {
         return outcome == Outcome.OK;
     }

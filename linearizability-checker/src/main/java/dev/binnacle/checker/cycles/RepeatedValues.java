@@ -34,6 +34,7 @@ final class RepeatedValues {
     private final boolean readsCommitted;
     private final Budget budget;
     private final Map<KeyValue, List<Written>> repeated = new HashMap<>();
+    private final Map<Written, Integer> replacingStep = new HashMap<>(); // within the same transaction
     private final Map<List<Object>, Integer> choiceAt = new HashMap<>(); // by the place of a value in the reads
     private final List<List<Object>> alternatives = new ArrayList<>(); // by choice
 
@@ -51,11 +52,17 @@ final class RepeatedValues {
         this.readsCommitted = readsCommitted;
         for (int index = 0; index < transactions.size(); index++) {
             List<MicroOperation> steps = transactions.get(index).steps();
+            Map<Object, Written> latest = new HashMap<>(4);
             for (int at = 0; at < steps.size(); at++) {
                 MicroOperation step = steps.get(at);
                 if (!step.isRead()) {
+                    Written write = new Written(step.value(), index, at);
                     repeated.computeIfAbsent(new KeyValue(step.key(), step.value()), each -> new ArrayList<>(1))
-                            .add(new Written(step.value(), index, at));
+                            .add(write);
+                    Written replaced = isList ? null : latest.put(step.key(), write);
+                    if (replaced != null) {
+                        replacingStep.put(replaced, at);
+                    }
                 }
             }
         }
@@ -165,12 +172,31 @@ final class RepeatedValues {
             if (isInitial) {
                 sources.add(Nil.NIL);
             }
+            if (!isList) {
+                sources.sort(Comparator.comparingInt(source -> rank(source, reader, (Integer) place.get(1))));
+            }
             alternatives.add(sources);
             return alternatives.size() - 1;
         });
         return choice < chosen.length && chosen[choice] != ChoiceSearch.OPEN
                 ? alternatives.get(choice).get(chosen[choice])
                 : null;
+    }
+
+    /**
+     * A register usually shows the reader's own latest write, and otherwise the final write of an earlier transaction.
+     */
+    private int rank(Object source, int reader, int at) {
+        if (!(source instanceof Written write)) {
+            return 2;
+        }
+        int replacedAt = replacingStep.getOrDefault(write, Integer.MAX_VALUE);
+        if (write.transaction == reader) {
+            return write.step < at && at < replacedAt ? 0 : 4;
+        }
+        boolean isLater = transactions.get(write.transaction).callAt()
+                > transactions.get(reader).returnAt();
+        return replacedAt != Integer.MAX_VALUE ? 4 : isLater ? 3 : 1;
     }
 
     /** The latest write that was called before the read returned is the most likely one. */

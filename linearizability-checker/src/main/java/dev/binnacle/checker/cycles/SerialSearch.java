@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * search finds none, one may still exist.
  */
 final class SerialSearch {
-    private static final int WORK_MIN = 2_000_000;
+    private static final int WORK_MIN = 1_000_000;
     private static final int WORK_PER_STEP = 20;
     private static final int NONE = -1;
 
