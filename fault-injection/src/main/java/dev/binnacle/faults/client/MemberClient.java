@@ -179,7 +179,7 @@ public final class MemberClient implements AutoCloseable {
 
     private static CallResult errorResult(EtcdRequest request, Status status) {
         String error = ErrorClassifier.describe(status);
-        Optional<EtcdResponse> refusal = ProtoReader.refusal(request, status);
+        Optional<EtcdResponse> refusal = ProtoReader.refusal(status);
         if (refusal.isPresent()) {
             return new CallResult(CallResult.OutcomeKind.OK, refusal.get(), 0, error);
         }

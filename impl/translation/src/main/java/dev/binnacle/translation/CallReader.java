@@ -57,7 +57,7 @@ public record CallReader(ProtoReader reader, boolean areComparesSerializable) {
     /** Returns nothing if the error does not depend on the state, or if the model cannot tell which step caused it. */
     public List<AnsweredRequest> refused(Message request, Status status) {
         return request(request)
-                .flatMap(each -> ProtoReader.refusal(each, status).map(refusal -> new AnsweredRequest(each, refusal)))
+                .flatMap(each -> ProtoReader.refusal(status).map(refusal -> new AnsweredRequest(each, refusal)))
                 .stream()
                 .toList();
     }

@@ -1,7 +1,6 @@
 package dev.binnacle.translation;
 
 import com.google.protobuf.ByteString;
-import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.checker.etcd.EtcdResponse;
 import dev.binnacle.checker.etcd.EtcdResponse.Result;
 import dev.binnacle.checker.etcd.KeyValue;
@@ -40,17 +39,7 @@ public record ProtoReader(Charset keyCharset, Function<ByteString, String> value
             Status.Code.NOT_FOUND, List.of(EtcdResponse.LEASE_NOT_FOUND),
             Status.Code.FAILED_PRECONDITION, List.of(EtcdResponse.LEASE_EXISTS));
 
-    /**
-     * Returns the error as a response if it depends on the state of the store. A read of the latest revision is not
-     * judged by the error {@code compacted}: a compaction may overtake it while it is answered.
-     */
-    public static Optional<EtcdResponse> refusal(EtcdRequest request, Status status) {
-        boolean readsLatest = request instanceof EtcdRequest.Range range && range.at() == 0;
-        return refusal(status)
-                .filter(refusal -> !(readsLatest && refusal.error().equals(EtcdResponse.COMPACTED)));
-    }
-
-    /** The same without that exception, for Binnacle, which repeats a read that a compaction has overtaken. */
+    /** Returns the error as a response if it depends on the state of the store. */
     public static Optional<EtcdResponse> refusal(Status status) {
         if (status.getCode() == Status.Code.INVALID_ARGUMENT
                 && "etcdserver: key not found".equals(status.getDescription())) {

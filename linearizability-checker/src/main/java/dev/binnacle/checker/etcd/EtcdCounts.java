@@ -35,8 +35,10 @@ public record EtcdCounts(long reads, long writes, long refusals, long otherReque
                 watch.responses().stream()
                         .flatMap(response -> response.events().stream())
                         .forEach(event -> counter.apply(
-                                        event.keyValue().mod() > initial.revision() || event.keyValue().mod() < 1 ? Kind.EVENT : Kind.BEFORE_START)[
-                                0]++);
+                                        event.keyValue().mod() >= initial.firstKnownChange()
+                                                        || event.keyValue().mod() < 1
+                                                ? Kind.EVENT
+                                                : Kind.BEFORE_START)[0]++);
             } else if (shape.argument() instanceof EtcdRequest request
                     && shape.result() instanceof EtcdResponse response
                     && response.isJudged()) {

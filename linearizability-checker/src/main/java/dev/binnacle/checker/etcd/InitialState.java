@@ -48,6 +48,13 @@ public record InitialState(long revision, List<KeyValue> keys, Set<Long> leases)
         return history.source().initial() instanceof InitialState state ? state : EMPTY;
     }
 
+    /**
+     * Returns the first revision whose events are known. The first revision of an empty store is known to have none.
+     */
+    public long firstKnownChange() {
+        return revision == 1 && keys.isEmpty() ? 1 : revision + 1;
+    }
+
     /** Whether the response depends on what happened before this state, so that it cannot be judged. */
     @SuppressWarnings("ReferenceEquality") // a store that was found empty may have been compacted
     public boolean hides(EtcdRequest request, EtcdResponse response) {

@@ -1,6 +1,5 @@
 package dev.binnacle.checker.revisions;
 
-import dev.binnacle.checker.etcd.InitialState;
 import dev.binnacle.checker.etcd.KeyValue;
 import dev.binnacle.checker.etcd.Watch;
 import java.util.Collection;
@@ -112,10 +111,7 @@ final class WatchDeliveries {
 
     /** Returns the first revision whose events must have arrived. It is after {@link #lastDue} if there is none. */
     long firstDue() {
-        InitialState initial = operations.initial();
-        boolean isEmpty =
-                initial.revision() == 1 && initial.keys().isEmpty(); // then revision 1 is known to have no events
-        return Math.max(isEmpty ? 1 : initial.revision() + 1, firstDue);
+        return Math.max(operations.initial().firstKnownChange(), firstDue);
     }
 
     long lastDue() {

@@ -99,8 +99,7 @@ public final class HistoryVerifier {
 
     private static boolean isRefusedTransaction(RecordedCall call) {
         return call.method.equals("KV/Txn")
-                && ProtoReader.refusal(new EtcdRequest.Txn(List.of(), List.of(), List.of()), call.status())
-                        .isPresent();
+                && ProtoReader.refusal(call.status()).isPresent();
     }
 
     /** Of a snapshot only the last state is known. */
