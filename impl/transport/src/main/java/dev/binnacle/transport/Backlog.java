@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
  * arrived. Owned by the event loop, except for {@link #isLate}.
  *
  * <p>A link that loses large packets looks like a slow one until its connection times out. From then on no backlog
- * counts as late, until one has arrived: {@link UrgentMessages} would make the peer trust a link that carries no data.
+ * counts as late, until one has arrived: urgent messages would make the peer trust a link that carries no data.
  */
 public final class Backlog {
     /** Less than this delays nothing for long, even at 1 Mbit/s. */

@@ -2,6 +2,7 @@ package dev.binnacle.simulation.machine;
 
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.ServerIds;
+import dev.binnacle.raft.UrgentMessages;
 import dev.binnacle.transport.Backlog;
 import dev.binnacle.transport.HandshakeRefusal;
 import dev.binnacle.transport.PeerException;
@@ -11,7 +12,6 @@ import dev.binnacle.transport.PeerStats;
 import dev.binnacle.transport.Responder;
 import dev.binnacle.transport.Transport;
 import dev.binnacle.transport.TransportConfig;
-import dev.binnacle.transport.UrgentMessages;
 import dev.binnacle.transport.codec.Hello;
 import dev.binnacle.transport.codec.HelloReply;
 import dev.binnacle.transport.netty.HandshakeCheck;

@@ -1,10 +1,10 @@
 package dev.binnacle.transport.netty;
 
 import dev.binnacle.raft.Message;
+import dev.binnacle.raft.UrgentMessages;
 import dev.binnacle.transport.Backlog;
 import dev.binnacle.transport.HandshakeRefusal;
 import dev.binnacle.transport.TransportConfig;
-import dev.binnacle.transport.UrgentMessages;
 import dev.binnacle.transport.codec.FrameEncoder;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;

@@ -1,14 +1,12 @@
-package dev.binnacle.transport;
+package dev.binnacle.raft;
 
-import dev.binnacle.raft.Message;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses what overtakes entries on a slow link, so that no election timeout ends while they are under way. The
  * original message keeps its place as well. Raft tolerates duplicated and reordered messages, and members of every
- * release understand these. The heartbeat at index 0 changes no log and no commit index, so the specification allows
- * it whenever the leader may send any heartbeat.
+ * release understand these. The proof of the code shows that an urgent message is as true as the original.
  */
 public final class UrgentMessages {
     private UrgentMessages() {}
