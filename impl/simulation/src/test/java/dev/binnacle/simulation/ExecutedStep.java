@@ -54,13 +54,14 @@ final class ExecutedStep implements Annotations {
     private final Map<Expr, Object> originals = new HashMap<>();
     private final IdentityHashMap<Object, Expr> compared = new IdentityHashMap<>();
     private final List<Value> outputs = new ArrayList<>();
+    private final Value consumer = heap.allocate(state, "consumer");
     private final Value core;
 
     /** The given core does not change. */
     ExecutedStep(Consensus before, Input input) {
         this.core = copy(before, Heap.OBJECT);
         Method step = Objects.requireNonNull(PROGRAM.method(Type.getInternalName(RaftCore.class), "step", STEP));
-        List<Value> arguments = List.of(core, copy(input, Heap.OBJECT), heap.allocate(state, "consumer"));
+        List<Value> arguments = List.of(core, copy(input, Heap.OBJECT), consumer);
         executor.execute(new Frame(step, arguments, state, null), state);
     }
 
@@ -86,6 +87,11 @@ final class ExecutedStep implements Annotations {
     @Override
     public Optional<LoopInvariant> loop(Frame frame, int number) {
         return Optional.empty();
+    }
+
+    @Override
+    public boolean takesOutputs(Value receiver) {
+        return receiver.expr().equals(consumer.expr());
     }
 
     @Override

@@ -16,7 +16,15 @@ public interface Annotations {
     /** The invariant of a loop. Without one, the loop is executed as often as it can run. */
     Optional<LoopInvariant> loop(Frame frame, int number);
 
-    /** The code passes an object to a {@code Consumer}. */
+    /** Whether this {@code Consumer} is the one that gets the outputs. The executor does not know what others do. */
+    boolean takesOutputs(Value consumer);
+
+    /** Whether the ints of a method are taken not to overflow. Elsewhere, an overflow gives any value. */
+    default boolean excludesOverflow(Method method) {
+        return false;
+    }
+
+    /** The code passes an object to the {@code Consumer} of the outputs. */
     void output(Value output, State state, Frame frame);
 
     /** What holds whenever a loop tests its condition. */
@@ -30,5 +38,8 @@ public interface Annotations {
 
         /** After the invariant is assumed, and before the condition is tested. */
         void beginRound(State state);
+
+        /** After a round that leads to another one. */
+        void endRound(State start, State end);
     }
 }

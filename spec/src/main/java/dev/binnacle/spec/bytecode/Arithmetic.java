@@ -1,10 +1,15 @@
 package dev.binnacle.spec.bytecode;
 
+import static dev.binnacle.spec.smt.Exprs.ONE;
 import static dev.binnacle.spec.smt.Exprs.ZERO;
+import static dev.binnacle.spec.smt.Exprs.and;
 import static dev.binnacle.spec.smt.Exprs.atMost;
 import static dev.binnacle.spec.smt.Exprs.choose;
+import static dev.binnacle.spec.smt.Exprs.equal;
 import static dev.binnacle.spec.smt.Exprs.minus;
+import static dev.binnacle.spec.smt.Exprs.not;
 import static dev.binnacle.spec.smt.Exprs.number;
+import static dev.binnacle.spec.smt.Exprs.or;
 import static dev.binnacle.spec.smt.Exprs.plus;
 import static dev.binnacle.spec.smt.Exprs.quotient;
 import static dev.binnacle.spec.smt.Exprs.times;
@@ -12,12 +17,13 @@ import static dev.binnacle.spec.smt.Exprs.within;
 
 import dev.binnacle.spec.smt.Expr;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Operations on two ints or two longs. Numbers are computed as the JVM does. A sum of unknown values is taken not to
+ * Operations on two ints or two longs. Numbers are computed as the JVM does. A sum of unknown longs is taken not to
  * overflow, since they count terms, entries or bytes. What is not linear, or has a large constant, gives any value.
  */
 enum Arithmetic {
@@ -47,6 +53,10 @@ enum Arithmetic {
                 .findFirst();
     }
 
+    boolean canOverflow() {
+        return this == ADD || this == SUBTRACT || this == MULTIPLY;
+    }
+
     Expr apply(Expr left, Expr right, Type type, Heap heap) {
         boolean dividesByZero = (this == DIVIDE || this == REMAINDER) && right.equals(ZERO);
         if (left.isNumber() && right.isNumber() && !dividesByZero) {
@@ -60,7 +70,12 @@ enum Arithmetic {
         return switch (this) {
             case ADD -> plus(left, right);
             case SUBTRACT -> minus(left, right);
-            case MULTIPLY -> right.isNumber() ? times(left, right.value()) : any;
+            case MULTIPLY -> {
+                if (left.isNumber()) {
+                    yield times(right, left.value());
+                }
+                yield right.isNumber() ? times(left, right.value()) : any;
+            }
             case DIVIDE ->
                 right.isNumber() && right.value() > 0
                         ? choose(atMost(ZERO, left), quotient(left, right.value()), any)
@@ -71,7 +86,21 @@ enum Arithmetic {
                         within(ZERO, left, right),
                         left,
                         choose(within(right, left, times(right, 2)), minus(left, right), any));
-            case SHIFT_LEFT, SHIFT_RIGHT_UNSIGNED, AND, OR, XOR -> any;
+            case AND, OR, XOR -> choose(and(isBit(left), isBit(right)), choose(ofBits(left, right), ONE, ZERO), any);
+            case SHIFT_LEFT, SHIFT_RIGHT_UNSIGNED -> any;
+        };
+    }
+
+    private static Expr isBit(Expr value) {
+        return or(equal(value, ZERO), equal(value, ONE));
+    }
+
+    private Expr ofBits(Expr left, Expr right) {
+        List<Expr> areSet = List.of(equal(left, ONE), equal(right, ONE));
+        return switch (this) {
+            case AND -> and(areSet);
+            case OR -> or(areSet);
+            default -> not(equal(left, right));
         };
     }
 

@@ -1,5 +1,6 @@
 package dev.binnacle.spec.bytecode;
 
+import static dev.binnacle.spec.smt.Exprs.FALSE;
 import static dev.binnacle.spec.smt.Exprs.TRUE;
 import static dev.binnacle.spec.smt.Exprs.and;
 import static dev.binnacle.spec.smt.Exprs.implies;
@@ -18,6 +19,10 @@ public final class Conditions {
     public enum Kind {
         ASSUMPTION,
         GOAL,
+        /** A goal of a second execution, which may assume the other goals. */
+        LEMMA,
+        /** The path has the premises of a lemma, and must be possible. */
+        PREMISE,
         /** The path must be possible. If it is not, the goals after it are true for no reason. */
         REACHED
     }
@@ -36,6 +41,12 @@ public final class Conditions {
 
     private final List<Condition> all = new ArrayList<>();
     private final Map<Expr, List<Integer>> byFormula = new HashMap<>();
+    private boolean skipsGoals;
+
+    /** Another execution proves the goals. Only those that exclude a path are kept, as premises. */
+    public void skipGoals() {
+        skipsGoals = true;
+    }
 
     public List<Condition> all() {
         return all;
@@ -59,11 +70,27 @@ public final class Conditions {
     }
 
     public void prove(State state, Expr formula, String name, @Nullable Frame frame) {
-        add(Kind.GOAL, name, formula, state, frame);
+        if (!skipsGoals || formula.isFalse()) {
+            add(Kind.GOAL, name, formula, state, frame);
+        }
     }
 
     public void reach(State state, String name) {
         all.add(new Condition(Kind.REACHED, name, TRUE, state.copy(), List.of()));
+    }
+
+    public void proveLemma(State state, Expr formula, String name, @Nullable Frame frame) {
+        add(Kind.LEMMA, name, formula, state, frame);
+    }
+
+    public void reachPremise(State state, String name) {
+        all.add(new Condition(Kind.PREMISE, name, TRUE, state.copy(), List.of()));
+    }
+
+    /** Leaves out the executions that get here, like those that throw an exception. */
+    public void exclude(State state) {
+        assume(state, FALSE);
+        state.path.add(FALSE);
     }
 
     private void add(Kind kind, String name, Expr formula, State state, @Nullable Frame frame) {

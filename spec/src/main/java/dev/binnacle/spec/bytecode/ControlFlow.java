@@ -131,12 +131,15 @@ final class ControlFlow {
         return (method.endOfLoop(head) + 1) * PLACES_PER_INSTRUCTION - method.numberOfLoop(head);
     }
 
-    private static Expr conditionOf(int opcode, State state) {
+    private Expr conditionOf(int opcode, State state) {
         if (opcode == Opcodes.GOTO) {
             return TRUE;
         }
         boolean hasTwoOperands = opcode >= Opcodes.IF_ICMPEQ && opcode <= Opcodes.IF_ACMPNE;
         Value top = state.pop();
+        if (opcode == Opcodes.IF_ACMPEQ || opcode == Opcodes.IF_ACMPNE) {
+            executor.restrictions().checkIdentity(state.stack.get(state.stack.size() - 1), top, frame);
+        }
         Value.Comparison operands = top instanceof Value.Comparison ofLongs
                 ? ofLongs
                 : new Value.Comparison((hasTwoOperands ? state.pop() : top).expr(), hasTwoOperands ? top.expr() : ZERO);
@@ -201,6 +204,7 @@ final class ControlFlow {
             } else if (!addChanges(start, end, locations, variables)) {
                 frame.position = head;
                 invariant.prove(end);
+                invariant.endRound(start, end);
                 conditions.assume(end, FALSE);
                 return exits;
             }

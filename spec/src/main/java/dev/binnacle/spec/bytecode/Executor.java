@@ -30,6 +30,7 @@ public final class Executor {
     private final Conditions conditions = new Conditions();
     private final Heap heap;
     private final Library library;
+    private final Restrictions restrictions;
     private final Annotations annotations;
     private final int sizeMax;
 
@@ -39,6 +40,7 @@ public final class Executor {
         this.heap = new Heap(program, conditions, singletons);
         this.annotations = annotations;
         this.sizeMax = sizeMax;
+        this.restrictions = new Restrictions(program, heap);
         this.library = new Library(this, heap, conditions);
     }
 
@@ -56,6 +58,10 @@ public final class Executor {
 
     public Library library() {
         return library;
+    }
+
+    public Restrictions restrictions() {
+        return restrictions;
     }
 
     Annotations annotations() {
@@ -83,6 +89,7 @@ public final class Executor {
         }
         state.takeMemoryOf(end);
         Value result = end.pop();
+        restrictions.checkStored(result, frame.method().resultType(), frame);
         return result instanceof Value.Scalar
                 ? heap.scalar(result.expr(), frame.method().resultType())
                 : result;
@@ -96,6 +103,10 @@ public final class Executor {
         }
         Expr receiver = arguments.get(0).expr();
         conditions.assume(state, not(equal(receiver, ZERO)));
+        Method declared = program.method(call.owner, call.name, call.desc);
+        if (declared != null && declared.isPrivate()) {
+            return invoke(declared, call, arguments, state, frame);
+        }
         Map<Optional<Method>, List<String>> targets = new LinkedHashMap<>();
         List<String> classes = classesOf(arguments.get(0), call.owner);
         for (String each : classes) {
@@ -106,6 +117,8 @@ public final class Executor {
         if (targets.size() == 1) {
             return invoke(targets.keySet().iterator().next().orElse(null), call, arguments, state, frame);
         }
+        classes.forEach(
+                each -> restrictions.checkClassTest(new Value.Scalar(receiver, Type.getObjectType(each)), frame));
         conditions.assume(state, heap.hasClass(receiver, classes));
         List<State> ends = new ArrayList<>();
         targets.forEach((target, ofTarget) -> {
@@ -129,7 +142,9 @@ public final class Executor {
 
     private List<String> classesOf(Value receiver, String owner) {
         String type = ((Value.Scalar) receiver).type().getInternalName();
-        boolean isEnum = !program.constantsOf(owner).isEmpty();
+        // The number of an enum's constant may also be that of some object.
+        boolean isEnum = Stream.concat(Stream.of(owner, type), program.classesOf(owner).stream())
+                .anyMatch(each -> !program.constantsOf(each).isEmpty());
         return Stream.of(
                         isEnum ? List.<String>of() : heap.classesOf(receiver.expr()),
                         program.classesOf(owner),

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.LocalVariableNode;
@@ -13,6 +14,7 @@ public final class Frame {
     private final Method method;
     private final @Nullable Frame caller;
     private final State entry;
+    private final Map<Integer, Value> variablesOfCaller;
     int position;
 
     /** The state at the start has the memory and the path of {@code state}, and the arguments as its variables. */
@@ -20,6 +22,7 @@ public final class Frame {
         this.method = method;
         this.caller = caller;
         this.entry = state.copy();
+        this.variablesOfCaller = Map.copyOf(state.variables);
         entry.variables.clear();
         entry.stack.clear();
         int slot = 0;
@@ -44,22 +47,44 @@ public final class Frame {
 
     /** The arguments by their names in the source, in order. */
     public Map<String, Value> arguments() {
-        return named(entry, 0);
+        return named(entry.variables, 0);
     }
 
-    /** The variables at the current instruction by their names. The only iterator has the name "iterator". */
+    /** The variables at the start of a loop by their names. The position of a for-each loop is named "iterator". */
     public Map<String, Value> variables(State state) {
-        Map<String, Value> all = named(state, position);
-        state.variables.values().stream()
-                .filter(Value.Cursor.class::isInstance)
-                .forEach(cursor -> all.put("iterator", cursor));
+        Map<String, Value> all = named(state.variables, position);
+        method.iteratorAt(position).map(state.variables::get).ifPresent(iterator -> all.put("iterator", iterator));
         return all;
     }
 
-    private Map<String, Value> named(State state, int at) {
+    public boolean isAtForEach() {
+        return method.iteratorAt(position).isPresent();
+    }
+
+    /**
+     * The arguments, and the variables of the callers up to the nearest with this name; nothing if no caller has it.
+     * Arguments hide the variables of that caller, and these hide those of the calls in between.
+     */
+    public Optional<Map<String, Value>> variablesUpTo(String callerName) {
+        Map<String, Value> all = new LinkedHashMap<>();
+        for (Frame called = this; called.caller != null; called = called.caller) {
+            all.putAll(called.caller.named(called.variablesOfCaller, called.caller.position));
+            if (called.caller.method.name().equals(callerName)) {
+                all.putAll(arguments());
+                return Optional.of(all);
+            }
+        }
+        return Optional.empty();
+    }
+
+    UnknownCodeException unknown(String what) {
+        return new UnknownCodeException(what + " in " + method.describe(position));
+    }
+
+    private Map<String, Value> named(Map<Integer, Value> variables, int at) {
         Map<String, Value> all = new LinkedHashMap<>();
         for (LocalVariableNode variable : method.variablesAt(at)) {
-            Value value = state.variables.getOrDefault(variable.index, new Value.Nothing());
+            Value value = variables.getOrDefault(variable.index, new Value.Nothing());
             all.put(
                     variable.name,
                     value instanceof Value.Scalar

@@ -88,6 +88,21 @@ public final class Heap {
         return new Value.Scalar(isSingleton(type.getInternalName()) ? ONLY_OBJECT : expr, type);
     }
 
+    Type commonType(Value.Scalar one, Value.Scalar other) {
+        if (one.type().equals(other.type())
+                || one.type().getSort() < Type.ARRAY
+                || other.expr().equals(ZERO)) {
+            return one.type();
+        } else if (one.expr().equals(ZERO)) {
+            return other.type();
+        }
+        return program.typesOf(one.type().getInternalName()).stream()
+                .filter(program.typesOf(other.type().getInternalName())::contains)
+                .findFirst()
+                .map(Type::getObjectType)
+                .orElse(OBJECT);
+    }
+
     // ---- objects
 
     public boolean isSingleton(String className) {
@@ -139,13 +154,24 @@ public final class Heap {
     }
 
     static Expr throughChoices(Expr object, UnaryOperator<Expr> function) {
+        return throughChoices(object, function, new HashMap<>());
+    }
+
+    /** Choices share their parts, so without {@code done} the time would be exponential. */
+    private static Expr throughChoices(Expr object, UnaryOperator<Expr> function, Map<Expr, Expr> done) {
         List<Expr> choice = object.choice();
-        return choice.isEmpty()
-                ? function.apply(object)
-                : choose(
-                        choice.get(0),
-                        throughChoices(choice.get(1), function),
-                        throughChoices(choice.get(2), function));
+        if (choice.isEmpty()) {
+            return function.apply(object);
+        }
+        Expr result = done.get(object);
+        if (result == null) {
+            result = choose(
+                    choice.get(0),
+                    throughChoices(choice.get(1), function, done),
+                    throughChoices(choice.get(2), function, done));
+            done.put(object, result);
+        }
+        return result;
     }
 
     // ---- fields
@@ -163,6 +189,10 @@ public final class Heap {
             return scalar(readFinal(function(field.toString(), field.type()), object), field.type());
         }
         return scalar(state.table(new Location(field.toString(), field.type())).at(keyOf(field, object)), field.type());
+    }
+
+    boolean isAssigned(Field field, Expr object) {
+        return finals.containsKey(function(field.toString(), field.type()).of(object));
     }
 
     public Expr readFinal(Symbol field, Expr object) {
@@ -188,6 +218,8 @@ public final class Heap {
     public void writeFinal(State state, Symbol field, Expr object, Expr value) {
         if (!object.isNumber()) {
             throw new UnknownCodeException(field.name() + " is final, and is written after the object was created");
+        } else if (finals.containsKey(field.of(object))) {
+            throw new UnknownCodeException(field.name() + " is final, and is assigned in two places");
         }
         conditions.assume(state, equal(field.of(object), value));
         finals.put(field.of(object), value);

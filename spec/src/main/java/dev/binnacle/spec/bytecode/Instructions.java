@@ -58,7 +58,8 @@ final class Instructions {
             Expr value = state.variables
                     .getOrDefault(increment.var, new Value.Nothing())
                     .expr();
-            state.variables.put(increment.var, new Value.Scalar(plus(value, number(increment.incr)), Type.INT_TYPE));
+            state.variables.put(
+                    increment.var, new Value.Scalar(asInt(plus(value, number(increment.incr))), Type.INT_TYPE));
         } else if (instruction instanceof FieldInsnNode field) {
             access(field, state);
         } else if (instruction instanceof MethodInsnNode call) {
@@ -87,7 +88,7 @@ final class Instructions {
         } else if (constant instanceof String) {
             state.push(heap.allocate(state, "java/lang/String"));
         } else {
-            throw unknown("the constant " + constant);
+            throw frame.unknown("the constant " + constant);
         }
     }
 
@@ -102,7 +103,7 @@ final class Instructions {
             case Opcodes.T_LONG -> createArray(Type.LONG_TYPE, state);
             case Opcodes.T_BYTE ->
                 state.push(executor.library().createPayload(state, state.pop().expr()), PAYLOAD);
-            default -> throw unknown("an array of the type " + instruction.operand);
+            default -> throw frame.unknown("an array of the type " + instruction.operand);
         }
     }
 
@@ -119,6 +120,7 @@ final class Instructions {
                 if (heap.isSingleton(instruction.desc)) {
                     conditions.reach(state, "new " + Program.simpleName(instruction.desc));
                 }
+                executor.restrictions().checkCreation(instruction.desc, frame);
                 state.push(heap.create(state, instruction.desc));
             }
             case Opcodes.ANEWARRAY -> createArray(type, state);
@@ -129,9 +131,11 @@ final class Instructions {
             default -> {
                 List<String> classes = program.classesOf(instruction.desc);
                 if (classes.isEmpty()) {
-                    throw unknown("instanceof " + instruction.desc);
+                    throw frame.unknown("instanceof " + instruction.desc);
                 }
-                Expr object = state.pop().expr();
+                Value tested = state.pop();
+                executor.restrictions().checkClassTest(tested, frame);
+                Expr object = tested.expr();
                 state.push(Library.truth(and(not(equal(object, ZERO)), heap.hasClass(object, classes))));
             }
         }
@@ -143,11 +147,14 @@ final class Instructions {
             return;
         }
         Field field = program.field(instruction.owner, instruction.name)
-                .orElseThrow(() -> unknown("the field " + instruction.name));
+                .orElseThrow(() -> frame.unknown("the field " + instruction.name));
         if (instruction.getOpcode() == Opcodes.GETFIELD) {
-            state.push(heap.read(state, field, state.pop().expr()));
+            Expr object = state.pop().expr();
+            executor.restrictions().checkRead(field, object, frame);
+            state.push(heap.read(state, field, object));
         } else {
             Value value = state.pop();
+            executor.restrictions().checkStored(value, field.type(), frame);
             heap.write(state, field, state.pop().expr(), value);
         }
     }
@@ -157,7 +164,7 @@ final class Instructions {
         if (ordinal >= 0) {
             return new Value.Scalar(number(ordinal + 1L), Type.getType(field.desc));
         } else if (!field.name.startsWith("$SwitchMap$")) {
-            throw unknown("the static field " + field.name);
+            throw frame.unknown("the static field " + field.name);
         }
         // The compiler fills the table with statements of the form: table[Kind.CONSTANT.ordinal()] = case.
         Map<Integer, Integer> cases = new HashMap<>();
@@ -204,11 +211,12 @@ final class Instructions {
             case Opcodes.I2L -> state.push(state.pop().expr(), Type.LONG_TYPE);
             case Opcodes.L2I -> state.push(narrow(state.pop().expr(), state), Type.INT_TYPE);
             default -> {
-                Arithmetic operation = Arithmetic.of(opcode).orElseThrow(() -> unknown("the opcode " + opcode));
+                Arithmetic operation = Arithmetic.of(opcode).orElseThrow(() -> frame.unknown("the opcode " + opcode));
                 Expr right = state.pop().expr();
                 Value.Scalar left = (Value.Scalar) state.pop();
                 Type type = left.type().getSize() == 2 ? Type.LONG_TYPE : Type.INT_TYPE;
-                state.push(operation.apply(left.expr(), right, type, heap), type);
+                Expr result = operation.apply(left.expr(), right, type, heap);
+                state.push(type.getSize() == 1 && operation.canOverflow() ? asInt(result) : result, type);
             }
         }
     }
@@ -225,13 +233,26 @@ final class Instructions {
         return values;
     }
 
+    private Expr asInt(Expr exact) {
+        if (exact.isNumber()) {
+            int low = (int) exact.value();
+            return number(low);
+        } else if (exact.fitsInt() || executor.annotations().excludesOverflow(frame.method())) {
+            return exact;
+        }
+        return choose(
+                fitsInt(exact), exact, heap.unknown("overflow", Type.INT_TYPE).expr());
+    }
+
+    private static Expr fitsInt(Expr value) {
+        return within(number(Integer.MIN_VALUE), value, number(Integer.MAX_VALUE + 1L));
+    }
+
     private Expr narrow(Expr value, State state) {
         if (value.isNumber()) {
-            int low = (int) value.value();
-            return number(low);
+            return asInt(value);
         }
-        Expr fits = within(number(Integer.MIN_VALUE), value, number(Integer.MAX_VALUE + 1L));
-        conditions.prove(state, fits, "a cast to int keeps the value", frame);
+        conditions.prove(state, fitsInt(value), "a cast to int keeps the value", frame);
         return value;
     }
 
@@ -259,9 +280,5 @@ final class Instructions {
         conditions.assume(state, within(ZERO, index, heap.lengthOf(state, array)));
         UnaryOperator<Expr> before = Heap.elementsOf(state, array);
         Heap.setElements(state, array, each -> choose(equal(each, index), value, before.apply(each)));
-    }
-
-    private UnknownCodeException unknown(String what) {
-        return new UnknownCodeException(what + " in " + frame.trace().get(0));
     }
 }

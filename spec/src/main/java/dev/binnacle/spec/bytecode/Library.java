@@ -105,6 +105,9 @@ public final class Library {
         String name = owner + "." + call.name;
         Type type = Type.getReturnType(call.desc);
         if (name.equals("function/Consumer.accept")) {
+            if (!executor.annotations().takesOutputs(arguments.get(0))) {
+                throw unknown("another Consumer than that of the outputs", frame);
+            }
             executor.annotations().output(arguments.get(1), state, frame);
             return new Value.Nothing();
         }
@@ -224,8 +227,11 @@ public final class Library {
         }
         UnaryOperator<Expr> before = Heap.elementsOf(state, array);
         String form = name + "/" + arguments.size();
-        if (!Set.of("Arrays.copyOf/2", "Arrays.copyOfRange/3", "Arrays.fill/4", "Arrays.sort/3")
-                .contains(form)) {
+        boolean sortsObjects =
+                name.equals("Arrays.sort") && array.content().type().getSort() >= Type.ARRAY;
+        if (sortsObjects
+                || !Set.of("Arrays.copyOf/2", "Arrays.copyOfRange/3", "Arrays.fill/4", "Arrays.sort/3")
+                        .contains(form)) {
             throw unknown(form, frame);
         }
         Expr from = arguments.size() == 2 ? ZERO : arguments.get(1).expr();
@@ -304,7 +310,6 @@ public final class Library {
     }
 
     static UnknownCodeException unknown(String name, Frame frame) {
-        return new UnknownCodeException(
-                "the call of " + name + " in " + frame.trace().get(0));
+        return frame.unknown("the call of " + name);
     }
 }

@@ -1,11 +1,14 @@
 package dev.binnacle.spec.bytecode;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -14,6 +17,7 @@ import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.LocalVariableNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /** A method with its instructions, loops and names of variables. */
 public final class Method {
@@ -72,6 +76,33 @@ public final class Method {
         return node.localVariables.stream()
                 .filter(each -> positionOf(each.start) <= position && position < positionOf(each.end))
                 .toList();
+    }
+
+    boolean isConstructor() {
+        return node.name.equals("<init>");
+    }
+
+    boolean isPrivate() {
+        return (node.access & Opcodes.ACC_PRIVATE) != 0;
+    }
+
+    public Stream<AbstractInsnNode> instructions() {
+        return Arrays.stream(instructions);
+    }
+
+    public int loopCount() {
+        return loopEnds.size();
+    }
+
+    /** A for-each loop starts by loading its iterator or index, a variable that has no name. Returns its slot. */
+    Optional<Integer> iteratorAt(int head) {
+        return instructions()
+                .skip(head)
+                .filter(each -> each.getOpcode() >= 0)
+                .findFirst()
+                .filter(VarInsnNode.class::isInstance)
+                .map(load -> ((VarInsnNode) load).var)
+                .filter(slot -> variablesAt(head).stream().noneMatch(named -> named.index == slot));
     }
 
     AbstractInsnNode instruction(int position) {

@@ -4,24 +4,31 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.MethodInsnNode;
 
 /** The classes of one package and the packages below it. Everything else is the JDK. */
 public final class Program {
     private final String prefix;
     private final Function<String, byte[]> classFiles;
     private final Map<String, ClassNode> classes = new ConcurrentHashMap<>();
-    private final Map<String, Method> methods = new ConcurrentHashMap<>();
+    private final Map<String, List<Method>> methods = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, Field>> fields = new ConcurrentHashMap<>();
+    private final Map<String, List<String>> constants = new ConcurrentHashMap<>();
 
     /**
      * Reads classes when they are needed.
@@ -96,21 +103,63 @@ public final class Program {
 
     /** The method that a call on an object of this class executes; null if it is one of the JDK. */
     public @Nullable Method method(String owner, String name, String descriptor) {
-        for (String type : typesOf(owner)) {
-            for (MethodNode node : load(type).methods) {
-                if (node.name.equals(name) && node.desc.equals(descriptor) && node.instructions.size() > 0) {
-                    return methods.computeIfAbsent(type + "." + name + descriptor, any -> new Method(type, node));
-                }
+        List<Method> found = typesOf(owner).stream()
+                .flatMap(type -> methodsOf(type).stream())
+                .filter(method ->
+                        method.node().name.equals(name) && method.node().desc.equals(descriptor))
+                .toList();
+        if (found.size() > 1 && (load(found.get(0).owner()).access & Opcodes.ACC_INTERFACE) != 0) {
+            throw new UnknownCodeException(simpleName(owner) + " inherits " + name + " from several interfaces");
+        }
+        return found.isEmpty() ? null : found.get(0);
+    }
+
+    /** The methods with code that the class itself declares. */
+    public List<Method> methodsOf(String owner) {
+        return methods.computeIfAbsent(
+                owner,
+                any -> load(owner).methods.stream()
+                        .filter(node -> node.instructions.size() > 0)
+                        .map(node -> new Method(owner, node))
+                        .toList());
+    }
+
+    /** The methods that a call may execute, as far as the classes of its owner are known. */
+    public List<Method> targetsOf(String owner, String name, String descriptor) {
+        return Stream.concat(Stream.of(owner), classesOf(owner).stream())
+                .flatMap(each -> Stream.ofNullable(method(each, name, descriptor)))
+                .distinct()
+                .toList();
+    }
+
+    /** Whether a chain of calls leads from one method to the other. */
+    public boolean mayCall(Method caller, Method called) {
+        Set<Method> reached = new HashSet<>();
+        addCalled(caller, reached);
+        return reached.contains(called);
+    }
+
+    private void addCalled(Method caller, Set<Method> reached) {
+        for (AbstractInsnNode instruction : caller.node().instructions) {
+            if (instruction instanceof MethodInsnNode call) {
+                targetsOf(call.owner, call.name, call.desc).stream()
+                        .filter(reached::add)
+                        .forEach(each -> addCalled(each, reached));
             }
         }
-        return null;
+    }
+
+    public boolean isRecord(String type) {
+        return has(type) && load(type).superName.equals("java/lang/Record");
     }
 
     public Optional<Field> field(String owner, String name) {
-        return typesOf(owner).stream()
-                .flatMap(type -> fieldsOf(type).stream())
-                .filter(field -> field.name().equals(name))
-                .findFirst();
+        Map<String, Field> byName = fields.computeIfAbsent(
+                owner,
+                any -> typesOf(owner).stream()
+                        .flatMap(type -> fieldsOf(type).stream())
+                        .collect(Collectors.toMap(Field::name, field -> field, (own, inherited) -> own)));
+        return Optional.ofNullable(byName.get(name));
     }
 
     /** The fields that the class itself declares for its objects. */
@@ -126,9 +175,11 @@ public final class Program {
     public List<String> constantsOf(String type) {
         return !has(type)
                 ? List.of()
-                : load(type).fields.stream()
-                        .filter(field -> (field.access & Opcodes.ACC_ENUM) != 0)
-                        .map(field -> field.name)
-                        .toList();
+                : constants.computeIfAbsent(
+                        type,
+                        any -> load(type).fields.stream()
+                                .filter(field -> (field.access & Opcodes.ACC_ENUM) != 0)
+                                .map(field -> field.name)
+                                .toList());
     }
 }

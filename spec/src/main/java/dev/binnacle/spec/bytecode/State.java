@@ -119,11 +119,9 @@ public final class State {
         return mine.equals(theirs) ? mine : new Table(key -> choose(isThis, mine.at(key), theirs.at(key)));
     }
 
-    private static Value mergeValues(Expr isFirst, Value first, Value second) {
+    private Value mergeValues(Expr isFirst, Value first, Value second) {
         if (first instanceof Value.Scalar one && second instanceof Value.Scalar other) {
-            boolean isReference = one.type().getSort() >= Type.ARRAY;
-            Type type = one.type().equals(other.type()) || !isReference ? one.type() : Heap.OBJECT;
-            return new Value.Scalar(choose(isFirst, one.expr(), other.expr()), type);
+            return new Value.Scalar(choose(isFirst, one.expr(), other.expr()), heap.commonType(one, other));
         }
         return first.equals(second) ? first : new Value.Nothing();
     }

@@ -19,6 +19,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /** Streams of a few Longs, with which a membership computes its lists of ids. */
@@ -90,6 +91,13 @@ final class Streams {
     private Expr test(Value predicate, Element element, State state, Frame frame) {
         if (!(predicate instanceof Value.Lambda lambda) || lambda.target().getTag() != Opcodes.H_INVOKESTATIC) {
             throw Library.unknown("Stream.filter with something else than a static lambda", frame);
+        }
+        // The JDK calls the lambda only when the stream ends. An object may have changed by then.
+        if (!lambda.captured().stream()
+                        .allMatch(each -> each instanceof Value.Scalar scalar
+                                && scalar.type().getSort() < Type.ARRAY)
+                || !lambda.target().getDesc().endsWith("Ljava/lang/Long;)Z")) {
+            throw Library.unknown("Stream.filter with a lambda that uses something else than numbers", frame);
         }
         Handle target = lambda.target();
         Method method = executor.program().method(target.getOwner(), target.getName(), target.getDesc());

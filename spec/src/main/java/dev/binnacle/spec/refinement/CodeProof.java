@@ -21,10 +21,15 @@ import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
-/** Proves that every step of the Raft core's bytecode is a sequence of actions of {@code raft.proof}. */
+/**
+ * Proves that every step of the Raft core's bytecode is a sequence of actions of {@code raft.proof}, and does what the
+ * lemmas of {@code progress.proof} demand.
+ */
 public final class CodeProof {
     static final String END = "the end";
+    private static final String UNKNOWN_CODE = "UNKNOWN CODE";
 
     /** A member that lost its disk returns as another server, so no code takes this action. */
     private static final String ACTION_WITHOUT_CODE = "LoseDisk";
@@ -52,19 +57,22 @@ public final class CodeProof {
     }
 
     private final Specification specification;
+    private final Hooks hooks;
     private final Bounds bounds;
     private final Map<String, Consumer<Part>> plans = new LinkedHashMap<>();
     private final Map<String, Part> parts = new HashMap<>();
 
     /** {@code classFiles} has the class file for a name with slashes. */
     public CodeProof(Function<String, byte[]> classFiles, Bounds bounds) {
-        this(ProofModel.read("core.proof"), classFiles, bounds);
+        this(ProofModel::read, classFiles, bounds);
     }
 
-    CodeProof(String text, Function<String, byte[]> classFiles, Bounds bounds) {
+    CodeProof(UnaryOperator<String> texts, Function<String, byte[]> classFiles, Bounds bounds) {
         Program program = new Program("dev/binnacle/raft/", classFiles);
-        this.specification = new Specification(text, ProofModel.load("raft"), program);
+        this.specification = new Specification(texts, ProofModel.load("raft"), program);
+        this.hooks = new Hooks(specification);
         this.bounds = bounds;
+        plan("contract", Part::method); // first, because the longest part is among them
         for (String input : program.classesOf(specification.classNamed("Input"))) {
             if (program.field(input, "message").isEmpty()) {
                 plans.put(Program.simpleName(input), part -> part.step(input, Optional.empty()));
@@ -74,13 +82,24 @@ public final class CodeProof {
                                 plans.put(Program.simpleName(message), part -> part.step(input, Optional.of(message))));
             }
         }
-        for (String kind : List.of("contract", "start", "claim")) {
-            for (SExpression each : specification.all(kind)) {
-                plans.put(
-                        each.rest().get(0).word(),
-                        kind.equals("claim") ? part -> part.claim(each) : part -> part.method(each));
+
+        plan("start", Part::method);
+        plan("claim", Part::claim);
+        plan("relay", Part::relay);
+        plan("boundary", Part::boundary);
+        for (SExpression lemma : specification.all("lemma")) {
+            for (SExpression name : Specification.clause(lemma, "in")) {
+                if (!plans.containsKey(name.word())) {
+                    throw name.error("a lemma is about " + name + ", which is no part of the proof");
+                }
             }
         }
+    }
+
+    private void plan(String kind, BiConsumer<Part, SExpression> execution) {
+        specification
+                .all(kind)
+                .forEach(each -> plans.put(each.rest().get(0).word(), part -> execution.accept(part, each)));
     }
 
     /** The proof of the classes that this JVM would run. */
@@ -88,29 +107,33 @@ public final class CodeProof {
         return new CodeProof(Program::fromClassPath, bounds);
     }
 
-    /** The kinds of input and of message, the methods with a contract, the start, and further claims. */
+    /** The methods with a contract, the kinds of input and of message, the start, and further claims. */
     public List<String> partNames() {
         return List.copyOf(plans.keySet());
     }
 
-    private synchronized Part part(String name) {
-        Part part = parts.get(name);
+    private synchronized Part part(String name, Part.Pass pass) {
+        Part part = parts.get(name + " " + pass);
         if (part == null) {
-            part = new Part(specification, bounds, method -> part(method).changes());
+            part = new Part(specification, hooks, bounds, pass, method -> part(method, pass));
             Objects.requireNonNull(plans.get(name), name).accept(part);
-            parts.put(name, part);
+            parts.put(name + " " + pass, part);
         }
         return part;
     }
 
     /** Executes all parts without a solver. Throws {@link UnknownCodeException} if some code has no proof. */
     public void checkCoverage() {
-        plans.keySet().forEach(this::part);
+        plans.keySet().forEach(name -> part(name, Part.Pass.INVARIANT));
     }
 
     /** Proves all parts, and that each action is reached. {@code scripts} gets the SMT-LIB of each part by its name. */
     public Report proveAll(BiConsumer<String, String> scripts) {
         Report report = prove(partNames(), scripts);
+        if (report.failures().stream().noneMatch(each -> each.startsWith(UNKNOWN_CODE))
+                && !hooks.unused().isEmpty()) {
+            return outdated(report.partCount(), hooks.unused());
+        }
         List<String> failures = new ArrayList<>(report.failures());
         for (String action : specification.model().actions().keySet()) {
             if (report.isProved() && !report.reached().contains(action) && !action.equals(ACTION_WITHOUT_CODE)) {
@@ -120,8 +143,20 @@ public final class CodeProof {
         return new Report(report.partCount(), report.goalCount(), failures, report.reached());
     }
 
+    private static Report outdated(int partCount, List<String> reasons) {
+        return new Report(
+                partCount,
+                0,
+                reasons.stream().map(each -> UNKNOWN_CODE + ": " + each).toList(),
+                Set.of());
+    }
+
     /** Proves some parts. Each may assume the contracts that other parts prove. */
     public Report prove(List<String> names, BiConsumer<String, String> scripts) {
+        List<String> misplaced = hooks.misplaced();
+        if (!misplaced.isEmpty()) {
+            return outdated(names.size(), misplaced);
+        }
         Set<String> reached = ConcurrentHashMap.newKeySet();
         ExecutorService threads =
                 Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
@@ -140,15 +175,49 @@ public final class CodeProof {
         }
     }
 
+    /** The names of the lemmas in {@code progress.proof}. */
+    public List<String> lemmaNames() {
+        return specification.all("lemma").stream()
+                .map(lemma -> lemma.rest().get(0).word())
+                .toList();
+    }
+
+    /**
+     * Tests whether one lemma, or the goals with a text in their name, refuse the code. This is much quicker than the
+     * whole part, but a result without a failure proves nothing.
+     */
+    public Optional<String> failureOf(String name, String goal) {
+        try (Solver solver = new Solver(script -> {})) {
+            Part part = part(name, specification.has("lemma", goal) ? Part.Pass.LEMMAS : Part.Pass.INVARIANT);
+            return new PartCheck(name, part, solver, Set.of()).failureOf(goal);
+        } catch (UnknownCodeException e) {
+            return Optional.of(UNKNOWN_CODE + " in " + name + ": " + e.getMessage());
+        }
+    }
+
     private Report provePart(String name, Set<String> reached, BiConsumer<String, String> scripts) {
+        try {
+            Report first = provePass(name, Part.Pass.INVARIANT, reached, script -> scripts.accept(name, script));
+            if (!first.failures().isEmpty()) {
+                return first;
+            }
+            Report second =
+                    provePass(name, Part.Pass.LEMMAS, reached, script -> scripts.accept(name + "-lemmas", script));
+            return new Report(1, first.goalCount() + second.goalCount(), second.failures(), reached);
+        } catch (UnknownCodeException e) {
+            return new Report(1, 0, List.of(UNKNOWN_CODE + " in " + name + ": " + e.getMessage()), reached);
+        }
+    }
+
+    private Report provePass(String name, Part.Pass pass, Set<String> reached, Consumer<String> scripts) {
         StringBuilder script = new StringBuilder();
         try (Solver solver = new Solver(script::append)) {
-            var check = new PartCheck(name, part(name), solver, reached);
-            Report report = check.run(specification.has("start", name));
-            scripts.accept(name, script.toString());
+            Report report =
+                    new PartCheck(name, part(name, pass), solver, reached).run(specification.has("start", name));
+            if (report.goalCount() > 0) {
+                scripts.accept(script.toString());
+            }
             return report;
-        } catch (UnknownCodeException e) {
-            return new Report(1, 0, List.of("UNKNOWN CODE in " + name + ": " + e.getMessage()), reached);
         }
     }
 }

@@ -23,6 +23,7 @@ import dev.binnacle.spec.bytecode.Field;
 import dev.binnacle.spec.bytecode.Heap;
 import dev.binnacle.spec.bytecode.Library;
 import dev.binnacle.spec.bytecode.Location;
+import dev.binnacle.spec.bytecode.Program;
 import dev.binnacle.spec.bytecode.State;
 import dev.binnacle.spec.bytecode.UnknownCodeException;
 import dev.binnacle.spec.bytecode.Value;
@@ -74,7 +75,8 @@ final class Evaluator {
         return switch (expression.head()) {
             case "and", "or", "not", "=>", "iff", "if", "forall", "forall-below", "count-reaches", "majority" ->
                 plain(logic(expression, scope));
-            case "=", "!=", "<", "<=", "+", "-", "min", "max" -> plain(arithmetic(expression, scope));
+            case "=", "!=", "<", "<=", "+", "-", "*", "min", "max" -> plain(arithmetic(expression, scope));
+            case "count" -> plain(count(forEachBelow(rest.get(0), rest.get(1), scope.signed(0))));
             case "old" -> value(rest.get(0), scope.in(scope.old()));
             case "as" ->
                 new Value.Scalar(
@@ -117,17 +119,17 @@ final class Evaluator {
             return expand(definition.get(), arguments, scope);
         }
         List<Expr> key = arguments.stream().map(Value::expr).toList();
-        if (specification.has("state", name) || specification.has("ghost", name)) {
+        if (specification.isVariable(name)) {
             return plain(scope.state().table(variableNamed(name)).at(key));
         } else if (specification.has("fixed", name)) {
             return plain(Symbol.integer(name).of(key));
         } else if (specification.has("function", name)) {
             Type type = specification.methodNamed(name).resultType();
             return new Value.Scalar(executor.heap().function(name + "()", type).of(key), type);
-        } else if (!specification.has("grows", name)) {
+        } else if (!specification.has("grows", name) && !specification.has("emitted", name)) {
             throw new UnknownCodeException("the proof names " + name + ", which does not exist at its place");
         } else if (scope.sign() != 1) {
-            throw new IllegalArgumentException("other servers add to " + name + ", so no formula may deny it");
+            throw new IllegalArgumentException(name + " is only known to grow, so no formula may deny it");
         }
         return plain(Symbol.predicate(name).of(key));
     }
@@ -147,13 +149,16 @@ final class Evaluator {
     }
 
     private Value path(SExpression.Word word, Scope scope) {
-        if (word.text().matches("-?\\d+")) {
+        if (!Character.isLetter(word.text().charAt(0))) {
             return plain(number(Long.parseLong(word.text())));
         }
         List<String> steps = List.of(word.text().split("\\.", -1));
         String first = steps.get(0);
         if (steps.size() == 2 && Character.isUpperCase(first.charAt(0))) {
             List<String> constants = specification.program().constantsOf(specification.classNamed(first));
+            if (!constants.contains(steps.get(1))) {
+                throw outdated(word, "the code has no constant " + word);
+            }
             return plain(number(constants.indexOf(steps.get(1)) + 1L));
         }
         Value value = scope.names().get(first);
@@ -162,18 +167,27 @@ final class Evaluator {
                 case "true", "false" -> plain(first.equals("true") ? TRUE : FALSE);
                 case "votersMax" -> plain(number(voterCountMax));
                 case "learnersMax" -> plain(number(learnerCountMax));
-                default -> call(first, List.of(), scope);
+                default -> {
+                    if (!specification.declares(first)) {
+                        throw outdated(word, "the code has no variable " + first + " here");
+                    }
+                    yield call(first, List.of(), scope);
+                }
             };
         }
         for (String name : steps.subList(1, steps.size())) {
-            value = field(value, name, scope.state());
+            value = field(value, name, scope.state(), word);
         }
         return value instanceof Value.Cursor cursor
                 ? plain(scope.state().table(cursor.position()).at(List.of()))
                 : value;
     }
 
-    private Value field(Value object, String name, State state) {
+    private UnknownCodeException outdated(SExpression word, String reason) {
+        return new UnknownCodeException(specification.outdated(word, reason));
+    }
+
+    private Value field(Value object, String name, State state, SExpression word) {
         if (name.equals("length")) {
             return plain(executor.heap().lengthOf(state, object));
         } else if (name.equals("size")) {
@@ -183,7 +197,7 @@ final class Evaluator {
         Field field = specification
                 .program()
                 .field(type, name)
-                .orElseThrow(() -> new UnknownCodeException("the proof names " + name + ", which " + type + " lacks"));
+                .orElseThrow(() -> outdated(word, Program.simpleName(type) + " has no field " + name));
         return executor.heap().read(state, field, object.expr());
     }
 
@@ -193,6 +207,7 @@ final class Evaluator {
         return switch (expression.head()) {
             case "+" -> values.stream().reduce(ZERO, Exprs::plus);
             case "-" -> values.stream().skip(1).reduce(values.get(0), Exprs::minus);
+            case "*" -> times(values.get(1), values.get(0).value());
             case "min" -> min(values.get(0), values.get(1));
             case "max" -> max(values.get(0), values.get(1));
             default ->

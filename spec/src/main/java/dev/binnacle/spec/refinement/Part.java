@@ -1,7 +1,9 @@
 package dev.binnacle.spec.refinement;
 
 import static dev.binnacle.spec.smt.Exprs.TRUE;
+import static dev.binnacle.spec.smt.Exprs.ZERO;
 import static dev.binnacle.spec.smt.Exprs.and;
+import static dev.binnacle.spec.smt.Exprs.equal;
 import static dev.binnacle.spec.smt.Exprs.not;
 
 import dev.binnacle.spec.bytecode.Annotations;
@@ -21,10 +23,10 @@ import dev.binnacle.spec.logic.SExpression;
 import dev.binnacle.spec.smt.Expr;
 import dev.binnacle.spec.smt.Question;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -35,27 +37,56 @@ import org.objectweb.asm.Type;
 
 /** One part of the proof: it executes a step, a method with a contract, or the start, and collects the conditions. */
 final class Part implements Annotations {
+    /** Each part is executed twice. */
+    enum Pass {
+        /** Proves {@code core.proof}. */
+        INVARIANT,
+        /** Assumes that, and proves {@code progress.proof} for the executions that its lemmas speak about. */
+        LEMMAS
+    }
+
     private final Specification specification;
-    private final Function<String, Set<Location>> changesOfMethod;
+    private final Hooks hooks;
+    private final Pass pass;
+    private final Function<String, Part> partOfMethod;
+    private final SExpression everyStep;
+    private final SExpression ofLemmas;
+    private final Lemmas lemmas;
     private final Executor executor;
     private final Evaluator evaluator;
     private final Statements statements;
     private final State state;
     private final Map<String, Value> inputs = new LinkedHashMap<>();
     private Set<Location> changes = Set.of();
+    private @Nullable Expr input;
+    private @Nullable Expr consumer; // of the outputs; the start has none
+    private boolean hasOutputs;
 
-    /** {@code changesOfMethod} tells what a method with a contract may change. */
-    Part(Specification specification, CodeProof.Bounds bounds, Function<String, Set<Location>> changesOfMethod) {
+    /** {@code partOfMethod} has the part of a method with a contract, in the same pass. */
+    Part(
+            Specification specification,
+            Hooks hooks,
+            CodeProof.Bounds bounds,
+            Pass pass,
+            Function<String, Part> partOfMethod) {
         this.specification = specification;
-        this.changesOfMethod = changesOfMethod;
+        this.hooks = hooks;
+        this.pass = pass;
+        this.partOfMethod = partOfMethod;
+        this.everyStep = specification.all("every-step").get(0);
+        this.ofLemmas = specification.all("lemmas").get(0);
         Set<String> singletons = specification.partsOf("single").stream()
                 .map(name -> specification.classNamed(name.word()))
                 .collect(Collectors.toSet());
         int sizeMax = bounds.voterCountMax() + bounds.learnerCountMax();
         this.executor = new Executor(specification.program(), singletons, this, sizeMax);
         this.evaluator = new Evaluator(specification, executor, bounds);
-        this.statements = new Statements(specification, evaluator, executor.conditions());
+        this.statements = new Statements(specification, evaluator, executor.conditions(), pass);
+        this.lemmas = new Lemmas(specification, evaluator, executor.conditions());
         this.state = new State(executor.heap());
+        if (pass == Pass.LEMMAS) {
+            executor.conditions().skipGoals();
+        }
     }
 
     List<Conditions.Condition> conditions() {
@@ -72,53 +103,81 @@ final class Part implements Annotations {
                         .toList());
     }
 
-    Set<Location> changes() {
-        return changes;
+    Pass pass() {
+        return pass;
     }
 
     // ---- the kinds of parts
 
     /** A step with one kind of input; for a received message, with one kind of message. */
     void step(String inputClass, Optional<String> messageClass) {
-        SExpression step = specification.all("every-step").get(0);
         Heap heap = executor.heap();
-        Value input = heap.allocate(state, inputClass);
-        inputs.put("input", input);
+        Value object = heap.allocate(state, inputClass);
+        input = object.expr();
+        inputs.put("input", object);
         Scope scope = Scope.of(inputs, state, null);
-        statements.assumeClauses(step, "requires", scope);
-        statements.run(Specification.clause(step, "first"), scope);
+        statements.assumeClauses(everyStep, "requires", scope);
+        statements.run(Specification.clause(everyStep, "first"), scope);
+        statements.assume(forLemmas(ofLemmas, "given"), scope);
         if (messageClass.isPresent()) {
             Value message = heap.allocate(state, messageClass.get());
             inputs.put("message", message);
             heap.write(
-                    state, specification.program().field(inputClass, "message").orElseThrow(), input.expr(), message);
-            statements.assume(Specification.clause(declarationOf("message", messageClass.get()), "means"), scope);
+                    state, specification.program().field(inputClass, "message").orElseThrow(), object.expr(), message);
+            statements.assume(meaningOf(message), scope);
+            statements.assume(forLemmas(ofLemmas, "received"), scope);
         }
         statements.run(Specification.from(declarationOf("input", inputClass), 2), scope);
-        Method method = specification.methodNamed(step.rest().get(0).word());
+        Method method = specification.methodNamed(everyStep.rest().get(0).word());
         List<Value> arguments = unknownArguments(method);
-        arguments.set(1, input);
+        arguments.set(1, object);
+        consumer = arguments.get(2).expr();
         Frame frame = new Frame(method, arguments, state, null);
         executor.execute(frame, state);
-        finish(step, Scope.of(Map.of(), state, frame));
+        finish(Program.simpleName(messageClass.orElse(inputClass)), everyStep, Scope.of(inputs, state, frame));
     }
 
     /** A method with a contract, or the start, which need not find the invariant but must establish it. */
     void method(SExpression contract) {
         Method method = specification.methodNamed(contract.rest().get(0).word());
-        Frame frame = new Frame(method, unknownArguments(method), state, null);
+        List<Value> arguments = unknownArguments(method);
+        Frame frame = new Frame(method, arguments, state, null);
         inputs.putAll(frame.arguments());
-        Scope scope = Scope.of(inputs, state, frame);
+        Scope scope = scopeOf(inputs, state, frame);
         if (contract.head().equals("start")) {
             statements.assumeFactsOfModel(state);
             statements.run(Specification.clause(contract, "first"), scope);
         } else {
+            consumer = storedConsumer(state).expr();
             statements.assumeClauses(contract, "requires", scope);
         }
-        frame = new Frame(method, List.copyOf(inputs.values()), state, null);
+        frame = new Frame(method, arguments, state, null);
         Value result = executor.execute(frame, state);
         changes = frame.entry().changedIn(state);
-        finish(contract, Scope.of(inputs, state, frame).with("result", result));
+        finish(method.name(), contract, scopeOf(inputs, state, frame).with("result", result));
+    }
+
+    /** A method that makes a further message of any message, or null. The result must mean something true. */
+    void relay(SExpression relay) {
+        Method method = specification.methodNamed(relay.rest().get(0).word());
+        Purity.check(specification.program(), method);
+        for (String name : specification.program().classesOf(specification.classNamed("Message"))) {
+            Value original = executor.heap().allocate(state, name);
+            statements.assume(meaningOf(original), Scope.of(Map.of("message", original), state, null));
+            Frame frame = new Frame(method, List.of(original), state, null);
+            Value result = executor.execute(frame, state);
+            forEachClass(result, state.where(not(equal(result.expr(), ZERO))), (message, branch) -> {
+                Scope scope = Scope.of(Map.of("message", message, "original", original), branch, frame);
+                statements.prove(Specification.clause(relay, "ensures"), scope);
+                statements.prove(meaningOf(message), scope);
+            });
+        }
+        executor.conditions().reach(state, CodeProof.END);
+    }
+
+    void boundary(SExpression declaration) {
+        new Boundary(specification, executor).check(declaration);
+        executor.conditions().reach(state, CodeProof.END);
     }
 
     /** Statements without code. */
@@ -129,9 +188,24 @@ final class Part implements Annotations {
         executor.conditions().reach(state, CodeProof.END);
     }
 
-    private void finish(SExpression declaration, Scope scope) {
+    private void finish(String name, SExpression declaration, Scope scope) {
         statements.proveClauses(declaration, "ensures", scope);
         executor.conditions().reach(state, CodeProof.END);
+        if (pass == Pass.LEMMAS) {
+            lemmas.prove(name, scope);
+        }
+    }
+
+    private List<SExpression> forLemmas(SExpression declaration, String clause) {
+        return pass == Pass.LEMMAS ? Specification.clause(declaration, clause) : List.of();
+    }
+
+    private List<SExpression> meaningOf(Value message) {
+        return Specification.clause(declarationOf("message", classOf(message)), "means");
+    }
+
+    private Scope scopeOf(Map<String, Value> variables, State at, Frame frame) {
+        return Scope.of(specification.visible(variables), at, frame);
     }
 
     private List<Value> unknownArguments(Method method) {
@@ -155,9 +229,17 @@ final class Part implements Annotations {
     @Override
     public Value call(Executor same, Method method, List<Value> arguments, State at, @Nullable Frame caller) {
         Frame frame = new Frame(method, arguments, at, caller);
-        if (runHooks("before", frame, at, new Value.Nothing())) {
-            frame = new Frame(method, arguments, at, caller);
+        if (method.node().name.equals("deliver")
+                && !arguments.isEmpty()
+                && Objects.equals(arguments.get(0).expr(), input)) {
+            Scope scope = Scope.of(inputs, at, frame);
+            statements.run(Specification.clause(everyStep, "delivered"), scope);
+            specification
+                    .all("delivered", Program.simpleName(method.owner()))
+                    .forEach(each -> statements.run(Specification.from(each, 2), scope));
         }
+        runHooks("before", frame, at, new Value.Nothing());
+        frame.entry().takeMemoryOf(at);
         Optional<SExpression> contract = specification.find("contract", method.name());
         Value result;
         if (contract.isPresent()) {
@@ -171,38 +253,41 @@ final class Part implements Annotations {
         return result;
     }
 
-    /** {@code (before METHOD statement...)}, or {@code (before METHOD in CALLER statement...)} with its variables. */
-    private boolean runHooks(String kind, Frame frame, State at, Value result) {
-        Frame caller = frame.caller();
-        List<SExpression> hooks = specification.all(kind, frame.method().name());
-        for (SExpression hook : hooks) {
-            boolean hasCaller = hook.rest().get(1) instanceof SExpression.Word;
-            if (caller != null
-                    && (!hasCaller
-                            || hook.rest().get(2).word().equals(caller.method().name()))) {
-                Map<String, Value> names = new HashMap<>(hasCaller ? caller.variables(at) : Map.of());
-                names.putAll(frame.arguments());
-                names.put("result", result);
-                statements.run(Specification.from(hook, hasCaller ? 4 : 2), Scope.of(names, at, frame));
-            }
-        }
-        return !hooks.isEmpty();
+    private void runHooks(String kind, Frame frame, State at, Value result) {
+        hooks.forEach(
+                kind,
+                frame,
+                (body, names) -> statements.run(body, scopeOf(names, at, frame).with("result", result)));
     }
 
     private Value applyContract(SExpression contract, Frame frame, State at) {
-        Scope scope = Scope.of(frame.arguments(), at, frame);
+        String name = frame.method().name();
+        Scope scope = scopeOf(frame.arguments(), at, frame);
         statements.proveClauses(contract, "requires", scope);
-        for (Location location : changesOfMethod.apply(frame.method().name())) {
-            at.set(location, executor.heap().unknown(location));
-        }
-        Value result = resultOfOmitted(frame, at);
+        Value result = pass == Pass.LEMMAS && Specification.lists(ofLemmas, "inline", name)
+                ? executor.execute(frame, at)
+                : changeAs(partOfMethod.apply(name), frame, at);
         statements.assumeClauses(contract, "ensures", scope.with("result", result));
+        if (pass == Pass.LEMMAS) {
+            lemmas.assume(name, scope.with("result", result));
+        }
         return result;
+    }
+
+    private Value changeAs(Part called, Frame frame, State at) {
+        if (called.hasOutputs && !takesOutputs(storedConsumer(at))) {
+            throw new UnknownCodeException(
+                    frame.method().name() + " may call another Consumer than that of the outputs");
+        }
+        hasOutputs |= called.hasOutputs;
+        called.changes.forEach(location -> at.set(location, executor.heap().unknown(location)));
+        return resultOfOmitted(frame, at);
     }
 
     /** The result of a call that is not executed. */
     private Value resultOfOmitted(Frame frame, State at) {
         Method method = frame.method();
+        executor.restrictions().checkOmitted(frame);
         boolean isFunction = specification.has("function", method.name());
         if (isFunction || specification.has("pure", method.name())) {
             Purity.check(specification.program(), method);
@@ -214,54 +299,41 @@ final class Part implements Annotations {
 
     @Override
     public Optional<LoopInvariant> loop(Frame frame, int number) {
-        SExpression loop = specification.all("loop", frame.method().name()).stream()
-                .filter(each -> each.rest().get(1).word().equals(Integer.toString(number)))
-                .findFirst()
-                .orElseGet(() -> SExpression.readAll("(loop)").get(0));
+        SExpression loop = hooks.ofLoop("loop", frame.method(), number);
+        List<SExpression> further = forLemmas(hooks.ofLoop("during", frame.method(), number), "holds");
         boolean isUnrolled = loop.rest().stream().anyMatch(part -> part.startsWith("unroll"));
-        return isUnrolled ? Optional.empty() : Optional.of(new Loop(loop, frame));
+        return isUnrolled
+                ? Optional.empty()
+                : Optional.of(
+                        new Loop(loop, further, frame, statements, at -> scopeOf(frame.variables(at), at, frame)));
     }
 
-    /** A loop without a declaration has the invariant "true". */
-    private final class Loop implements LoopInvariant {
-        private final SExpression declaration;
-        private final Frame frame;
+    @Override
+    public boolean excludesOverflow(Method method) {
+        return specification.has("no-overflow", Program.simpleName(method.owner()));
+    }
 
-        Loop(SExpression declaration, Frame frame) {
-            this.declaration = declaration;
-            this.frame = frame;
-        }
+    @Override
+    public boolean takesOutputs(Value receiver) {
+        return receiver instanceof Value.Scalar && Objects.equals(receiver.expr(), consumer);
+    }
 
-        private Scope scopeOf(State at) {
-            return Scope.of(frame.variables(at), at, frame);
-        }
-
-        @Override
-        public void enter(State at) {
-            statements.run(Specification.clause(declaration, "first"), scopeOf(at));
-        }
-
-        @Override
-        public void prove(State at) {
-            statements.proveClauses(declaration, "holds", scopeOf(at));
-        }
-
-        @Override
-        public void assume(State at) {
-            statements.assumeClauses(declaration, "holds", scopeOf(at));
-        }
-
-        @Override
-        public void beginRound(State at) {
-            statements.run(Specification.clause(declaration, "round"), scopeOf(at));
-        }
+    private Value storedConsumer(State at) {
+        return evaluator.value(Specification.clause(everyStep, "consumer").get(0), Scope.of(Map.of(), at, null));
     }
 
     @Override
     public void output(Value output, State at, Frame frame) {
+        hasOutputs = true;
+        if (pass == Pass.LEMMAS && Specification.lists(ofLemmas, "exclude", Program.simpleName(classOf(output)))) {
+            executor.conditions().exclude(at);
+            return;
+        }
         forEachClass(output, at, (known, branch) -> {
             SExpression declaration = declarationOf("output", classOf(known));
-            statements.run(Specification.from(declaration, 2), Scope.of(Map.of("output", known), branch, frame));
+            Scope scope = Scope.of(Map.of("output", known), branch, frame);
+            statements.run(Specification.from(declaration, 2), scope);
+            observe(known, scope);
             specification
                     .program()
                     .field(classOf(known), "message")
@@ -274,11 +346,19 @@ final class Part implements Annotations {
         forEachClass(message, at, (known, branch) -> {
             SExpression declaration = declarationOf("message", classOf(known));
             Scope scope = Scope.of(Map.of("message", known), branch, frame);
-            statements.prove(
-                    Specification.clause(specification.all("every-step").get(0), "sends"), scope);
+            statements.prove(Specification.clause(everyStep, "sends"), scope);
             statements.run(Specification.clause(declaration, "first"), scope);
-            statements.prove(Specification.clause(declaration, "means"), scope);
+            statements.prove(meaningOf(known), scope);
+            observe(known, scope);
         });
+    }
+
+    private void observe(Value object, Scope scope) {
+        if (pass == Pass.LEMMAS) {
+            specification
+                    .all("observe", Program.simpleName(classOf(object)))
+                    .forEach(each -> statements.assume(Specification.from(each, 2), scope));
+        }
     }
 
     private void forEachClass(Value object, State at, BiConsumer<Value, State> action) {
@@ -301,8 +381,9 @@ final class Part implements Annotations {
 
     // ---- counterexamples
 
-    /** The values that describe the input and a state. */
-    Map<String, Expr> describe(State at) {
+    /** The values that describe the input and the state of a goal. A lemma is about the state at the start. */
+    Map<String, Expr> describe(State ofGoal) {
+        State at = pass == Pass.LEMMAS ? new State(executor.heap()) : ofGoal;
         Map<String, Expr> shown = new LinkedHashMap<>();
         inputs.forEach((name, value) -> describe(name, value, at, shown));
         for (SExpression expression : specification.partsOf("show")) {
@@ -316,8 +397,7 @@ final class Part implements Annotations {
             shown.put(name, value.expr());
         } else if (classOf(value).equals("java/util/List")) {
             shown.put(name + ".size", executor.library().sizeOf(value.expr()));
-        } else if (specification.program().has(classOf(value))
-                && specification.program().load(classOf(value)).superName.equals("java/lang/Record")) {
+        } else if (specification.program().isRecord(classOf(value))) {
             for (Field field : specification.program().fieldsOf(classOf(value))) {
                 describe(name + "." + field.name(), executor.heap().read(at, field, value.expr()), at, shown);
             }

@@ -1,5 +1,6 @@
 package dev.binnacle.spec.refinement;
 
+import static dev.binnacle.spec.smt.Exprs.and;
 import static dev.binnacle.spec.smt.Exprs.not;
 
 import dev.binnacle.spec.bytecode.Conditions;
@@ -31,26 +32,47 @@ final class PartCheck {
         this.reached = reached;
     }
 
+    /** Asks only about the goals whose name or place has this text. Returns the first that fails. */
+    Optional<String> failureOf(String text) {
+        for (Conditions.Condition condition : part.conditions()) {
+            boolean isAsked = isGoal(condition) && (condition.name() + condition.trace()).contains(text);
+            Optional<String> failure = isAsked ? checkGoal(condition) : Optional.empty();
+            if (failure.isPresent()) {
+                return failure;
+            }
+            keep(condition);
+        }
+        return Optional.empty();
+    }
+
+    /** No lemma rests on another one of its part, so each can be tested alone. */
+    private void keep(Conditions.Condition condition) {
+        if (condition.kind() != Conditions.Kind.LEMMA) {
+            solver.assume(condition.onPath());
+        }
+    }
+
     CodeProof.Report run(boolean isStart) {
         List<Conditions.Condition> all = part.conditions();
         List<String> failures = new ArrayList<>();
         for (int i = 0; i < all.size() && failures.isEmpty(); i++) {
             Conditions.Condition condition = all.get(i);
-            if (condition.kind() == Conditions.Kind.REACHED) {
+            if (condition.kind() == Conditions.Kind.REACHED && part.pass() == Part.Pass.INVARIANT) {
                 checkReached(condition, isStart).ifPresent(failures::add);
-                continue;
-            }
-            if (isGoal(condition)) {
+            } else if (condition.kind() == Conditions.Kind.PREMISE
+                    && solver.excludes(and(condition.state().path()))) {
+                failures.add("VACUOUS in " + name + ": " + condition.name()
+                        + ": no execution with its premises reaches the end");
+            } else if (isGoal(condition)) {
                 checkGoal(condition).ifPresent(failures::add);
             }
-            solver.assume(condition.onPath());
+            keep(condition);
         }
-        return new CodeProof.Report(
-                1, (int) all.stream().filter(PartCheck::isGoal).count(), failures, reached);
+        return new CodeProof.Report(1, (int) all.stream().filter(this::isGoal).count(), failures, reached);
     }
 
-    private static boolean isGoal(Conditions.Condition condition) {
-        return condition.kind() == Conditions.Kind.GOAL;
+    private boolean isGoal(Conditions.Condition condition) {
+        return condition.kind() == (part.pass() == Part.Pass.LEMMAS ? Conditions.Kind.LEMMA : Conditions.Kind.GOAL);
     }
 
     private Optional<String> checkReached(Conditions.Condition condition, boolean isStart) {

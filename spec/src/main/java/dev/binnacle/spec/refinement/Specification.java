@@ -3,71 +3,116 @@ package dev.binnacle.spec.refinement;
 import dev.binnacle.spec.bytecode.Method;
 import dev.binnacle.spec.bytecode.Program;
 import dev.binnacle.spec.bytecode.UnknownCodeException;
+import dev.binnacle.spec.bytecode.Value;
 import dev.binnacle.spec.logic.ProofModel;
 import dev.binnacle.spec.logic.SExpression;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.objectweb.asm.tree.MethodNode;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
-/** The declarations of {@code core.proof}, whose first lines explain them. */
+/** The declarations of {@code core.proof} and {@code progress.proof}, whose first lines explain them. */
 final class Specification {
-    private static final Set<String> KINDS = Set.of(
-            "packages",
-            "single",
-            "state",
-            "ghost",
-            "fixed",
-            "define",
-            "map",
-            "map-part",
-            "map-given",
-            "grows",
-            "always",
-            "show",
-            "invariant",
-            "every-step",
-            "input",
-            "message",
-            "output",
-            "before",
-            "after",
-            "contract",
-            "pure",
-            "function",
-            "loop",
-            "start",
-            "claim");
+    private static final List<String> FILES = List.of("core.proof", "progress.proof");
+
+    /** Each of these declares several names. */
+    private static final Set<String> LISTS =
+            words("state ghost surroundings fixed grows emitted pure function no-overflow");
+
+    /** Only these may change what the proof knows of the core's surroundings. */
+    private static final Set<String> AT_THE_BOUNDARY = words("every-step input delivered message output start");
+
+    private static final Set<String> OTHER_KINDS = words("packages single define map map-part map-given always show "
+            + "invariant before after contract loop claim relay boundary lemmas lemma during observe");
 
     private final Program program;
     private final ProofModel model;
     private final Map<String, List<SExpression>> byKind = new HashMap<>();
-    private final Map<String, List<SExpression>> byName = new HashMap<>();
+    private final Map<String, Map<String, List<SExpression>>> byName = new HashMap<>();
     private final Map<String, Optional<String>> classNames = new ConcurrentHashMap<>();
+    private final IdentityHashMap<SExpression, String> places = new IdentityHashMap<>();
 
-    Specification(String text, ProofModel model, Program program) {
+    /** {@code texts} has the text of each file by its name. */
+    Specification(UnaryOperator<String> texts, ProofModel model, Program program) {
         this.model = model;
         this.program = program;
-        for (SExpression declaration : SExpression.readAll(text)) {
-            String kind = declaration.head();
-            if (!KINDS.contains(kind)) {
-                throw declaration.error("unknown declaration " + kind);
-            }
-            byKind.computeIfAbsent(kind, any -> new ArrayList<>()).add(declaration);
-            boolean isList = Set.of("state", "ghost", "fixed", "grows", "pure", "function")
-                    .contains(kind);
-            for (SExpression name :
-                    isList ? declaration.rest() : declaration.rest().subList(0, 1)) {
-                String word = name instanceof SExpression.Items ? name.head() : name.word();
-                byName.computeIfAbsent(kind + " " + word, any -> new ArrayList<>())
-                        .add(declaration);
-            }
+        FILES.forEach(file -> SExpression.readAll(texts.apply(file)).forEach(declaration -> add(declaration, file)));
+        OTHER_KINDS.stream()
+                .flatMap(kind -> all(kind).stream())
+                .flatMap(Specification::withParts)
+                .filter(each -> each.startsWith("set"))
+                .forEach(set -> {
+                    if (has("surroundings", nameOf(set.rest().get(0)))) {
+                        throw set.error(
+                                "only inputs and outputs change " + set.rest().get(0));
+                    }
+                });
+    }
+
+    private static Set<String> words(String text) {
+        return Set.of(text.split(" ", -1));
+    }
+
+    private void add(SExpression declaration, String file) {
+        String kind = declaration.head();
+        if (!LISTS.contains(kind) && !AT_THE_BOUNDARY.contains(kind) && !OTHER_KINDS.contains(kind)) {
+            throw declaration.error("unknown declaration " + kind);
         }
+        byKind.computeIfAbsent(kind, any -> new ArrayList<>()).add(declaration);
+        for (SExpression name :
+                LISTS.contains(kind) ? declaration.rest() : declaration.rest().subList(0, 1)) {
+            byName.computeIfAbsent(kind, any -> new HashMap<>())
+                    .computeIfAbsent(nameOf(name), any -> new ArrayList<>())
+                    .add(declaration);
+        }
+        String title = "(" + kind + " " + nameOf(declaration.rest().get(0)) + " ...) in " + file;
+        if (kind.equals("define")
+                && all(kind, nameOf(declaration.rest().get(0))).size() > 1) {
+            throw declaration.error(title + " is the second definition of its name");
+        }
+        withParts(declaration).forEach(part -> places.put(part, title));
+    }
+
+    static String nameOf(SExpression name) {
+        return name instanceof SExpression.Items ? name.head() : name.word();
+    }
+
+    private static Stream<SExpression> withParts(SExpression expression) {
+        return expression instanceof SExpression.Items
+                ? Stream.concat(
+                        Stream.of(expression), expression.items().stream().flatMap(Specification::withParts))
+                : Stream.of(expression);
+    }
+
+    /** The message for a part of a declaration that does not fit the code. */
+    String outdated(SExpression part, String reason) {
+        return reason + "; if the code is right, change " + places.get(part) + ", line " + part.line();
+    }
+
+    /** A variable of Java never hides a name of the proof, so that renaming it cannot change what a formula means. */
+    Map<String, Value> visible(Map<String, Value> variables) {
+        Map<String, Value> visible = new HashMap<>(variables);
+        visible.keySet().removeIf(this::declares);
+        return visible;
+    }
+
+    boolean declares(String name) {
+        return isVariable(name) || has("define", name) || has("fixed", name) || has("emitted", name);
+    }
+
+    boolean isVariable(String name) {
+        return has("state", name) || has("ghost", name) || has("surroundings", name);
+    }
+
+    /** Whether a clause of a declaration has this word. */
+    static boolean lists(SExpression declaration, String clause, String word) {
+        return clause(declaration, clause).stream().anyMatch(each -> each.word().equals(word));
     }
 
     Program program() {
@@ -88,11 +133,11 @@ final class Specification {
     }
 
     List<SExpression> all(String kind, String name) {
-        return byName.getOrDefault(kind + " " + name, List.of());
+        return byName.getOrDefault(kind, Map.of()).getOrDefault(name, List.of());
     }
 
     Optional<SExpression> find(String kind, String name) {
-        return all(kind, name).stream().findFirst();
+        return has(kind, name) ? Optional.of(all(kind, name).get(0)) : Optional.empty();
     }
 
     boolean has(String kind, String name) {
@@ -134,13 +179,16 @@ final class Specification {
 
     /** The method for a name such as {@code RaftLog.append}. */
     Method methodNamed(String name) {
-        String owner = classNamed(name.substring(0, name.indexOf('.')));
-        List<MethodNode> found = program.load(owner).methods.stream()
-                .filter(method -> name.endsWith("." + method.name))
-                .toList();
+        List<Method> found = methodsNamed(name);
         if (found.size() != 1) {
-            throw new UnknownCodeException("the proof names " + name + ", which is " + found.size() + " methods");
+            throw new UnknownCodeException("the code has " + found.size() + " methods with the name " + name);
         }
-        return Objects.requireNonNull(program.method(owner, found.get(0).name, found.get(0).desc));
+        return found.get(0);
+    }
+
+    List<Method> methodsNamed(String name) {
+        return program.methodsOf(classNamed(name.substring(0, name.indexOf('.')))).stream()
+                .filter(method -> method.name().equals(name))
+                .toList();
     }
 }

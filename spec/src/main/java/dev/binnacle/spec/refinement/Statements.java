@@ -1,5 +1,9 @@
 package dev.binnacle.spec.refinement;
 
+import static dev.binnacle.spec.smt.Exprs.ZERO;
+import static dev.binnacle.spec.smt.Exprs.and;
+import static dev.binnacle.spec.smt.Exprs.atMost;
+import static dev.binnacle.spec.smt.Exprs.less;
 import static dev.binnacle.spec.smt.Exprs.not;
 
 import dev.binnacle.spec.bytecode.Conditions;
@@ -18,8 +22,10 @@ final class Statements {
     private final Evaluator evaluator;
     private final Conditions conditions;
     private final ModelSteps modelSteps;
+    private final Part.Pass pass;
 
-    Statements(Specification specification, Evaluator evaluator, Conditions conditions) {
+    Statements(Specification specification, Evaluator evaluator, Conditions conditions, Part.Pass pass) {
+        this.pass = pass;
         this.specification = specification;
         this.evaluator = evaluator;
         this.conditions = conditions;
@@ -63,20 +69,22 @@ final class Statements {
         }
     }
 
-    /** {@code (set variable value)} or {@code (set (function index) value)}. */
+    /** {@code (set variable value)} or {@code (set (function index...) value)}. */
     private void assign(SExpression statement, String kind, Scope scope, State target) {
         SExpression assigned = statement.rest().get(0);
-        boolean isFunction = assigned instanceof SExpression.Items;
-        String name = isFunction ? assigned.head() : assigned.word();
-        if (!specification.has(kind, name)) {
+        String name = Specification.nameOf(assigned);
+        if (!specification.has(kind, name) && !(kind.equals("ghost") && specification.has("surroundings", name))) {
             throw statement.error("only actions change the state of the model, and they change nothing else: " + name);
         }
         Scope fixed = scope.in(scope.state().copy());
         SExpression value = statement.rest().get(1);
-        target.set(
-                Evaluator.variableNamed(name),
-                new Table(key -> evaluator.integer(
-                        value, isFunction ? fixed.with(assigned.rest().get(0).word(), key.get(0)) : fixed)));
+        target.set(Evaluator.variableNamed(name), new Table(key -> {
+            Scope inner = fixed;
+            for (int i = 0; i < key.size(); i++) {
+                inner = inner.with(assigned.rest().get(i).word(), key.get(i));
+            }
+            return evaluator.integer(value, inner);
+        }));
     }
 
     /** What holds in every state of the model. */
@@ -94,10 +102,29 @@ final class Statements {
     }
 
     void prove(List<SExpression> formulas, Scope scope) {
+        if (pass == Part.Pass.LEMMAS) {
+            return;
+        }
         forEachNamed(
                 formulas,
                 (name, formula) ->
                         conditions.prove(scope.state(), evaluator.formula(formula, scope), name, scope.frame()));
+    }
+
+    void proveLemmas(List<SExpression> formulas, Scope scope) {
+        forEachNamed(
+                formulas,
+                (name, formula) ->
+                        conditions.proveLemma(scope.state(), evaluator.formula(formula, scope), name, scope.frame()));
+    }
+
+    void proveDecrease(SExpression value, Scope before, Scope after) {
+        Expr first = evaluator.integer(value, before);
+        conditions.prove(
+                after.state(),
+                and(atMost(ZERO, first), less(evaluator.integer(value, after), first)),
+                "The loop ends. " + value,
+                after.frame());
     }
 
     private static void forEachNamed(List<SExpression> formulas, BiConsumer<String, SExpression> action) {

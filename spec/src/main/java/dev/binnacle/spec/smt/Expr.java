@@ -47,6 +47,7 @@ public final class Expr {
     private final long fingerprint;
     private final long freeVariables;
     private final boolean hasQuantifier;
+    private final double magnitudeMax;
 
     private Expr(Shape shape) {
         this.shape = shape;
@@ -64,6 +65,28 @@ public final class Expr {
         this.fingerprint = hash;
         this.hasQuantifier = isQuantified;
         this.freeVariables = shape.kind() == Kind.FOR_ALL ? free & ~part(0).freeVariables : free;
+        this.magnitudeMax = magnitudeMaxOf(shape);
+    }
+
+    private static double magnitudeMaxOf(Shape shape) {
+        List<Expr> parts = shape.parts();
+        return switch (shape.kind()) {
+            case NUMBER, SUM -> {
+                double sum = Math.abs(shape.numbers().get(0).doubleValue());
+                for (int i = 0; i < parts.size(); i++) {
+                    sum += parts.get(i).magnitudeMax
+                            * Math.abs(shape.numbers().get(i + 1).doubleValue());
+                }
+                yield sum;
+            }
+            case IF -> Math.max(parts.get(1).magnitudeMax, parts.get(2).magnitudeMax);
+            default -> Double.POSITIVE_INFINITY;
+        };
+    }
+
+    /** Whether its form alone shows that the value is within the range of an int, as for a count of a few things. */
+    public boolean fitsInt() {
+        return magnitudeMax <= Integer.MAX_VALUE;
     }
 
     private static long mix(long hash, long value) {

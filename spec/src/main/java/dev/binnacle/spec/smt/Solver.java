@@ -83,6 +83,14 @@ public final class Solver implements AutoCloseable {
         return verdict == Verdict.POSSIBLE;
     }
 
+    /** A quick test that uses no instances of quantifiers. It counts "unknown" as excluded. */
+    public boolean excludes(Expr formula) {
+        record(script.define(List.of(formula)));
+        Verdict verdict = check(script.ask(List.of(formula)));
+        evaluate(END_OF_QUESTION);
+        return verdict != Verdict.POSSIBLE;
+    }
+
     private List<Expr> formulasOf(Question question, Depths depths) {
         List<Expr> formulas = new ArrayList<>(List.of(question.formula(), question.path()));
         formulas.addAll(Instances.lemmasFor(question, depths, bodies));

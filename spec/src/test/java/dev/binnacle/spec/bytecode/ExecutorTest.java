@@ -19,10 +19,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -92,23 +90,6 @@ class ExecutorTest {
         static long parse(long a, long b, long c) {
             return Long.parseLong("1") + a + b + c;
         }
-    }
-
-    /** Executes every call and every round of a loop. */
-    private static final class NoAnnotations implements Annotations {
-        @Override
-        public Value call(
-                Executor executor, Method method, List<Value> arguments, State state, @Nullable Frame caller) {
-            return executor.execute(new Frame(method, arguments, state, caller), state);
-        }
-
-        @Override
-        public Optional<LoopInvariant> loop(Frame frame, int number) {
-            return Optional.empty();
-        }
-
-        @Override
-        public void output(Value output, State state, Frame frame) {}
     }
 
     private static Expr execute(String sample, List<Value> arguments) {

@@ -10,9 +10,15 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
+import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** The proof of the code fails for code that it does not cover, and for planted bugs. */
 class CodeProofTest {
@@ -32,15 +38,19 @@ class CodeProofTest {
 
     @Test
     void a_kind_of_input_without_a_proof_is_an_error() {
-        String text = ProofModel.read("core.proof").replace("(input Tick)", "");
+        UnaryOperator<String> text = file -> ProofModel.read(file).replace("(input Tick)", "");
 
-        assertThatThrownBy(new CodeProof(text, Program::fromClassPath, SMALL)::checkCoverage)
-                .hasMessage("the input Tick has no proof in core.proof");
+        CodeProof.Report report =
+                new CodeProof(text, Program::fromClassPath, SMALL).prove(List.of("Tick"), (name, script) -> {});
+
+        assertThat(report.failures())
+                .containsExactly("UNKNOWN CODE in Tick: the input Tick has no proof in core.proof");
     }
 
     @Test
     void assumptions_that_contradict_each_other_fail_the_proof() {
-        String text = ProofModel.read("core.proof").replace("(requires (!= restoring 0))", "(requires (= self 0))");
+        UnaryOperator<String> text =
+                file -> ProofModel.read(file).replace("(requires (!= restoring 0))", "(requires (= self 0))");
 
         CodeProof.Report report = new CodeProof(text, Program::fromClassPath, SMALL)
                 .prove(List.of("restore-before-crash"), (name, script) -> {});
@@ -51,12 +61,8 @@ class CodeProofTest {
     /** The exercise of the manual. */
     @Test
     void a_vote_for_a_shorter_log_fails_with_the_guard_the_line_and_values(@TempDir Path directory) throws IOException {
-        String failure = failureOf(
-                "VoteRequest",
-                "log/RaftLog",
-                "otherLastIndex >= lastIndex()",
-                "otherLastIndex >= lastIndex() - 1",
-                directory);
+        String failure =
+                verdictOn("VoteRequest", "log/RaftLog", "otherLastIndex >=", "otherLastIndex + 1 >=", directory);
 
         assertThat(failure)
                 .startsWith("VIOLATED in VoteRequest: GrantVote requires (or (< (termOf y) (termOf x))")
@@ -74,20 +80,47 @@ class CodeProofTest {
                 .orElseThrow();
     }
 
-    private static String failureOf(String part, String file, String text, String replacement, Path directory)
+    @Test
+    void a_call_of_a_method_cannot_change_what_the_proof_knows_of_the_surroundings() {
+        UnaryOperator<String> text = file -> ProofModel.read(file)
+                .replace("(delivered SnapshotRestoreFailed", "(before IncomingSnapshot.onRestoreFailed");
+
+        assertThatThrownBy(() -> new CodeProof(text, Program::fromClassPath, SMALL))
+                .hasMessageEndingWith("only inputs and outputs change restoring");
+    }
+
+    @Test
+    void the_timed_model_cites_only_lemmas_that_exist() throws IOException {
+        Stream<String> cited = Pattern.compile("\\[(\\w+(?:-\\w+)+)]")
+                .matcher(Files.readString(Path.of("src/main/tla/Progress.tla")))
+                .results()
+                .map(each -> each.group(1));
+
+        assertThat(cited).isNotEmpty().isSubsetOf(CodeProof.ofClassPath(SMALL).lemmaNames());
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvFileSource(resources = "/changed-cores.txt", delimiterString = " ## ")
+    void changed_code_gets_the_right_verdict(ArgumentsAccessor row, @TempDir Path directory) throws IOException {
+        String verdict = verdictOn(row.getString(1), row.getString(2), row.getString(3), row.getString(4), directory);
+
+        assertThat(verdict).as(row.getString(0)).matches("(?s)" + row.getString(5) + ".*");
+    }
+
+    /** Proves a part after each match of a regular expression in a file is replaced. */
+    private static String verdictOn(String part, String file, String pattern, String replacement, Path directory)
             throws IOException {
         String source = Files.readString(SOURCES.resolve(file + ".java"));
+        assertThat(source).containsPattern(pattern);
         Path changed = directory.resolve(Path.of(file + ".java").getFileName());
-        Files.writeString(changed, source.replace(text, replacement));
+        Files.writeString(changed, source.replaceAll(pattern, replacement));
         String[] arguments = {"-g", "-proc:none", "-d", directory.toString(), changed.toString()};
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
                 .isZero();
 
         CodeProof.Report report =
                 new CodeProof(name -> classFile(directory, name), SMALL).prove(List.of(part), (name, script) -> {});
-
-        assertThat(report.failures()).hasSize(1);
-        return report.failures().get(0);
+        return report.failures().stream().findFirst().orElse(report.summary());
     }
 
     private static byte[] classFile(Path directory, String name) {

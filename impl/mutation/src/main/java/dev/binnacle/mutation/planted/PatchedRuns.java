@@ -44,7 +44,9 @@ final class PatchedRuns implements AutoCloseable {
 
     /** Empty if the check passes. */
     String failureOf(BugCheck check, int seed, Patch patch) throws IOException {
-        List<Object> key = List.of(check.kind(), check.subject(), seed, patch.folder());
+        List<String> goals =
+                check.kind() == BugCheck.CheckKind.PROOF && !patch.classes().isEmpty() ? check.properties() : List.of();
+        List<Object> key = List.of(check.kind(), check.subject(), goals, seed, patch.folder());
         String failure = failures.get(key);
         if (failure == null) {
             failure = run(check, seed, patch);
@@ -55,7 +57,7 @@ final class PatchedRuns implements AutoCloseable {
 
     private String run(BugCheck check, int seed, Patch patch) throws IOException {
         return switch (check.kind()) {
-            case PROOF -> prove(check.subject(), patch);
+            case PROOF -> prove(check.subject(), check.properties(), patch);
             case CAMPAIGN -> runCampaign(check.subject(), seed, patch);
             case TEST -> {
                 Path module = layout.moduleOf("test", check.testType());
@@ -88,14 +90,22 @@ final class PatchedRuns implements AutoCloseable {
                 .failure();
     }
 
-    /** The proof only reads the classes, so it needs no JVM of its own. */
-    private static String prove(String part, Patch patch) {
+    /**
+     * The proof only reads the classes, so it needs no JVM of its own. The control run proves the whole part. With a
+     * bug only the named goals are tested, because the part would end at the first of several that fail.
+     */
+    private static String prove(String part, List<String> goals, Patch patch) {
         var proof = new CodeProof(
                 name -> Objects.requireNonNullElseGet(
                         patch.classes().get(name.replace('/', '.')), () -> Program.fromClassPath(name)),
                 PROOF_BOUNDS);
         if (!proof.partNames().contains(part)) {
             throw new IllegalArgumentException("the proof has no part " + part);
+        } else if (!patch.classes().isEmpty()) {
+            return goals.stream()
+                    .flatMap(goal -> proof.failureOf(part, goal).stream())
+                    .findFirst()
+                    .orElse("");
         }
         CodeProof.Report report = proof.prove(List.of(part), (name, script) -> {});
         return report.isProved() ? "" : report.failures().stream().findFirst().orElse(report.summary());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.mutation.ProjectLayout;
 import dev.binnacle.mutation.planted.BugCheck.CheckKind;
+import dev.binnacle.spec.refinement.CodeProof;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,6 +62,19 @@ class CatalogueTest {
         if (!exists) {
             throw new IllegalArgumentException("there is no " + check.kind() + " " + check.subject());
         }
+    }
+
+    @Test
+    void each_lemma_of_the_proof_has_a_bug_to_refuse() throws IOException {
+        List<String> goals = bugs().stream()
+                .flatMap(bug -> bug.checks().stream())
+                .filter(check -> check.kind() == CheckKind.PROOF)
+                .flatMap(check -> check.properties().stream())
+                .toList();
+
+        assertThat(CodeProof.ofClassPath(CodeProof.Bounds.DEFAULT).lemmaNames())
+                .isNotEmpty()
+                .isSubsetOf(goals);
     }
 
     @Test
