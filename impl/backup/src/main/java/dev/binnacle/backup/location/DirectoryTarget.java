@@ -1,6 +1,7 @@
 package dev.binnacle.backup.location;
 
 import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.backend.file.FileOwner;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
@@ -110,10 +111,12 @@ final class DirectoryTarget implements BackupTarget {
         requireRoot();
         requireMounted(name);
         try {
+            FileOwner owner = FileOwner.of(root.resolve(name)); // root may run a command in the backup of a service
             DurableFiles.DISK.createDirectories(root.resolve(UNFINISHED), PRIVATE);
+            owner.give(root.resolve(UNFINISHED));
             hasWritten = true;
             requireSpace(bytes.length);
-            return write(root.resolve(name), bytes);
+            return write(root.resolve(name), bytes, owner);
         } catch (FileSystemException e) {
             throw explain("write", e);
         }
@@ -127,14 +130,16 @@ final class DirectoryTarget implements BackupTarget {
         }
     }
 
-    private long write(Path file, byte[] bytes) throws IOException {
+    private long write(Path file, byte[] bytes, FileOwner owner) throws IOException {
         Path unfinished = Files.createTempFile(root.resolve(UNFINISHED), null, null); // private from the start
         try {
             Files.write(unfinished, bytes);
+            owner.give(unfinished);
             DurableFiles.DISK.force(unfinished);
             long writtenAtMs = Files.getLastModifiedTime(unfinished).toMillis();
             Path folder = Objects.requireNonNull(file.getParent());
             DurableFiles.DISK.createDirectories(folder, PRIVATE);
+            owner.give(file); // its new folders
             DurableFiles.DISK.rename(unfinished, file);
             DurableFiles.DISK.forceDirectory(folder);
             return writtenAtMs;
