@@ -12,8 +12,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,8 +34,6 @@ final class DirectoryTarget implements BackupTarget {
 
     private static final String UNFINISHED = ".unfinished";
     private static final Duration UNFINISHED_AGE_MAX = Duration.ofHours(1);
-    private static final FileAttribute<?> PRIVATE =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
     private final BackupUrl url;
     private final Path root;
@@ -112,7 +108,7 @@ final class DirectoryTarget implements BackupTarget {
         requireMounted(name);
         try {
             FileOwner owner = FileOwner.of(root.resolve(name)); // root may run a command in the backup of a service
-            DurableFiles.DISK.createDirectories(root.resolve(UNFINISHED), PRIVATE);
+            DurableFiles.DISK.createDirectories(root.resolve(UNFINISHED), DurableFiles.OWNER_ONLY_DIRECTORY);
             owner.give(root.resolve(UNFINISHED));
             hasWritten = true;
             requireSpace(bytes.length);
@@ -138,7 +134,7 @@ final class DirectoryTarget implements BackupTarget {
             DurableFiles.DISK.force(unfinished);
             long writtenAtMs = Files.getLastModifiedTime(unfinished).toMillis();
             Path folder = Objects.requireNonNull(file.getParent());
-            DurableFiles.DISK.createDirectories(folder, PRIVATE);
+            DurableFiles.DISK.createDirectories(folder, DurableFiles.OWNER_ONLY_DIRECTORY);
             owner.give(file); // its new folders
             DurableFiles.DISK.rename(unfinished, file);
             DurableFiles.DISK.forceDirectory(folder);
