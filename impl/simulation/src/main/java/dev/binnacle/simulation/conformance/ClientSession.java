@@ -49,6 +49,7 @@ final class ClientSession {
 
     private final SimulationContext context;
     private final List<Machine> machines;
+    private final OpenCall.Opener opener;
     private final Set<Machine> absent = new HashSet<>();
     private long clusterId;
     private long disturbedMs;
@@ -56,9 +57,10 @@ final class ClientSession {
     /** A member, and the identity with which it is called. */
     record Endpoint(Machine machine, Caller caller) {}
 
-    ClientSession(SimulationContext context, List<Machine> machines) {
+    ClientSession(SimulationContext context, List<Machine> machines, OpenCall.Opener opener) {
         this.context = context;
         this.machines = machines;
+        this.opener = opener;
     }
 
     static ByteString bytes(String text) {
@@ -175,7 +177,7 @@ final class ClientSession {
         Machine machine = endpoint.machine();
         require(machine.acceptsCalls(), () -> "m" + machine.number() + " accepts calls");
         context.timeline().add(nowMs(), machine.number(), Timeline.Kind.ACTION, method::getFullMethodName);
-        return new OpenCall<>(machine, method, endpoint.caller());
+        return new OpenCall<>(opener, machine, method, endpoint.caller());
     }
 
     /** Sends the only request of a call. */

@@ -74,7 +74,7 @@ record KeyValueSteps(ClientSession session, ClusterModel model) {
     void range(ClientSession.Endpoint endpoint, RangeRequest request) {
         session.expect(endpoint, KVGrpc.getRangeMethod(), request, actual -> {
             model.permissions().requireUser(endpoint.caller());
-            RequestRules.requireKey(request.getKey());
+            RequestRules.check(request);
             model.permissions().require(endpoint.caller(), request);
             return model.keySpace().range(request);
         });
@@ -90,16 +90,16 @@ record KeyValueSteps(ClientSession session, ClusterModel model) {
             call.requests().setReading(true);
         }
         session.expectEnd(call, KVGrpc.getRangeStreamMethod(), request, actual -> {
-            RequestRules.requireKey(request.getKey());
+            RequestRules.check(request);
             boolean isByKey = request.getSortOrder() == RangeRequest.SortOrder.ASCEND
                     && request.getSortTarget() == RangeRequest.SortTarget.KEY;
             ExpectedError.throwIf(
                     request.getSortOrder() != RangeRequest.SortOrder.NONE && !isByKey, "custom sort orders");
             long bounds = request.getMinModRevision()
-                    + request.getMaxModRevision()
-                    + request.getMinCreateRevision()
-                    + request.getMaxCreateRevision();
-            ExpectedError.throwIf(bounds > 0, "revision filters");
+                    | request.getMaxModRevision()
+                    | request.getMinCreateRevision()
+                    | request.getMaxCreateRevision();
+            ExpectedError.throwIf(bounds != 0, "revision filters");
             model.permissions().require(endpoint.caller(), request);
             return RangeStreamResponse.newBuilder()
                     .setRangeResponse(model.keySpace().range(request))

@@ -110,14 +110,17 @@ final class MaintenanceSteps {
         });
     }
 
-    /** A member may also know the hash of a compacted revision, from its compaction. */
+    /** A member may know the hash of a compacted revision. Only the comparison with etcd judges that response. */
     private void hashKeys(Caller caller, long revision) {
         ModelKeySpace keySpace = model.keySpace();
         long at = revision == 0 ? keySpace.revision() : revision;
+        HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
         if (at <= keySpace.compactRevision()) {
+            var endpoint = new ClientSession.Endpoint(session.present().get(0), caller);
+            session.awaitEnd(
+                    session.begin(endpoint, MaintenanceGrpc.getHashKVMethod(), request), "a request for a hash");
             return;
         }
-        HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
         for (Machine machine : session.present()) {
             session.expect(
                     new ClientSession.Endpoint(machine, caller), MaintenanceGrpc.getHashKVMethod(), request, actual -> {

@@ -1,5 +1,7 @@
 package dev.binnacle.simulation.conformance;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import com.google.protobuf.ByteString;
 import dev.binnacle.etcd.api.Compare;
 import dev.binnacle.etcd.api.DeleteRangeRequest;
@@ -144,8 +146,8 @@ final class ModelKeySpace {
             case VERSION -> Comparator.comparingLong(KeyValue::getVersion);
             case CREATE -> Comparator.comparingLong(KeyValue::getCreateRevision);
             case MOD -> Comparator.comparingLong(KeyValue::getModRevision);
-            case VALUE -> Comparator.comparing(key -> key.getValue().toStringUtf8());
-            default -> Comparator.comparing(key -> key.getKey().toStringUtf8());
+            case VALUE -> Comparator.comparing(key -> key.getValue().toString(ISO_8859_1));
+            default -> Comparator.comparing(key -> key.getKey().toString(ISO_8859_1));
         };
         return request.getSortOrder() == RangeRequest.SortOrder.DESCEND ? ascending.reversed() : ascending;
     }
@@ -163,15 +165,17 @@ final class ModelKeySpace {
             case VERSION -> Long.compare(key.getVersion(), compare.getVersion());
             case CREATE -> Long.compare(key.getCreateRevision(), compare.getCreateRevision());
             case MOD -> Long.compare(key.getModRevision(), compare.getModRevision());
+            case UNRECOGNIZED -> 0;
             case LEASE -> Long.compare(key.getLease(), compare.getLease());
             default ->
-                key.getValue().toStringUtf8().compareTo(compare.getValue().toStringUtf8());
+                key.getValue().toString(ISO_8859_1).compareTo(compare.getValue().toString(ISO_8859_1));
         };
         return switch (compare.getResult()) {
             case GREATER -> order > 0;
             case LESS -> order < 0;
             case NOT_EQUAL -> order != 0;
-            default -> order == 0;
+            case EQUAL -> order == 0;
+            case UNRECOGNIZED -> true;
         };
     }
 
@@ -199,7 +203,11 @@ final class ModelKeySpace {
     private void requirePossible(TxnRequest txn) {
         for (RequestOp step : succeeds(txn, revision) ? txn.getSuccessList() : txn.getFailureList()) {
             switch (step.getRequestCase()) {
-                case REQUEST_RANGE -> requireReadable(step.getRequestRange().getRevision());
+                case REQUEST_RANGE -> {
+                    long at = step.getRequestRange().getRevision();
+                    requireReadable(at);
+                    ExpectedError.throwIf(at < 0 && at < compactRevision, COMPACTED); // unlike a range on its own
+                }
                 case REQUEST_PUT -> requirePossible(step.getRequestPut());
                 case REQUEST_TXN -> requirePossible(step.getRequestTxn());
                 default -> {}
@@ -272,7 +280,7 @@ final class ModelKeySpace {
                     .forEach(event::setPrevKv);
         }
         events.add(event.build());
-        versions.computeIfAbsent(version.getKey().toStringUtf8(), key -> new ArrayList<>())
+        versions.computeIfAbsent(version.getKey().toString(ISO_8859_1), key -> new ArrayList<>())
                 .add(version);
         revision = version.getModRevision();
     }

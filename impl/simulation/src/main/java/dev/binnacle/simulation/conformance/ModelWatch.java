@@ -1,5 +1,7 @@
 package dev.binnacle.simulation.conformance;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.binnacle.etcd.api.Event;
 import dev.binnacle.etcd.api.WatchCreateRequest;
 import dev.binnacle.etcd.api.WatchResponse;
@@ -38,7 +40,7 @@ final class ModelWatch {
                     ? WatchCreateRequest.FilterType.NOPUT
                     : WatchCreateRequest.FilterType.NODELETE;
             if (event.getKv().getModRevision() >= firstRevision
-                    && keys.contains(event.getKv().getKey().toStringUtf8())
+                    && keys.contains(event.getKv().getKey().toString(ISO_8859_1))
                     && !request.getFiltersList().contains(filter)) {
                 awaited.add(
                         request.getPrevKv()

@@ -17,9 +17,15 @@ final class OpenCall<Q, R> implements ClientCall.Listener<R> {
     private final ClientCall<Q> call;
     private @Nullable Status status;
 
-    OpenCall(Machine machine, MethodDescriptor<Q, R> method, Caller caller) {
+    /** Begins a call. A test puts itself in between, to repeat the calls on a real server. */
+    interface Opener {
+        <Q, R> ClientCall<Q> open(
+                Machine machine, MethodDescriptor<Q, R> method, Caller caller, ClientCall.Listener<R> listener);
+    }
+
+    OpenCall(Opener opener, Machine machine, MethodDescriptor<Q, R> method, Caller caller) {
         this.machine = machine;
-        this.call = machine.call(method, caller, this);
+        this.call = opener.open(machine, method, caller, this);
     }
 
     @Override

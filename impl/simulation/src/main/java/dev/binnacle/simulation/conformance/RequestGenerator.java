@@ -15,11 +15,23 @@ import dev.binnacle.simulation.scenario.SimulationRandom;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Draws requests that use every field, mostly with values near those of the current state. A few are invalid. */
-record RequestGenerator(ClusterModel model, SimulationRandom random) {
+/**
+ * Draws requests that use every field, mostly with values near those of the current state. A few are invalid.
+ *
+ * @param isOdd whether it also draws what no usual client sends, such as unknown enum values and negative revisions
+ */
+record RequestGenerator(ClusterModel model, SimulationRandom random, boolean isOdd) {
     static final List<String> USERS = List.of("ann", "bob");
 
     private static final List<String> PREFIXES = List.of("/a", "/registry/pods/default/", "/registry/pods/kube-");
+
+    RequestGenerator(ClusterModel model, SimulationRandom random) {
+        this(model, random, false);
+    }
+
+    private boolean drawsOdd(double probability) {
+        return isOdd && random.nextBoolean(probability);
+    }
 
     Caller caller() {
         List<String> tokens = List.copyOf(model.permissions().usersByToken().keySet());
@@ -37,6 +49,9 @@ record RequestGenerator(ClusterModel model, SimulationRandom random) {
     }
 
     ByteString key() {
+        if (drawsOdd(0.15)) {
+            return ByteString.fromHex(random.pick(List.of("00", "ff", "2f61ff")));
+        }
         return random.nextBoolean(0.005) ? ByteString.EMPTY : key(random.nextInt(model.keyCount()));
     }
 
@@ -49,6 +64,9 @@ record RequestGenerator(ClusterModel model, SimulationRandom random) {
 
     /** From before the compaction to after the newest one. */
     long revision() {
+        if (drawsOdd(0.3)) {
+            return random.pick(List.of(-1, 0, 1_000_000));
+        }
         long newest = model.keySpace().revision();
         long oldest = Math.max(1, model.keySpace().compactRevision());
         return switch (random.between(0, 3)) {
@@ -89,6 +107,9 @@ record RequestGenerator(ClusterModel model, SimulationRandom random) {
                     .setMaxModRevision(sometimes(0.4, revision()))
                     .setMinCreateRevision(sometimes(0.4, revision()))
                     .setMaxCreateRevision(sometimes(0.4, revision()));
+        }
+        if (drawsOdd(0.1)) {
+            range.setSortOrderValue(random.between(-1, 3)).setSortTargetValue(random.between(3, 5));
         }
         return range.build();
     }
@@ -135,9 +156,9 @@ record RequestGenerator(ClusterModel model, SimulationRandom random) {
                 case 1 -> step.setRequestDeleteRange(delete());
                 default -> step.setRequestPut(put());
             }
-            steps.add(step.build());
+            steps.add(drawsOdd(0.01) ? RequestOp.getDefaultInstance() : step.build());
         }
-        if (depth > 0 && random.nextBoolean(0.3)) {
+        for (boolean nests = depth > 0 && random.nextBoolean(0.3); nests; nests = drawsOdd(0.3)) {
             steps.add(
                     random.between(0, steps.size()),
                     RequestOp.newBuilder().setRequestTxn(txn(depth - 1)).build());
@@ -154,14 +175,17 @@ record RequestGenerator(ClusterModel model, SimulationRandom random) {
                 .setRangeEnd(rangeEnd(0.25))
                 .setResultValue(random.between(0, 3))
                 .setTargetValue(random.between(0, 4));
-        return (switch (compare.getTarget()) {
-                    case VERSION -> compare.setVersion(now.getVersion() + offset);
-                    case CREATE -> compare.setCreateRevision(now.getCreateRevision() + offset);
-                    case MOD -> compare.setModRevision(now.getModRevision() + offset);
-                    case LEASE -> compare.setLease(now.getLease() + offset);
-                    default -> compare.setValue(offset == 0 ? now.getValue() : value());
-                })
-                .build();
+        switch (compare.getTarget()) {
+            case VERSION -> compare.setVersion(now.getVersion() + offset);
+            case CREATE -> compare.setCreateRevision(now.getCreateRevision() + offset);
+            case MOD -> compare.setModRevision(now.getModRevision() + offset);
+            case LEASE -> compare.setLease(now.getLease() + offset);
+            default -> compare.setValue(offset == 0 ? now.getValue() : value());
+        }
+        if (drawsOdd(0.2)) {
+            compare.setResultValue(random.between(0, 4)).setTargetValue(random.between(0, 5));
+        }
+        return compare.build();
     }
 
     /** Puts of different keys, up to one more than a transaction may have. */

@@ -1,8 +1,11 @@
 package dev.binnacle.simulation.conformance;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import com.google.protobuf.ByteString;
 import dev.binnacle.etcd.api.DeleteRangeRequest;
 import dev.binnacle.etcd.api.PutRequest;
+import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.etcd.api.RequestOp;
 import dev.binnacle.etcd.api.TxnRequest;
 import java.util.List;
@@ -18,13 +21,20 @@ final class RequestRules {
         ExpectedError.throwIf(key.isEmpty(), "key is not provided");
     }
 
+    static void check(RangeRequest range) {
+        requireKey(range.getKey());
+        ExpectedError.throwIf(
+                range.getSortOrder() == RangeRequest.SortOrder.UNRECOGNIZED
+                        || range.getSortTarget() == RangeRequest.SortTarget.UNRECOGNIZED,
+                "invalid sort option");
+    }
+
     static void check(PutRequest put) {
         requireKey(put.getKey());
         ExpectedError.throwIf(put.getIgnoreValue() && !put.getValue().isEmpty(), "value is provided");
         ExpectedError.throwIf(put.getIgnoreLease() && put.getLease() != 0, "lease is provided");
     }
 
-    /** A branch may have one nested transaction: with more, etcd overlooks some duplicate keys. */
     static void check(TxnRequest txn) {
         checkSteps(txn, STEP_COUNT_MAX);
         requireNoDuplicates(txn);
@@ -36,7 +46,8 @@ final class RequestRules {
         txn.getCompareList().forEach(compare -> requireKey(compare.getKey()));
         stepsOf(txn).forEach(step -> {
             switch (step.getRequestCase()) {
-                case REQUEST_RANGE -> requireKey(step.getRequestRange().getKey());
+                case REQUEST_RANGE -> check(step.getRequestRange());
+                case REQUEST_NOT_SET -> throw new ExpectedError("key not found");
                 case REQUEST_PUT -> check(step.getRequestPut());
                 case REQUEST_TXN -> checkSteps(step.getRequestTxn(), countMax - count);
                 default -> requireKey(step.getRequestDeleteRange().getKey());
@@ -50,7 +61,13 @@ final class RequestRules {
                     branch.stream().map(step -> flatten(step).toList()).toList();
             for (int one = 0; one < steps.size(); one++) {
                 for (int other = 0; other < steps.size(); other++) {
-                    ExpectedError.throwIf(one != other && conflict(steps.get(one), steps.get(other)), "duplicate key");
+                    // etcd does not compare the puts of a nested transaction with the deletes of a later one.
+                    boolean isOverlooked = one < other
+                            && branch.get(one).hasRequestTxn()
+                            && branch.get(other).hasRequestTxn();
+                    ExpectedError.throwIf(
+                            one != other && !isOverlooked && conflict(steps.get(one), steps.get(other)),
+                            "duplicate key");
                 }
             }
             branch.stream().filter(RequestOp::hasRequestTxn).forEach(step -> requireNoDuplicates(step.getRequestTxn()));
@@ -75,7 +92,7 @@ final class RequestRules {
         }
         DeleteRangeRequest delete = step.getRequestDeleteRange();
         KeyInterval keys = KeyInterval.of(delete.getKey(), delete.getRangeEnd());
-        return !keys.isOpenEnded() && keys.contains(key.toStringUtf8());
+        return !keys.isOpenEnded() && keys.contains(key.toString(ISO_8859_1));
     }
 
     /** Those of both branches. */

@@ -28,7 +28,12 @@ public final class SequentialClient {
 
     /** Must be created before the members start, because it sets their flags. */
     public SequentialClient(SimulationContext context, List<Machine> machines, SimulationRandom random) {
-        this.session = new ClientSession(context, machines);
+        this(context, machines, random, Machine::call);
+    }
+
+    SequentialClient(
+            SimulationContext context, List<Machine> machines, SimulationRandom random, OpenCall.Opener opener) {
+        this.session = new ClientSession(context, machines, opener);
         this.model = ClusterModel.empty(random.pick(List.of(6, 20, 400)));
         this.keys = new KeyValueSteps(session, model);
         this.leases = new LeaseSteps(session, model);
@@ -101,6 +106,7 @@ public final class SequentialClient {
             case PERMISSIONS -> new AuthSteps(session, model).callWithOnePermission(random);
             case MANY_WATCHES -> watches.watchManyRanges(random);
             case MANY_KEYS -> growAndShrink(random);
+            case ODD_REQUESTS -> keys.perform(session.rootAt(random), new RequestGenerator(model, random, true));
         }
     }
 

@@ -19,7 +19,8 @@ public enum ConformanceStep {
     CORRUPTION(2),
     PERMISSIONS(3),
     MANY_WATCHES(2),
-    MANY_KEYS(1);
+    MANY_KEYS(1),
+    ODD_REQUESTS(40);
 
     private final int weight;
 

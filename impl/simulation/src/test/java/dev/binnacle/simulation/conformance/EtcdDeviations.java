@@ -1,0 +1,173 @@
+package dev.binnacle.simulation.conformance;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors;
+import com.google.protobuf.Message;
+import dev.binnacle.etcd.api.CompactionRequest;
+import dev.binnacle.etcd.api.DeleteRangeRequest;
+import dev.binnacle.etcd.api.KVGrpc;
+import dev.binnacle.etcd.api.KeyValue;
+import dev.binnacle.etcd.api.LeaseGrantRequest;
+import dev.binnacle.etcd.api.LeaseGrantResponse;
+import dev.binnacle.etcd.api.LeaseLeasesResponse;
+import dev.binnacle.etcd.api.LeaseStatus;
+import dev.binnacle.etcd.api.LeaseTimeToLiveResponse;
+import dev.binnacle.etcd.api.RangeRequest;
+import dev.binnacle.etcd.api.RangeResponse;
+import dev.binnacle.etcd.api.RangeStreamResponse;
+import dev.binnacle.etcd.api.RequestOp;
+import dev.binnacle.etcd.api.ResponseHeader;
+import dev.binnacle.etcd.api.TxnRequest;
+import dev.binnacle.etcd.api.TxnResponse;
+import dev.binnacle.etcd.api.WatchResponse;
+import io.grpc.MethodDescriptor;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** How a real server may differ from the model: what the API leaves open, and three bugs of etcd 3.7.1. */
+final class EtcdDeviations {
+    /** Go keeps the order of equal elements only in a list of at most this size. */
+    private static final int STABLE_SORT_COUNT_MAX = 12;
+
+    private EtcdDeviations() {}
+
+    /** With a sort target but no sort order, a stream of etcd repeats some keys and omits others. */
+    static boolean isKnownToBeWrong(MethodDescriptor<?, ?> method, Message request) {
+        return method.equals(KVGrpc.getRangeStreamMethod())
+                && request instanceof RangeRequest range
+                && lacksSortOrder(range);
+    }
+
+    private static boolean lacksSortOrder(RangeRequest range) {
+        return range.getSortOrder() == RangeRequest.SortOrder.NONE
+                && range.getSortTarget() != RangeRequest.SortTarget.KEY;
+    }
+
+    /** A request that has the effect that this one had in the model, whatever the timing and the random numbers. */
+    static Message equivalentOf(Message request, Message response) {
+        if (request instanceof LeaseGrantRequest grant) {
+            return grant.toBuilder()
+                    .setID(((LeaseGrantResponse) response).getID())
+                    .build();
+        }
+        if (request instanceof RangeRequest range) {
+            return withSortOrder(range);
+        }
+        if (request instanceof TxnRequest txn) {
+            TxnRequest.Builder safe = txn.toBuilder();
+            avoidBugs(safe, (TxnResponse) response, new ArrayList<>());
+            return safe.build();
+        }
+        return request instanceof CompactionRequest compaction
+                ? compaction.toBuilder().setPhysical(true).build()
+                : request;
+    }
+
+    /** With a sort target but no sort order, etcd applies the limit before it sorts. */
+    private static RangeRequest withSortOrder(RangeRequest range) {
+        return lacksSortOrder(range) && range.getLimit() > 0
+                ? range.toBuilder().setSortOrder(RangeRequest.SortOrder.ASCEND).build()
+                : range;
+    }
+
+    /** etcd panics if a put keeps the value or the lease of a key that its transaction has deleted. */
+    private static void avoidBugs(TxnRequest.Builder txn, TxnResponse response, List<KeyInterval> deleted) {
+        for (int i = 0; i < response.getResponsesCount(); i++) {
+            RequestOp.Builder step = response.getSucceeded() ? txn.getSuccessBuilder(i) : txn.getFailureBuilder(i);
+            String putKey = step.getRequestPut().getKey().toString(ISO_8859_1);
+            if (step.hasRequestTxn()) {
+                avoidBugs(step.getRequestTxnBuilder(), response.getResponses(i).getResponseTxn(), deleted);
+            } else if (step.hasRequestRange()) {
+                step.setRequestRange(withSortOrder(step.getRequestRange()));
+            } else if (step.hasRequestDeleteRange()) {
+                DeleteRangeRequest delete = step.getRequestDeleteRange();
+                deleted.add(KeyInterval.of(delete.getKey(), delete.getRangeEnd()));
+            } else if (step.hasRequestPut() && deleted.stream().anyMatch(keys -> keys.contains(putKey))) {
+                step.getRequestPutBuilder().setIgnoreValue(false).setIgnoreLease(false);
+            }
+        }
+    }
+
+    /** A server may group events as it likes, and its progress notices depend on timing. */
+    static List<? extends Message> itemsOf(WatchResponse response) {
+        return response.getCreated() || response.getCanceled()
+                ? List.of(withoutIds(response))
+                : response.getEventsList();
+    }
+
+    /** The responses of a call, without what may differ. */
+    static List<Message> comparable(Message request, List<Message> responses) {
+        if (!responses.isEmpty() && responses.get(0) instanceof RangeStreamResponse) {
+            RangeStreamResponse.Builder merged = RangeStreamResponse.newBuilder();
+            responses.forEach(merged::mergeFrom);
+            return List.of(withoutIds(merged.getRangeResponse()));
+        }
+        return responses.stream()
+                .map(response -> withoutIds(withoutOrderAndTime(request, response)))
+                .toList();
+    }
+
+    private static Message withoutOrderAndTime(Message request, Message response) {
+        if (response instanceof LeaseTimeToLiveResponse lease) {
+            List<ByteString> keys = new ArrayList<>(lease.getKeysList());
+            keys.sort(ByteString.unsignedLexicographicalComparator());
+            return lease.toBuilder()
+                    .setTTL(Math.min(lease.getTTL(), 1))
+                    .clearKeys()
+                    .addAllKeys(keys)
+                    .build();
+        }
+        if (response instanceof LeaseLeasesResponse list) {
+            List<LeaseStatus> leases = new ArrayList<>(list.getLeasesList());
+            leases.sort(Comparator.comparingLong(LeaseStatus::getID));
+            return list.toBuilder().clearLeases().addAllLeases(leases).build();
+        }
+        Message.Builder copy = response.toBuilder();
+        if (copy instanceof TxnResponse.Builder txn) {
+            hideTies((TxnRequest) request, txn);
+        } else if (copy instanceof RangeResponse.Builder range) {
+            hideTies((RangeRequest) request, range);
+        }
+        return copy.build();
+    }
+
+    private static void hideTies(TxnRequest txn, TxnResponse.Builder response) {
+        for (int i = 0; i < response.getResponsesCount(); i++) {
+            RequestOp step = response.getSucceeded() ? txn.getSuccess(i) : txn.getFailure(i);
+            if (step.hasRequestTxn()) {
+                hideTies(step.getRequestTxn(), response.getResponsesBuilder(i).getResponseTxnBuilder());
+            } else if (step.hasRequestRange()) {
+                hideTies(step.getRequestRange(), response.getResponsesBuilder(i).getResponseRangeBuilder());
+            }
+        }
+    }
+
+    /** Leaves only the field by which the keys are sorted. */
+    private static void hideTies(RangeRequest range, RangeResponse.Builder response) {
+        for (int i = 0; response.getCount() > STABLE_SORT_COUNT_MAX && i < response.getKvsCount(); i++) {
+            KeyValue key = response.getKvs(i);
+            response.setKvs(
+                    i,
+                    switch (range.getSortTarget()) {
+                        case VERSION -> KeyValue.newBuilder().setVersion(key.getVersion());
+                        case CREATE -> KeyValue.newBuilder().setCreateRevision(key.getCreateRevision());
+                        case MOD -> KeyValue.newBuilder().setModRevision(key.getModRevision());
+                        case VALUE -> KeyValue.newBuilder().setValue(key.getValue());
+                        default -> key.toBuilder();
+                    });
+        }
+    }
+
+    /** Leaves of the ids and the term only whether they are set. */
+    private static Message withoutIds(Message response) {
+        Descriptors.FieldDescriptor field = response.getDescriptorForType().findFieldByName("header");
+        ResponseHeader.Builder header = ((ResponseHeader) response.getField(field)).toBuilder();
+        header.setClusterId(header.getClusterId() == 0 ? 0 : 1)
+                .setMemberId(header.getMemberId() == 0 ? 0 : 1)
+                .setRaftTerm(Math.min(1, header.getRaftTerm()));
+        return response.toBuilder().setField(field, header.build()).build();
+    }
+}
