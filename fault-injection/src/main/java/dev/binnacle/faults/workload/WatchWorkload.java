@@ -65,13 +65,17 @@ public final class WatchWorkload implements Workload {
     /**
      * Watches all keys from one revision to another on the client's member.
      *
+     * @param timeoutMs the longest time without a new revision; a long history on a busy machine may take longer
      * @return whether the last revision was received in time
      */
     public static boolean watchRevisions(RecordedClient client, long fromRevision, long toRevision, long timeoutMs) {
         long callNs = client.clock().nowNs();
         WatchRecorder stream = WatchRecorder.open(
                 client.connection(), client.api().firstKey(), client.api().endKey(), fromRevision);
-        stream.await(toRevision, timeoutMs);
+        long received = 0;
+        while (!stream.await(toRevision, timeoutMs) && stream.receivedRevision() > received) {
+            received = stream.receivedRevision();
+        }
         client.record(
                 new Watch(client.api().firstKey(), client.api().endKey(), fromRevision, true, stream.close()), callNs);
         client.replaceClient();
