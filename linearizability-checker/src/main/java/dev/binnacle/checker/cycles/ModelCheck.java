@@ -3,7 +3,6 @@ package dev.binnacle.checker.cycles;
 import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.model.MicroOperation;
 import dev.binnacle.checker.search.Budget;
-import dev.binnacle.checker.search.ChoiceSearch;
 import dev.binnacle.history.Nil;
 import java.util.ArrayList;
 import java.util.Arrays;

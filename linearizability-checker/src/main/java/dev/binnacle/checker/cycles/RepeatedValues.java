@@ -2,7 +2,6 @@ package dev.binnacle.checker.cycles;
 
 import dev.binnacle.checker.model.MicroOperation;
 import dev.binnacle.checker.search.Budget;
-import dev.binnacle.checker.search.ChoiceSearch;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Shape;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.binnacle.checker.workload;
 
 import dev.binnacle.checker.Verdict;
+import dev.binnacle.checker.cycles.ChoiceSearch;
 import dev.binnacle.checker.model.CasRegister;
 import dev.binnacle.checker.model.Values;
 import dev.binnacle.checker.search.Budget;
-import dev.binnacle.checker.search.ChoiceSearch;
 import dev.binnacle.checker.sequential.SequentialCheck;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;

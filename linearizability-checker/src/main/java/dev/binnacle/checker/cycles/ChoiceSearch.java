@@ -1,6 +1,7 @@
-package dev.binnacle.checker.search;
+package dev.binnacle.checker.cycles;
 
 import dev.binnacle.checker.Verdict;
+import dev.binnacle.checker.search.Budget;
 import java.util.Arrays;
 import java.util.function.Function;
 
