@@ -1,6 +1,7 @@
 package dev.binnacle.datadir;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
@@ -13,6 +14,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class StorageOpenerTest {
@@ -42,5 +45,20 @@ class StorageOpenerTest {
         assertThat(storage.identity()).isEqualTo(new WalIdentity(7, 8));
         assertThat(storage.initialMembers()).hasSize(2);
         assertThat(storage.recovered().lastIndex()).isEqualTo(2);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void a_refused_second_opening_leaves_the_lock_of_the_process_in_place(@TempDir Path folder) throws Exception {
+        var files = new DiskFiles(ConfigLoader.load(Map.of("data-dir", folder.toString()), Map.of())
+                .config());
+        files.prepare();
+        try (var log = files.openLog(new WalIdentity(7, 8))) {
+            assertThatThrownBy(() -> files.openLog(new WalIdentity(7, 8))).hasMessageContaining("has locked");
+
+            assertThat(log.segmentCount()).isOne();
+            assertThat(Files.readString(Path.of("/proc/locks")))
+                    .contains(":" + Files.getAttribute(folder.resolve("member/wal/LOCK"), "unix:ino") + " ");
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.binnacle.datadir.migration;
 
 import dev.binnacle.backend.BackendConfig;
 import dev.binnacle.backend.RocksBackend;
+import dev.binnacle.backend.file.DirectoryLock;
 import dev.binnacle.config.EtcdVersion;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.datadir.DataDir;
@@ -125,7 +126,7 @@ final class MovedMemberWriter {
         TranslatedLog translated = data.log();
         List<Entry> entries = translated.entries();
         WalConfig walConfig = WalConfig.of(directory, data.identity());
-        try (WriteAheadLog log = ChronicleLog.open(walConfig)) {
+        try (WriteAheadLog log = ChronicleLog.open(walConfig, DirectoryLock::tryExclusive, found -> {})) {
             long startIndex = translated.start().index();
             if (startIndex > 0) {
                 log.resetTo(translated.start());

@@ -17,8 +17,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -126,19 +124,6 @@ class FailedCallTest {
 
         assertThat(Files.getPosixFilePermissions(LogImplementation.CHRONICLE.file(config, 1)))
                 .isEqualTo(PosixFilePermissions.fromString("rw-r-----"));
-    }
-
-    @Test
-    @EnabledOnOs(OS.LINUX)
-    void a_refused_second_opening_leaves_the_lock_of_the_process_in_place() throws IOException {
-        try (WriteAheadLog log = ChronicleLog.open(smallSegmentConfig(temp))) {
-            assertThatThrownBy(() -> ChronicleLog.open(smallSegmentConfig(temp)))
-                    .hasMessageContaining("has locked");
-
-            assertThat(log.segmentCount()).isOne();
-            assertThat(Files.readString(Path.of("/proc/locks")))
-                    .contains(":" + Files.getAttribute(temp.resolve("LOCK"), "unix:ino") + " ");
-        }
     }
 
     @Test

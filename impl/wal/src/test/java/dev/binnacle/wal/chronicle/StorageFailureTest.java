@@ -102,7 +102,7 @@ class StorageFailureTest {
         try (Stream<Path> files = Files.list(temp)) {
             assertThat(files.map(file -> file.getFileName().toString()))
                     .filteredOn(name -> !name.startsWith("confirmed-"))
-                    .containsExactlyInAnyOrder("LOCK", "identity", "0000000001.wal");
+                    .containsExactlyInAnyOrder("identity", "0000000001.wal");
         }
         assertThat(indices(LogImplementation.CHRONICLE, config))
                 .hasSizeBetween((int) acknowledged, (int) acknowledged + 1);
