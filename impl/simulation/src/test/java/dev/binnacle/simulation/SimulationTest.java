@@ -81,4 +81,10 @@ class SimulationTest {
         assertThat(result.isOk()).as(result::summary).isTrue();
         return result.statistics().chosenCount();
     }
+
+    /** With this seed, a founder has not yet published its client URLs when the faults have ended. */
+    @Test
+    void the_check_of_the_member_list_waits_for_client_urls() {
+        assertThat(Simulation.run(77104533).violation()).isNull();
+    }
 }

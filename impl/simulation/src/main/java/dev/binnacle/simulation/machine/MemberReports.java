@@ -118,6 +118,12 @@ public record MemberReports(Machine machine) {
     }
 
     private Optional<String> firstWrongPage() {
+        // A founder has its name from the start, and may still be repeating the proposal with its URLs.
+        for (ClusterMember member : machine.context().state().members()) {
+            if (!member.name().isEmpty() && member.clientUrls().isEmpty()) {
+                return Optional.of("lacks the client URLs of " + member.name());
+            }
+        }
         return firstLack("/members", 200, partsOfMemberList())
                 .or(() -> firstLack("/version", 200, List.of("\"etcdserver\":\"3.", "\"etcdcluster\":\"3.")))
                 .or(() -> firstLack("/raft/probing?from=tool", 200, List.of("\"OK\":true")))
