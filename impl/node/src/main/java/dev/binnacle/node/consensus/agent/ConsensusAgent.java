@@ -107,14 +107,14 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
 
     @Override
     public void onMembershipChange(ConfigurationChange change) {
-        requests.changes().add(change);
+        requests.changes().add(change, core.commitIndex());
     }
 
     @Override
     public void onInput(Input input) {
         if (input instanceof Input.Received received
                 && received.message() instanceof Message.ForwardedChange forwarded) {
-            requests.changes().add(forwarded.change()); // the leader checks it like its own
+            onMembershipChange(forwarded.change()); // the leader checks it like its own
             return;
         }
         if (hasEntries(input) && core.isStateMachineBehind()) {

@@ -93,6 +93,11 @@ final class CoreDriver {
         return unapplied.isFull();
     }
 
+    /** Includes committed entries that the disk of this member does not have yet. */
+    long commitIndex() {
+        return core.status().positions().commitIndex();
+    }
+
     /** Highest index that was reported to the core as applied. */
     long appliedIndex() {
         return appliedIndex;

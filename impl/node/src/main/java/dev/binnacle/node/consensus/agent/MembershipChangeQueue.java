@@ -25,14 +25,17 @@ final class MembershipChangeQueue {
     private static final PeerRequest<Refusal, Boolean> CHANGE_REFUSED =
             new PeerRequest<>(9, new PeerRequest.Codec<>(Refusal::encode, Refusal::decode), PeerRpcCodec.NOTHING);
 
-    private final WaitingList<ConfigurationChange> requests;
+    private final WaitingList<QueuedChange> requests;
     private final ConsensusState state;
 
     private final PendingProposals pendingProposals;
     private final ReconfigurationRules rules;
 
     private final NodeContext node;
-    private long lastChangeIndex;
+    private long awaitedIndex;
+    private long polledDeadlineNs;
+
+    private record QueuedChange(ConfigurationChange change, long deadlineNs) {}
 
     /** The sequence number of a change (8), then the name of the failure. */
     private record Refusal(long sequence, RequestFailure failure) {
@@ -66,16 +69,28 @@ final class MembershipChangeQueue {
         });
     }
 
-    void add(ConfigurationChange change) {
-        if (requests.add(change, node.nextDeadlineNs()) == WaitingList.FULL) {
+    /**
+     * @param commitIndex of the core. A client may know of all these entries, because followers can apply an entry
+     *     before the leader's own disk has it.
+     */
+    void add(ConfigurationChange change, long commitIndex) {
+        awaitApplied(commitIndex);
+        enqueue(change, node.nextDeadlineNs());
+    }
+
+    private void enqueue(ConfigurationChange change, long deadlineNs) {
+        if (requests.add(new QueuedChange(change, deadlineNs), deadlineNs) == WaitingList.FULL) {
             fail(change, RequestFailure.TOO_MANY_REQUESTS);
         }
     }
 
-    /** Adds a change that the core rejected for now, unless its client has got a timeout. */
+    /** Adds the last polled change again, which the core cannot take yet, unless its client has got a timeout. */
     void retry(ConfigurationChange change) {
-        if (pendingProposals.isPending(ProposalHeader.sequence(change.context()))) {
-            add(change);
+        boolean isAwaited = pendingProposals.isOwn(change.context())
+                ? pendingProposals.isPending(ProposalHeader.sequence(change.context()))
+                : polledDeadlineNs - node.clock().nowNs() > 0;
+        if (isAwaited) {
+            enqueue(change, polledDeadlineNs);
         }
     }
 
@@ -89,25 +104,30 @@ final class MembershipChangeQueue {
         }
     }
 
-    /** The entry at {@code index} changes the membership. */
-    void onMembershipChanged(long index) {
-        lastChangeIndex = index;
+    /** A leader judges no further change until it has applied this committed entry. */
+    void awaitApplied(long index) {
+        awaitedIndex = Math.max(awaitedIndex, index);
     }
 
     /**
      * Removes and returns the next change for the core, or null.
      *
-     * @param appliedIndex that was reported to the core; a leader waits until it includes the last change
+     * @param appliedIndex that was reported to the core
      */
     @Nullable
     ConfigurationChange poll(long appliedIndex) {
         LeadershipStatus leadership = state.leadership();
         boolean isLeader = leadership.leaderId() == pendingProposals.memberId();
-        if (!leadership.isLeaderKnown() || (isLeader && appliedIndex < lastChangeIndex)) {
+        if (!leadership.isLeaderKnown() || (isLeader && appliedIndex < awaitedIndex)) {
             return null;
         }
-        ConfigurationChange next = requests.pollIf(change -> true);
-        if (next == null || !isLeader) {
+        QueuedChange queued = requests.pollIf(change -> true);
+        if (queued == null) {
+            return null;
+        }
+        polledDeadlineNs = queued.deadlineNs;
+        ConfigurationChange next = queued.change;
+        if (!isLeader) {
             return next;
         }
         // Only the leader is sure to know the generation of the member.

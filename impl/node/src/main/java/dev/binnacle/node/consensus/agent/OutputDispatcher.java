@@ -109,7 +109,7 @@ final class OutputDispatcher implements Output.Handler {
 
     @Override
     public void onMembershipChanged(Output.MembershipChanged changed) {
-        requests.changes().onMembershipChanged(changed.index());
+        requests.changes().awaitApplied(changed.index());
         state.setMembership(changed.membership());
         LOG.atInfo()
                 .addKeyValue("voters", hex(changed.membership().voters()))

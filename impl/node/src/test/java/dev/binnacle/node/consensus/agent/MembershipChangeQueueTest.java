@@ -10,11 +10,14 @@ import dev.binnacle.node.fake.Outcome;
 import dev.binnacle.node.peer.PeerRequest;
 import dev.binnacle.node.peer.PeerRpcCodec;
 import dev.binnacle.raft.ConfigurationChange;
+import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Input;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.Output;
 import dev.binnacle.raft.Output.RejectionReason;
+import dev.binnacle.raft.RaftStatus;
+import dev.binnacle.raft.RoleName;
 import dev.binnacle.raft.ServerIds;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.Command;
@@ -23,8 +26,10 @@ import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.transport.PeerStats;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MembershipChangeQueueTest {
@@ -136,6 +141,41 @@ class MembershipChangeQueueTest {
         node.pendingProposals().failAll(RequestFailure.TIMEOUT);
         member.emit(dropped);
         assertThat(proposed()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CHANGE_IN_FLIGHT", "TRANSFERRING"})
+    void a_forwarded_change_is_repeated_until_its_first_deadline(RejectionReason reason) {
+        member.elect(1);
+        receiveRemoval(2, 3);
+        Output dropped = new Output.ChangeDropped(proposed().get(0), reason);
+
+        node.clock.advanceMs(node.context.requestTimeoutNs() / 1_000_000 - 1);
+        member.emit(dropped);
+        assertThat(proposed()).hasSize(2);
+
+        node.clock.advanceMs(1);
+        member.emit(dropped);
+        assertThat(proposed()).hasSize(2);
+    }
+
+    @Test
+    void a_leader_with_a_slow_disk_judges_a_change_only_after_it_has_applied_what_is_committed() {
+        member.elect(1);
+        member.core.status = new RaftStatus(
+                RoleName.LEADER,
+                HardState.INITIAL,
+                1,
+                new RaftStatus.Positions(1, 4, 4, 3),
+                Membership.EMPTY,
+                Map.of());
+
+        Outcome<StoreResponse> removed = remove(9);
+        assertThat(removed.isPending()).isTrue();
+
+        member.emit(new Output.Apply(List.of(AgentWithFakeCore.fourthEntry(1))));
+        node.clock.advanceMs(50);
+        assertThat(removed.failure()).isEqualTo(RequestFailure.MEMBER_NOT_FOUND);
     }
 
     @ParameterizedTest
