@@ -3,11 +3,14 @@ package dev.binnacle.etcd.watch;
 import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.StreamingCall;
+import dev.binnacle.store.watch.WatchResponse.Events;
 import dev.binnacle.store.watch.WatchSink;
+import java.util.ArrayList;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A bounded queue between the store's thread, which offers responses, and the event loop, which sends them as fast as
@@ -17,6 +20,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class WatchResponseQueue implements WatchSink {
     /** etcd's buffer size for a slow stream. */
     private static final int RESPONSES_MAX = 128;
+
+    /** A client that is behind gets the events of several revisions in one response of up to this size. */
+    private static final int MERGED_BYTES_MAX = 128 << 10;
 
     private final int responsesMax;
     private final StreamingCall<WatchResponse> stream;
@@ -33,6 +39,7 @@ final class WatchResponseQueue implements WatchSink {
 
     // Owned by the event loop.
     private final OpenWatches watches;
+    private boolean isBehind;
     private long sentBytes; // that the client has not received yet
 
     /** @param sizeBytes the reserved memory */
@@ -62,8 +69,7 @@ final class WatchResponseQueue implements WatchSink {
 
     @Override
     public boolean offer(dev.binnacle.store.watch.WatchResponse response) {
-        long sizeBytes =
-                response instanceof dev.binnacle.store.watch.WatchResponse.Events events ? events.sizeBytes() : 0;
+        long sizeBytes = response instanceof Events events ? events.sizeBytes() : 0;
         if (!reserve(sizeBytes)) {
             hasRefused.set(true);
             if (!reserve(sizeBytes)) { // try again: a concurrent drain may have missed hasRefused
@@ -113,18 +119,47 @@ final class WatchResponseQueue implements WatchSink {
     void drain() {
         releaseSent();
         while (stream.isReady()) {
-            QueuedResponse next = queue.poll();
+            QueuedResponse next = poll();
             if (next == null) {
                 break;
             }
-            size.decrementAndGet();
-            sentBytes += next.sizeBytes;
-            send(next.response);
+            send(
+                    isBehind && next.response instanceof Events events
+                            ? withFollowing(events, next.sizeBytes)
+                            : next.response);
             releaseSent();
         }
+        isBehind = !stream.isReady() && !queue.isEmpty();
         if (!isFull() && hasRefused.compareAndSet(true, false)) {
             onSpace.run();
         }
+    }
+
+    private @Nullable QueuedResponse poll() {
+        QueuedResponse next = queue.poll();
+        if (next != null) {
+            size.decrementAndGet();
+            sentBytes += next.sizeBytes;
+        }
+        return next;
+    }
+
+    /** Adds the events of the same watch that are next in the queue. */
+    private Events withFollowing(Events first, long firstBytes) {
+        var events = new ArrayList<>(first.events());
+        long revision = first.revision();
+        long sizeBytes = firstBytes;
+        QueuedResponse next;
+        while ((next = queue.peek()) != null
+                && next.response instanceof Events more
+                && more.watchId() == first.watchId()
+                && sizeBytes + next.sizeBytes <= MERGED_BYTES_MAX
+                && poll() != null) {
+            events.addAll(more.events());
+            revision = more.revision();
+            sizeBytes += next.sizeBytes;
+        }
+        return new Events(first.watchId(), revision, events);
     }
 
     /** gRPC keeps sent responses in memory until the client is ready for more. */

@@ -189,4 +189,32 @@ class WatchResponseQueueTest {
 
         assertThat(server.gauge("etcd_debugging_mvcc_pending_events_total")).isZero();
     }
+
+    @Test
+    void a_client_that_is_behind_gets_neighbouring_events_of_one_watch_together_up_to_128_kib() {
+        OpenStream stream = openWithoutReading();
+        List<WatchedEvent> half = eventsOf(64 << 10).events();
+        for (int revision = 2; revision <= 4; revision++) {
+            offer(stream, new Events(0, revision, half));
+        }
+        offer(stream, new Events(1, 4, half));
+        offer(stream, new Progress(1, 5));
+        offer(stream, new Events(1, 6, half));
+
+        stream.client.receiveAll();
+
+        assertThat(stream.client.responses())
+                .map(each -> "watch %d: %d through %d"
+                        .formatted(
+                                each.getWatchId(),
+                                each.getEventsCount(),
+                                each.getHeader().getRevision()))
+                .containsExactly(
+                        "watch 0: 2 through 3",
+                        "watch 0: 1 through 4",
+                        "watch 1: 1 through 4",
+                        "watch 1: 0 through 5",
+                        "watch 1: 1 through 6");
+        assertThat(server.gauge("etcd_debugging_mvcc_pending_events_total")).isZero();
+    }
 }

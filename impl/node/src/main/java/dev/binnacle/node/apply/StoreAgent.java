@@ -75,7 +75,7 @@ public final class StoreAgent implements Agent {
         this.keySpace = opener.apply(backend);
         this.view = keySpace.view();
         this.appliedIndex = keySpace.appliedIndex();
-        this.hub = new WatchHub(view);
+        this.hub = new WatchHub(view, timers::nowNs);
     }
 
     /** Work for the thread of this agent. */

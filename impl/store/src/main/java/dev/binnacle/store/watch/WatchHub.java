@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,8 @@ public final class WatchHub {
     /** The objects that an event becomes while its response is sent. */
     private static final int MESSAGE_BYTES_PER_EVENT = 400;
 
+    private static final long RECENT_BYTES_MAX = 64L << 20;
+
     private static final byte[] NO_VALUE = {};
 
     private final WatcherIndex index = new WatcherIndex();
@@ -50,11 +53,17 @@ public final class WatchHub {
     /** Watchers to cancel, with the revision whose events are too large. One delete can have all keys and values. */
     private final Map<Watcher, Long> oversized = new LinkedHashMap<>();
 
+    private final RecentValues recentValues;
+
     private long heldBytes; // by the current batches
     private long published;
 
-    /** @param view the newest state */
-    public WatchHub(View view) {
+    /**
+     * @param view the newest state
+     * @param nowNs affects only which previous values are read from memory
+     */
+    public WatchHub(View view, LongSupplier nowNs) {
+        this.recentValues = new RecentValues(Math.min(RECENT_BYTES_MAX, view.responseSizeBytesMax() / 8), nowNs);
         this.published = view.revision();
     }
 
@@ -81,6 +90,11 @@ public final class WatchHub {
                     addToBatch(watcher, watchedEvent, revision);
                 }
             });
+            if (watchedEvent.isWatchedWithPrevious
+                    && events.size() == 1
+                    && event.kv().version() > 0) {
+                recentValues.add(event.kv());
+            }
         }
         published = revision;
         for (Watcher watcher : watchersWithBatch) {
@@ -278,6 +292,7 @@ public final class WatchHub {
         private final View view;
         private @Nullable WatchedEvent withoutPrevious;
         private @Nullable WatchedEvent withPrevious;
+        private boolean isWatchedWithPrevious;
 
         LazyWatchedEvent(Event event, View view) {
             this.event = event;
@@ -285,6 +300,7 @@ public final class WatchHub {
         }
 
         WatchedEvent forWatcher(Watcher watcher) {
+            isWatchedWithPrevious |= watcher.options.wantsPrevious();
             if (watcher.options.wantsPrevious() && !event.isCreate()) {
                 if (withPrevious == null) {
                     withPrevious = new WatchedEvent(event, previous());
@@ -301,13 +317,19 @@ public final class WatchHub {
 
         /** The state of the key before the event; null if the key did not exist or that revision is compacted. */
         private @Nullable MvccKeyValue previous() {
+            MvccKeyValue indexed = readPrevious(RangeQuery.Projection.KEYS_ONLY);
+            MvccKeyValue recent = indexed == null ? null : recentValues.take(indexed);
+            return recent != null ? recent : readPrevious(RangeQuery.Projection.FULL);
+        }
+
+        private @Nullable MvccKeyValue readPrevious(RangeQuery.Projection projection) {
             RangeQuery query = new RangeQuery(
                     KeyRange.single(event.kv().key()),
                     event.kv().modRevision() - 1,
                     0,
                     RangeQuery.Sort.BY_KEY,
                     RangeQuery.RevisionBounds.NONE,
-                    RangeQuery.Projection.FULL);
+                    projection);
             return view.range(query).result() instanceof Result.Range range
                             && !range.kvs().isEmpty()
                     ? range.kvs().get(0)

@@ -18,7 +18,7 @@ import net.jqwik.api.Property;
 /** Compares the tree with a search through all watchers. */
 class IntervalTreeProperties {
     private final WatchHub hub =
-            new WatchHub(KeySpace.open(new MemoryBackend(), StoreConfig.DEFAULT).view());
+            new WatchHub(KeySpace.open(new MemoryBackend(), StoreConfig.DEFAULT).view(), () -> 0);
 
     @Property(tries = 200)
     void a_key_finds_its_watchers_and_no_others(@ForAll long seed) {

@@ -20,7 +20,7 @@ class ManyWatchersTest {
 
     private final WatcherIndex index = new WatcherIndex();
     private final StreamState stream = new StreamState(
-            new WatchHub(KeySpace.open(new MemoryBackend(), StoreConfig.DEFAULT).view()), response -> true);
+            new WatchHub(KeySpace.open(new MemoryBackend(), StoreConfig.DEFAULT).view(), () -> 0), response -> true);
 
     private static byte[] key(int number) {
         return bytes(Integer.toString(1_000_000 + number));

@@ -28,7 +28,7 @@ class WatchHubTest {
 
     private final KeySpace store = KeySpace.open(new MemoryBackend(), new StoreConfig(1, 4 << 20));
     private View view = store.view();
-    private final WatchHub hub = new WatchHub(view);
+    private final WatchHub hub = new WatchHub(view, () -> 0);
     private final List<WatchResponse> responses = new ArrayList<>();
     private boolean isSinkReady = true;
     private final WatchHub.Stream stream = hub.open(response -> {

@@ -29,7 +29,7 @@ class WatchLimitsTest {
     private static final WatchRequest.Options NO_OPTIONS = new WatchRequest.Options(false, false, false, false);
 
     private KeySpace store = KeySpace.open(new MemoryBackend(), StoreConfig.DEFAULT);
-    private final WatchHub hub = new WatchHub(store.view());
+    private final WatchHub hub = new WatchHub(store.view(), () -> 0);
 
     private final class Client implements WatchSink {
         private final WatchHub.Stream stream = hub.open(this);

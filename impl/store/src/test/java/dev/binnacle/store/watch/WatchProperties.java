@@ -136,7 +136,7 @@ class WatchProperties {
         final ModelStore model = new ModelStore();
         KeySpace store = KeySpace.open(backend, StoreConfig.DEFAULT);
         View view = store.view();
-        final WatchHub hub = new WatchHub(view);
+        final WatchHub hub = new WatchHub(view, () -> 0);
         final List<VerifyingWatchClient> clients = new ArrayList<>();
         private final List<ApplyResult> unpublished = new ArrayList<>();
 
