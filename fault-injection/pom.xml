@@ -17,6 +17,12 @@
   </properties>
 
   <dependencies>
+    <!-- The clients of a benchmark must leave the processors to the members. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-tcnative-boringssl-static</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-local-cluster</artifactId>

@@ -2,6 +2,7 @@ package dev.binnacle.faults.bench;
 
 import dev.binnacle.local.FreePort;
 import dev.binnacle.local.ManagedProcess;
+import dev.binnacle.local.SharedCertificate;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -35,7 +36,8 @@ final class ApiServer implements AutoCloseable {
     /** Starts the process without waiting for it. */
     ApiServer(Path program, BenchCluster cluster) throws IOException {
         port = FreePort.next();
-        BenchTls tls = Objects.requireNonNull(cluster.members().get(0).address().tls());
+        SharedCertificate tls =
+                Objects.requireNonNull(cluster.members().get(0).address().tls());
         Path tokens = Files.writeString(cluster.directory().resolve("tokens.csv"), token + ",bench,1,system:masters\n");
         String urls = cluster.members().stream()
                 .map(member -> member.address().clientUrl())

@@ -10,6 +10,7 @@ import dev.binnacle.faults.recording.RequestCoverage;
 import dev.binnacle.local.Directories;
 import dev.binnacle.local.FreePort;
 import dev.binnacle.local.ManagedProcess;
+import dev.binnacle.local.SharedCertificate;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -40,7 +42,7 @@ final class BenchCluster implements AutoCloseable {
 
     private final BenchSystem system;
     private final Path directory;
-    private final List<BenchMember> members = new ArrayList<>();
+    private final List<BenchMember> members = new CopyOnWriteArrayList<>();
     private double startMs;
 
     private BenchCluster(BenchSystem system, Path directory) {
@@ -54,7 +56,7 @@ final class BenchCluster implements AutoCloseable {
         BenchCluster cluster = new BenchCluster(system, directory);
         try {
             List<BenchMember.MemberAddress> addresses =
-                    addresses(system.name(), memberCount, usesTls ? BenchTls.createIn(directory) : null);
+                    addresses(system.name(), memberCount, usesTls ? SharedCertificate.createIn(directory) : null);
             if (system.store() != null) {
                 system.store().prepare(directory);
             }
@@ -71,8 +73,8 @@ final class BenchCluster implements AutoCloseable {
         }
     }
 
-    private static List<BenchMember.MemberAddress> addresses(String name, int memberCount, @Nullable BenchTls tls)
-            throws IOException {
+    private static List<BenchMember.MemberAddress> addresses(
+            String name, int memberCount, @Nullable SharedCertificate tls) throws IOException {
         List<BenchMember.MemberAddress> addresses = new ArrayList<>();
         for (int number = 1; number <= memberCount; number++) {
             addresses.add(
@@ -164,6 +166,23 @@ final class BenchCluster implements AutoCloseable {
             members.add(BenchMember.start(system, address, addresses, directory));
         }
         firstWriteNs(members);
+    }
+
+    /** Stops one member gracefully and starts it again. {@link #members} has the new one once it has served a write. */
+    void restartOne(int position) throws IOException {
+        BenchMember old = members.get(position);
+        old.terminate();
+        old.close();
+        BenchMember started = BenchMember.start(
+                system,
+                old.address(),
+                members.stream().map(BenchMember::address).toList(),
+                directory);
+        try {
+            firstWriteNs(List.of(started));
+        } finally {
+            members.set(position, started);
+        }
     }
 
     /** Waits for a leader and returns it. Another store may have none, and then its first member gets the load. */

@@ -88,7 +88,7 @@ public final class BenchCommand extends Subcommand {
     @Option(
             names = "--kube-apiserver",
             paramLabel = "FILE",
-            description = "also create pods through this API server (case: pods)")
+            description = "also create pods through this API server (cases: pods, pods-warm)")
     private @Nullable Path apiServer;
 
     @Option(

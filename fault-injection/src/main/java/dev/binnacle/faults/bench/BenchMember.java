@@ -7,9 +7,12 @@ import dev.binnacle.etcd.api.StatusResponse;
 import dev.binnacle.faults.store.StoreFile;
 import dev.binnacle.local.ManagedProcess;
 import dev.binnacle.local.MemberSpec;
+import dev.binnacle.local.SharedCertificate;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
+import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
+import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -34,7 +37,7 @@ final class BenchMember implements AutoCloseable {
             String name,
             int clientPort,
             int peerPort,
-            @Nullable BenchTls tls) {
+            @Nullable SharedCertificate tls) {
         private String url(int port) {
             return (tls == null ? "http" : "https") + "://127.0.0.1:" + port;
         }
@@ -60,10 +63,17 @@ final class BenchMember implements AutoCloseable {
         this.address = address;
         this.process = process;
         NettyChannelBuilder builder = NettyChannelBuilder.forAddress("127.0.0.1", address.clientPort());
-        this.channel = (address.tls == null ? builder.usePlaintext() : builder.sslContext(address.tls.clientContext()))
+        this.channel = (address.tls == null ? builder.usePlaintext() : builder.sslContext(clientContext(address.tls)))
                 .maxInboundMessageSize(Integer.MAX_VALUE)
                 .disableRetry()
                 .directExecutor()
+                .build();
+    }
+
+    private static SslContext clientContext(SharedCertificate tls) throws IOException {
+        return GrpcSslContexts.forClient()
+                .keyManager(tls.certificate().toFile(), tls.key().toFile())
+                .trustManager(tls.certificate().toFile())
                 .build();
     }
 
@@ -143,6 +153,11 @@ final class BenchMember implements AutoCloseable {
     /** Sends SIGTERM, and SIGKILL if the member has not ended after a minute. */
     void stop() {
         channel.shutdownNow();
+        terminate();
+    }
+
+    /** As {@link #stop}, but the client stays connected and is not warned. */
+    void terminate() {
         process.terminate(TimeUnit.SECONDS.toMillis(STOP_TIMEOUT_S));
     }
 

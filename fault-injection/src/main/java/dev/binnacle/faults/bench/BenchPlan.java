@@ -62,6 +62,9 @@ record BenchPlan(
         if (benchCase.name().equals("failover")) {
             return store.memberCount() >= MEMBER_COUNT;
         }
+        if (benchCase.name().equals(RollingRestart.NAME)) {
+            return store.memberCount() >= MEMBER_COUNT && !store.api().isKubernetes();
+        }
         return store.api().isKubernetes()
                 ? benchCase.name().matches("(range|kubernetes|start|idle).*")
                 : !benchCase.name().matches("pods.*|first-health|first-json|objects-.*");
@@ -85,6 +88,7 @@ record BenchPlan(
             experiments.addAll(List.of(
                     KubernetesTraffic.updates(),
                     KubernetesTraffic.calmStart(),
+                    RollingRestart.underLoad(),
                     LifecycleExperiments.idle(),
                     LifecycleExperiments.firstRequests(),
                     RequestExperiments.putOnBusyCores(),

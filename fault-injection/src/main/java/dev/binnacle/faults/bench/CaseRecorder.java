@@ -88,9 +88,19 @@ final class CaseRecorder {
         metrics.put(Metric.ANONYMOUS_MIB, after.anonymousMiB());
         metrics.put(Metric.CLIENT_CORES, clientCpuNs / wallNs);
         metrics.put(Metric.OTHER_CORES, Math.max(0, otherProcessesNs / wallNs));
+        add(benchCase, interval, result, metrics);
+    }
+
+    /** Records only throughput and percentiles, for a load during which the processes of the members change. */
+    void recordRequests(BenchCase benchCase, LoadResult result) {
+        long nowNs = runTimeNs.getAsLong();
+        add(benchCase, new TimeInterval(nowNs - result.measuredNs(), nowNs), result, requestMetrics(result));
+    }
+
+    private void add(BenchCase benchCase, TimeInterval interval, LoadResult result, Map<Metric, Double> metrics) {
         histograms.add(
                 new LatencyHistogram(cluster.system().name() + "/" + benchCase.name(), interval, result.latenciesUs()));
-        add(benchCase, fromNs, metrics);
+        add(benchCase, interval.fromNs(), metrics);
     }
 
     private static Map<Metric, Double> requestMetrics(LoadResult result) {

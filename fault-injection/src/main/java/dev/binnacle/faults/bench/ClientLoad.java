@@ -2,8 +2,11 @@ package dev.binnacle.faults.bench;
 
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -52,18 +55,28 @@ final class ClientLoad {
      */
     static CaseRecorder.Load paced(int clientCount, int perSecond, RequestSender requests) {
         return (warmUpNs, measureNs) -> {
-            ClientLoad load = new ClientLoad(requests, number -> true, warmUpNs);
-            long intervalNs = TimeUnit.SECONDS.toNanos(1) / perSecond;
-            CompletableFuture<?>[] ends = new CompletableFuture<?>[(int) ((warmUpNs + measureNs) / intervalNs)];
-            for (int number = 0; number < ends.length; number++) {
-                long dueNs = load.fromNs - warmUpNs + number * intervalNs;
-                while (dueNs - System.nanoTime() > 0) {
-                    LockSupport.parkNanos(dueNs - System.nanoTime());
-                }
-                ends[number] = requests.send(number % clientCount, number).thenRun(() -> load.record(dueNs));
-            }
-            return load.await(ends);
+            long count = (warmUpNs + measureNs) * perSecond / TimeUnit.SECONDS.toNanos(1);
+            return new ClientLoad(requests, number -> number < count, warmUpNs).runPaced(clientCount, perSecond);
         };
+    }
+
+    /** As {@link #paced}, until a task has ended. */
+    static LoadResult pacedDuring(Future<?> task, int clientCount, int perSecond, RequestSender requests)
+            throws IOException, InterruptedException {
+        return new ClientLoad(requests, number -> !task.isDone(), 0).runPaced(clientCount, perSecond);
+    }
+
+    private LoadResult runPaced(int clientCount, int perSecond) throws IOException, InterruptedException {
+        long startNs = System.nanoTime();
+        List<CompletableFuture<?>> ends = new ArrayList<>();
+        for (int number = 0; isDue.test(number); number++) {
+            long dueNs = startNs + TimeUnit.SECONDS.toNanos(number) / perSecond;
+            while (dueNs - System.nanoTime() > 0) {
+                LockSupport.parkNanos(dueNs - System.nanoTime());
+            }
+            ends.add(requests.send(number % clientCount, number).thenRun(() -> record(dueNs)));
+        }
+        return await(ends.toArray(CompletableFuture<?>[]::new));
     }
 
     /** Runs the operations with the numbers below {@code count}. */

@@ -14,6 +14,9 @@ final class PodCreation {
     /** In measurements of {@code --seconds}; by default 15 s each. */
     private static final int DURATION_FACTOR = 5;
 
+    /** The load goes on for this long between the two cases. */
+    private static final int WARM_UP_FACTOR = 20;
+
     private static final String POD = """
             {"apiVersion": "v1", "kind": "Pod",
              "metadata": {"generateName": "web-NUMBER-", "labels": {"app": "web", "tier": "front"}},
@@ -27,7 +30,8 @@ final class PodCreation {
 
     static Experiment through(Path program) {
         BenchCase pods = new BenchCase("pods", "pods", new BenchCase.ClosedLoop(1, CLIENT_COUNT), 0);
-        return new Experiment(List.of(pods), BenchPlan.MEMBER_COUNT, true, (cluster, recorder) -> {
+        BenchCase warm = new BenchCase("pods-warm", "pods", pods.load(), 0);
+        return new Experiment(List.of(pods, warm), BenchPlan.MEMBER_COUNT, true, (cluster, recorder) -> {
             try (ApiServer server = new ApiServer(program, cluster)) {
                 server.awaitReady();
                 CaseRecorder.Load load = ClientLoad.timed(
@@ -36,6 +40,10 @@ final class PodCreation {
                                 server.create("/api/v1/namespaces/default/pods", POD.replace("NUMBER", "" + number)));
                 load.run(0, DURATION_FACTOR * recorder.measureNs()); // not measured
                 recorder.recordLoad(pods, 0, (warmUpNs, ns) -> load.run(0, DURATION_FACTOR * ns));
+                if (recorder.isSelected(warm)) {
+                    load.run(0, WARM_UP_FACTOR * recorder.measureNs());
+                    recorder.recordLoad(warm, 0, (warmUpNs, ns) -> load.run(0, DURATION_FACTOR * ns));
+                }
             }
         });
     }

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
+import org.jspecify.annotations.Nullable;
 
 /** Chosen metrics of Binnacle and etcd: a table of the medians, and a picture that also shows every round. */
 final class BenchFigure {
@@ -34,7 +35,8 @@ final class BenchFigure {
     private BenchFigure() {}
 
     /** @param lines each is {@code CASE METRIC LABEL}; its values come from the newest bench that has both systems */
-    static Figure of(List<RunDirectory> runs, String picture, List<String> lines) throws MissingRunsException {
+    static Figure of(List<RunDirectory> runs, @Nullable String picture, List<String> lines)
+            throws MissingRunsException {
         List<Row> rows = new ArrayList<>();
         StringBuilder table = new StringBuilder(Markdown.tableHead("measure", "Binnacle", "etcd", "ratio", "rounds"));
         for (String line : lines) {
@@ -47,6 +49,9 @@ final class BenchFigure {
                     withUnit(median(row.etcd()), row.metric()),
                     row.isBehind() ? "**" + ratio + "**" : ratio,
                     Integer.toString(Math.min(row.binnacle().size(), row.etcd().size())))));
+        }
+        if (picture == null) {
+            return new Figure(table.toString(), Map.of(), List.of());
         }
         String markdown = table + "\n![The figures of the table as bars, with a dot for each round](" + picture + ")\n";
         return new Figure(markdown, Map.of(picture, draw(rows)), List.of());

@@ -93,6 +93,15 @@ class MarkdownPageTest {
     }
 
     @Test
+    void a_table_of_a_bench_needs_no_picture() throws Exception {
+        addBench(2, 1_000, 1_500, 9_000);
+
+        update("bench\nput p99Us p99");
+
+        assertThat(Files.readString(page())).contains("| p99 | 1.50 ms |").doesNotContain("![");
+    }
+
+    @Test
     void a_timeline_shows_both_systems() throws Exception {
         addCampaign("binnacle", "0.1.0", NO_VIOLATION);
         addCampaign("etcd", "3.7.1", NO_VIOLATION);

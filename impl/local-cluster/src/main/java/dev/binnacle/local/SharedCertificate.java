@@ -1,7 +1,5 @@
-package dev.binnacle.faults.bench;
+package dev.binnacle.local;
 
-import io.grpc.netty.GrpcSslContexts;
-import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -16,13 +14,13 @@ import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** One self-signed certificate with which all members and clients of a cluster prove themselves to each other. */
-record BenchTls(Path certificate, Path key) {
-    private static final String NAME = "bench";
+/** One self-signed RSA certificate with which all members and clients on 127.0.0.1 prove themselves to each other. */
+public record SharedCertificate(Path certificate, Path key) {
+    private static final String NAME = "shared";
     private static final String PASSWORD = "temporary";
 
-    static BenchTls createIn(Path directory) throws IOException {
-        Path store = directory.resolve("bench.p12");
+    public static SharedCertificate createIn(Path directory) throws IOException {
+        Path store = directory.resolve("shared.p12");
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair"));
         command.addAll(List.of("-keystore", store.toString(), "-storepass", PASSWORD, "-alias", NAME));
@@ -36,12 +34,12 @@ record BenchTls(Path certificate, Path key) {
         try {
             KeyStore keys = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
             byte[] key = keys.getKey(NAME, PASSWORD.toCharArray()).getEncoded();
-            return new BenchTls(
+            return new SharedCertificate(
                     writePem(
-                            directory.resolve("bench.crt"),
+                            directory.resolve("shared.crt"),
                             "CERTIFICATE",
                             keys.getCertificate(NAME).getEncoded()),
-                    writePem(directory.resolve("bench.key"), "PRIVATE KEY", key));
+                    writePem(directory.resolve("shared.key"), "PRIVATE KEY", key));
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot read " + store, e);
         }
@@ -52,7 +50,8 @@ record BenchTls(Path certificate, Path key) {
         return Files.writeString(file, "-----BEGIN " + type + "-----\n" + base64 + "\n-----END " + type + "-----\n");
     }
 
-    List<String> memberFlags() {
+    /** As under kubeadm, both ports ask for certificates. */
+    public List<String> memberFlags() {
         List<String> flags = new ArrayList<>();
         for (String port : List.of("--", "--peer-")) {
             flags.addAll(List.of(
@@ -65,7 +64,7 @@ record BenchTls(Path certificate, Path key) {
     }
 
     /** For an HTTP client that trusts only this certificate. */
-    SSLContext trustingContext() throws IOException {
+    public SSLContext trustingContext() throws IOException {
         try (InputStream pem = Files.newInputStream(certificate)) {
             KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
             trusted.load(null, null);
@@ -79,12 +78,5 @@ record BenchTls(Path certificate, Path key) {
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot read " + certificate, e);
         }
-    }
-
-    SslContext clientContext() throws IOException {
-        return GrpcSslContexts.forClient()
-                .keyManager(certificate.toFile(), key.toFile())
-                .trustManager(certificate.toFile())
-                .build();
     }
 }
