@@ -32,6 +32,7 @@ public final class ContainerLauncher implements Launcher {
                 "--rm",
                 "--name=" + name,
                 "--network=host",
+                "--env=" + ServerProcess.OPTIONS_VARIABLE + "=" + ServerProcess.SHORT_LIFE_OPTIONS,
                 "--user=" + user,
                 "--volume=" + directory + ":" + directory,
                 "--entrypoint=" + program,

@@ -10,12 +10,19 @@ import java.util.OptionalLong;
 
 /** A member in its own process. */
 public class ServerProcess extends RunningServer {
+    /** Binnacle's launchers read it, and etcd ignores it. */
+    static final String OPTIONS_VARIABLE = "BINNACLE_JAVA_OPTS";
+
+    /** A member of a test ends before the C2 compiler has saved as much time as it takes. */
+    static final String SHORT_LIFE_OPTIONS = "-XX:TieredStopAtLevel=1";
+
     private final Process process;
 
     /** Starts the command with the flags, and without the {@code ETCD_} variables of this process. */
     public ServerProcess(List<String> command, List<String> flags) {
         ProcessBuilder builder = ManagedProcess.builderOf(command);
         builder.command().addAll(flags);
+        builder.environment().merge(OPTIONS_VARIABLE, SHORT_LIFE_OPTIONS, (given, own) -> own + " " + given);
         try {
             process = builder.start();
         } catch (IOException e) {
