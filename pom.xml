@@ -52,6 +52,9 @@
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Run time. -->
+    <accp.version>2.5.0</accp.version>
+    <!-- The native library in the jar is for one processor; see the profile arm64. -->
+    <accp.classifier>linux-x86_64</accp.classifier>
     <agrona.version>2.6.0</agrona.version>
     <!-- Later releases need JDK 22. -->
     <aircompressor.version>2.0.3</aircompressor.version>
@@ -882,6 +885,17 @@
       <properties>
         <!-- The same code must pass on every JDK, so lints younger than the baseline are off. -->
         <lint.newer>,-this-escape</lint.newer>
+      </properties>
+    </profile>
+    <profile>
+      <id>arm64</id>
+      <activation>
+        <os>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <accp.classifier>linux-aarch_64</accp.classifier>
       </properties>
     </profile>
     <profile>

@@ -32,6 +32,11 @@
       <artifactId>binnacle-server</artifactId>
       <optional>true</optional>
       <exclusions>
+        <!-- It would replace the ciphers of the test's JVM. -->
+        <exclusion>
+          <groupId>software.amazon.cryptools</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
         <!-- A cluster for tests does not back up to S3. -->
         <exclusion>
           <groupId>software.amazon.awssdk</groupId>

@@ -18,9 +18,10 @@
       <artifactId>netty-handler</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-tcnative-boringssl-static</artifactId>
-      <scope>runtime</scope>
+      <groupId>software.amazon.cryptools</groupId>
+      <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+      <version>${accp.version}</version>
+      <classifier>${accp.classifier}</classifier>
     </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>

@@ -60,7 +60,7 @@ has_little_memory() { # file with the groups of this process, folder of all grou
     return 1
 }
 
-# Sets jvm_options. BINNACLE_JAVA_OPTS must follow them on the command line, so that it overrides them.
+# Sets jvm_options for the JDK of java_version. BINNACLE_JAVA_OPTS must follow them, so that it overrides them.
 choose_jvm_options() { # arguments of the member
     # Half of the memory, or of the container's limit, is for the heap; the rest serves the database as page cache.
     # A member that has run out of memory ends, instead of running on without some of its threads.
@@ -70,6 +70,10 @@ choose_jvm_options() { # arguments of the member
     # Higher thresholds keep it from compiling what runs only at the start.
     jvm_options="$jvm_options -XX:MaxInlineLevel=7 -XX:InlineSmallCode=500 -XX:FreqInlineSize=100"
     jvm_options="$jvm_options -XX:CompileThresholdScaling=2"
+    # The native ciphers hold off collections for moments. After two such waits, these JDKs would report a full heap.
+    case ${java_version:-} in
+        1[7-9] | 2[01]) jvm_options="$jvm_options -XX:+UnlockDiagnosticVMOptions -XX:GCLockerRetryAllocationCount=100" ;;
+    esac
     # With an arena of malloc for each thread, each would keep the most memory that it has ever needed.
     export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-2}"
     # In a virtual machine, the first use of small pages slows collections and the loading of the index.

@@ -80,6 +80,10 @@ public record TlsSettings(
                 suites);
     }
 
+    public boolean isEnabled() {
+        return isAuto || certFile != null;
+    }
+
     public boolean isSelfSigned() {
         return isAuto && certFile == null;
     }

@@ -50,13 +50,22 @@ record ApplicationFolder(Path root, Path packageFiles, PackageInfo info) {
                 LibraryJars.keepNativeLibraries(packaged, List.of(Architecture.values()));
             }
         }
+        for (Architecture each : Architecture.values()) {
+            LibraryJars.extractCipherLibrary(
+                    module.resolve("target/ciphers/" + each + ".jar"), application.cipherFolder(each));
+        }
         application.writeNotices();
         application.writeClassPathJar();
         application.setFileTimes();
         return application;
     }
 
-    private static boolean isForLinux(Path jar) {
+    /** Only in the package without a runtime, which is for all processors. */
+    private Path cipherFolder(Architecture architecture) {
+        return root.resolve("lib/ciphers").resolve(architecture.gnuName());
+    }
+
+    static boolean isForLinux(Path jar) {
         String name = jar.getFileName().toString();
         return PLATFORMS_OF_OTHERS.stream().noneMatch(name::contains);
     }
@@ -117,6 +126,10 @@ record ApplicationFolder(Path root, Path packageFiles, PackageInfo info) {
                 LibraryJars.keepNativeLibraries(jar, List.of());
             }
         }
+        Files.move(
+                cipherFolder(info.architecture()).resolve(LibraryJars.CIPHER_LIBRARY),
+                root.resolve("lib/native").resolve(LibraryJars.CIPHER_LIBRARY));
+        Directories.delete(root.resolve("lib/ciphers"));
         for (String library : info.architecture().nativeLibraries()) {
             if (!Files.exists(root.resolve("lib/native").resolve(library))) {
                 throw new IOException("no jar has the native library " + library);

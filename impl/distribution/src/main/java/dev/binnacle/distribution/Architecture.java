@@ -29,18 +29,20 @@ enum Architecture {
         throw new IllegalArgumentException(program.path() + " is a program for neither amd64 nor arm64");
     }
 
+    /** As {@code uname -m} prints it. */
+    String gnuName() {
+        return gnuName;
+    }
+
     /** The folders in which the dynamic linker of Debian or Red Hat searches. */
     List<String> libraryFolders() {
         return List.of(
                 "lib/" + gnuName + "-linux-gnu", "usr/lib/" + gnuName + "-linux-gnu", "lib64", "usr/lib64", "lib");
     }
 
-    /** The file names of the native libraries that a member loads. */
+    /** The native libraries of Netty and RocksDB, whose jars have them for all processors. */
     List<String> nativeLibraries() {
-        return List.of(
-                "libnetty_transport_native_epoll_" + nettyName + ".so",
-                "libnetty_tcnative_linux_" + nettyName + ".so",
-                "librocksdbjni-" + rocksDbName + ".so");
+        return List.of("libnetty_transport_native_epoll_" + nettyName + ".so", "librocksdbjni-" + rocksDbName + ".so");
     }
 
     /** As Debian and container images name it. */

@@ -15,10 +15,14 @@ import java.util.stream.Stream;
 
 /** Does at build time what the jars of libraries would do at each start. */
 final class LibraryJars {
+    static final String CIPHER_LIBRARY = "libamazonCorrettoCryptoProvider.so";
+
+    private static final String CIPHER_ENTRY = "com/amazon/corretto/crypto/provider/" + CIPHER_LIBRARY;
+
     private LibraryJars() {}
 
     /**
-     * The JVM would verify the signature of Bouncy Castle's jars, parse the digest of each class, and create their
+     * The JVM would verify the signatures of the cryptography jars, parse the digest of each class, and create their
      * security providers while it searches for its own. That takes a third of a second.
      */
     static void removeSignatureAndProviders(Path jar) throws IOException {
@@ -61,9 +65,16 @@ final class LibraryJars {
         }
     }
 
+    static void extractCipherLibrary(Path jar, Path folder) throws IOException {
+        try (FileSystem content = FileSystems.newFileSystem(jar)) {
+            ApplicationFolder.copy(content.getPath(CIPHER_ENTRY), folder.resolve(CIPHER_LIBRARY), false);
+        }
+    }
+
     /** Removes a member's native libraries from a jar, except those for Linux on these processors. */
     static void keepNativeLibraries(Path jar, List<Architecture> architectures) throws IOException {
         try (FileSystem content = FileSystems.newFileSystem(jar)) {
+            Files.deleteIfExists(content.getPath(CIPHER_ENTRY)); // all packages have it as a file
             for (Path library : nativeLibraries(content)) {
                 String name = library.getFileName().toString();
                 if (architectures.stream()

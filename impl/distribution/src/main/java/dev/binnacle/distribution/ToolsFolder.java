@@ -19,6 +19,7 @@ final class ToolsFolder {
         List<Path> jars = Stream.of(classPath.split(File.pathSeparator, -1))
                 .filter(entry -> entry.endsWith(".jar"))
                 .map(Path::of)
+                .filter(ApplicationFolder::isForLinux)
                 .filter(jar -> !Files.exists(module.resolve("target/lib").resolve(jar.getFileName())))
                 .toList();
         for (Path jar : jars) {

@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The requests of a {@link TrainingRun}: those that clients send most often, and one of each kind whose first call
@@ -65,11 +66,15 @@ final class TrainingRequests implements AutoCloseable {
 
     void send() throws IOException, InterruptedException, ExecutionException, StatusException {
         makeLeader(members.get(1));
-        sendLoad(withTls);
-        sendUpdates(withTls);
-        makeLeader(members.get(0));
-        sendUpdates(withTls);
+        sendUpdates(1);
         sendLoad(members.get(0));
+        makeLeader(members.get(0));
+        sendUpdates(1);
+        sendUpdates(UPDATES_PER_ROUND);
+        sendLoad(withTls);
+        makeLeader(members.get(1));
+        sendUpdates(UPDATES_PER_ROUND);
+        makeLeader(members.get(0));
         sendLoad(members.get(0));
         for (String path : List.of("/health", "/livez", "/readyz", "/metrics", "/version")) {
             callHttp(path, "");
@@ -148,11 +153,9 @@ final class TrainingRequests implements AutoCloseable {
         keepAlive.cancel("done", null);
     }
 
-    /** As Kubernetes does: large objects are swapped, and watched with their previous values. */
-    private static void sendUpdates(ManagedChannel channel)
-            throws InterruptedException, ExecutionException, StatusException {
-        KVGrpc.KVFutureStub keyValue = KVGrpc.newFutureStub(channel);
-        var watch = WatchGrpc.newBlockingV2Stub(channel).watch();
+    /** As Kubernetes does: large objects are swapped through several members, and watched with previous values. */
+    private void sendUpdates(int countPerRound) throws InterruptedException, ExecutionException, StatusException {
+        var watch = WatchGrpc.newBlockingV2Stub(withTls).watch();
         watch.write(WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.newBuilder()
                         .setKey(key(1))
@@ -162,7 +165,10 @@ final class TrainingRequests implements AutoCloseable {
         watch.read();
         for (int round = 0; round < ROUND_COUNT; round++) {
             List<ListenableFuture<?>> responses = new ArrayList<>();
-            for (int number = 1; number <= UPDATES_PER_ROUND; number++) {
+            for (int number = 1; number <= countPerRound; number++) {
+                KVGrpc.KVFutureStub keyValue = KVGrpc.newFutureStub(
+                                (number + round) % 4 == 0 ? members.get(2) : withTls)
+                        .withDeadlineAfter(1, TimeUnit.MINUTES);
                 responses.add(keyValue.txn(TxnRequest.newBuilder()
                         .addCompare(Compare.newBuilder()
                                 .setKey(key(number))
@@ -179,7 +185,7 @@ final class TrainingRequests implements AutoCloseable {
                 response.get();
             }
             int eventCount = 0;
-            while (eventCount < UPDATES_PER_ROUND) {
+            while (eventCount < countPerRound) {
                 eventCount += Objects.requireNonNull(watch.read()).getEventsCount();
             }
         }

@@ -4,13 +4,13 @@ import dev.binnacle.local.Directories;
 import dev.binnacle.local.FreePort;
 import dev.binnacle.local.ManagedProcess;
 import dev.binnacle.local.MemberSpec;
+import dev.binnacle.local.SharedCertificate;
 import dev.binnacle.tls.KeyPairFiles;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +24,9 @@ import java.util.concurrent.TimeUnit;
  */
 final class TrainingRun {
     static final String CACHE = "lib/binnacle.aot";
+    /** With low thresholds, a short run stores a profile of every method that a long one would find hot. */
+    private static final String PROFILING_OPTIONS = "-XX:CompileThresholdScaling=0.5";
+
     private static final int START_TIMEOUT_S = 90;
     private static final int STOP_TIMEOUT_S = 180;
 
@@ -60,32 +63,16 @@ final class TrainingRun {
     private void train() throws IOException, InterruptedException {
         Path cache = application.root().resolve(CACHE);
         MemberPorts trained = cluster.get(0);
-        // The others create a certificate: every member would load the classes for that, if they were in the cache.
+        SharedCertificate tls = SharedCertificate.createIn(directory);
+        KeyPairFiles keys = new KeyPairFiles(tls.certificate(), tls.key());
         List<MemberPorts> others = cluster.subList(1, cluster.size());
         for (MemberPorts member : others) {
-            start(member, "-XX:TieredStopAtLevel=1", "--auto-tls", "--peer-auto-tls");
+            start(member, "-XX:TieredStopAtLevel=1", tls);
         }
+        ManagedProcess process = start(trained, PROFILING_OPTIONS + " -XX:AOTCacheOutput=" + cache, tls);
         for (int member = 0; member < others.size(); member++) {
             awaitReady(processes.get(member), log(others.get(member)));
         }
-        Path certificates = directory.resolve(others.get(0).name()).resolve("fixtures/client");
-        KeyPairFiles keys = new KeyPairFiles(certificates.resolve("cert.pem"), certificates.resolve("key.pem"));
-        Path peerCertificates = directory.resolve("peers.pem");
-        for (MemberPorts member : others) {
-            byte[] certificate =
-                    Files.readAllBytes(directory.resolve(member.name()).resolve("fixtures/peer/cert.pem"));
-            Files.write(peerCertificates, certificate, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-        }
-        // As under kubeadm, both ports ask for certificates.
-        String[] tlsFlags = {
-            "--cert-file=" + keys.certFile(),
-            "--key-file=" + keys.keyFile(),
-            "--trusted-ca-file=" + keys.certFile(),
-            "--peer-cert-file=" + keys.certFile(),
-            "--peer-key-file=" + keys.keyFile(),
-            "--peer-trusted-ca-file=" + peerCertificates
-        };
-        ManagedProcess process = start(trained, "-XX:AOTCacheOutput=" + cache, tlsFlags);
         awaitReady(process, log(trained));
         try (TrainingRequests requests =
                 new TrainingRequests(cluster.stream().map(MemberPorts::client).toList(), trained.clientTls(), keys)) {
@@ -99,12 +86,12 @@ final class TrainingRun {
         }
     }
 
-    private ManagedProcess start(MemberPorts member, String javaOptions, String... tlsFlags) throws IOException {
+    private ManagedProcess start(MemberPorts member, String javaOptions, SharedCertificate tls) throws IOException {
         List<String> command = new ArrayList<>(List.of(application.launcher().toString(), "server"));
         command.addAll(member.specIn(directory)
                 .flags(cluster.stream().map(each -> each.specIn(directory)).toList()));
         command.add("--election-timeout=5000"); // no election on a busy machine
-        command.addAll(List.of(tlsFlags));
+        command.addAll(tls.memberFlags());
         ManagedProcess process = ManagedProcess.start(command, Map.of("BINNACLE_JAVA_OPTS", javaOptions), log(member));
         processes.add(process);
         return process;

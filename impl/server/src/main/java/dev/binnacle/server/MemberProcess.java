@@ -17,6 +17,7 @@ import dev.binnacle.node.Member;
 import dev.binnacle.node.Termination;
 import dev.binnacle.server.jvm.HeapGrowthLimit;
 import dev.binnacle.tls.HostNames;
+import dev.binnacle.tls.NativeCiphers;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
@@ -51,6 +52,7 @@ public final class MemberProcess {
                 return ExitCodes.SUCCESS;
             }
             loaded = ConfigLoader.load(flags, System.getenv());
+            loaded.config().clientTls().protocols().permitConfiguredSuites();
             LogSetup.createFiles(loaded.config().logging());
         } catch (ConfigException e) {
             return reportInvalidConfig(e, err);
@@ -82,6 +84,9 @@ public final class MemberProcess {
                         },
                         task -> new Thread(task, "warm-up").start())
                 .exceptionally(failure -> null);
+        if (config.clientTls().isEnabled() || config.peerTls().isEnabled()) {
+            NativeCiphers.install();
+        }
         Runnable giveFilesToOwner = RunAsRoot.keepOwnerOf(DataDir.of(config));
         SystemEnvironment environment;
         try {

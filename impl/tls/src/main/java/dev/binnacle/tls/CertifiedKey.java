@@ -6,13 +6,11 @@ import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
-import java.security.interfaces.ECKey;
 import java.util.List;
 
 /** A private key and its certificate chain, the key's own certificate first. */
 record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
-    private static final int BORINGSSL_CURVE_BITS_MAX = 384;
-    private static final int DIGITAL_SIGNATURE_BIT = 0;
+
     private static final byte[] SIGNATURE_TEST_DATA = "binnacle".getBytes(StandardCharsets.US_ASCII);
 
     static CertifiedKey read(KeyPairFiles files, FileContents contents) throws IOException {
@@ -23,17 +21,6 @@ record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
                     + files.certFile() + ": use a certificate and key that were issued together");
         }
         return new CertifiedKey(key, chain);
-    }
-
-    /** BoringSSL signs with neither P-521 nor Ed25519, nor with a key whose usages lack digitalSignature. */
-    boolean isUnsupportedByBoringSsl() {
-        boolean[] usages = chain.get(0).getKeyUsage();
-        if (usages != null && !usages[DIGITAL_SIGNATURE_BIT]) {
-            return true;
-        }
-        return key instanceof ECKey ec
-                ? ec.getParams().getCurve().getField().getFieldSize() > BORINGSSL_CURVE_BITS_MAX
-                : key.getAlgorithm().equals("EdDSA");
     }
 
     private static boolean matches(PrivateKey key, X509Certificate certificate) {

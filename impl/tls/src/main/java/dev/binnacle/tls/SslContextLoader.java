@@ -5,7 +5,6 @@ import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
 import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -42,10 +41,9 @@ record SslContextLoader(TlsFiles files, @Nullable KeyPairFiles keyFiles, boolean
         CertifiedKey own = keyFiles == null ? null : CertifiedKey.read(keyFiles, contents);
         SslContextBuilder builder =
                 isClient ? clientBuilder(own, contents) : serverBuilder(Objects.requireNonNull(own), contents);
-        SslProvider provider = provider(own);
-        builder.sslProvider(provider);
+        builder.sslProvider(SslProvider.JDK); // see NativeCiphers
         builder.protocols(files.protocols().names());
-        builder.ciphers(CipherSuites.usable(files.protocols().suites(), provider));
+        builder.ciphers(CipherSuites.usable(files.protocols().suites()));
         if (!alpn.isEmpty()) {
             builder.applicationProtocolConfig(new ApplicationProtocolConfig(
                     Protocol.ALPN, SelectorFailureBehavior.NO_ADVERTISE, SelectedListenerFailureBehavior.ACCEPT, alpn));
@@ -55,16 +53,6 @@ record SslContextLoader(TlsFiles files, @Nullable KeyPairFiles keyFiles, boolean
         } catch (IllegalArgumentException | SSLException e) {
             throw new IOException("invalid TLS settings: " + e.getMessage(), e);
         }
-    }
-
-    /**
-     * BoringSSL takes less CPU time, but it refuses certificates of the other side that etcd accepts, and cannot be
-     * told otherwise: keys of the types Ed25519 and P-521, and key usages without digitalSignature. So it serves only
-     * ports that ask for no certificate.
-     */
-    private SslProvider provider(@Nullable CertifiedKey own) {
-        boolean needsJdk = isClient || files.trust().needsClientCert() || own == null || own.isUnsupportedByBoringSsl();
-        return needsJdk || !OpenSsl.isAvailable() ? SslProvider.JDK : SslProvider.OPENSSL;
     }
 
     private SslContextBuilder clientBuilder(@Nullable CertifiedKey own, FileContents contents) throws IOException {

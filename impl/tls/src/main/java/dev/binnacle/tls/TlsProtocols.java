@@ -1,5 +1,6 @@
 package dev.binnacle.tls;
 
+import java.security.Security;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,6 +15,8 @@ import java.util.List;
  */
 public record TlsProtocols(TlsVersion minVersion, TlsVersion maxVersion, List<String> cipherSuites) {
     public static final TlsProtocols DEFAULT = new TlsProtocols(TlsVersion.TLS_1_2, TlsVersion.TLS_1_3, List.of());
+
+    static final String DISABLED_PROPERTY = "jdk.tls.disabledAlgorithms";
 
     static final List<String> TLS_1_3_SUITES =
             List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
@@ -39,6 +42,17 @@ public record TlsProtocols(TlsVersion minVersion, TlsVersion maxVersion, List<St
         if (minVersion == TlsVersion.TLS_1_3 && !cipherSuites.isEmpty()) {
             throw new IllegalArgumentException(
                     "cipher suites cannot be configured with TLS 1.3 as the minimum version: leave them out");
+        }
+    }
+
+    /**
+     * Newer JDKs disable the suites with RSA key exchange, which etcd uses if they are configured. Changes the whole
+     * JVM, and must precede its first use of TLS.
+     */
+    public void permitConfiguredSuites() {
+        String disabled = Security.getProperty(DISABLED_PROPERTY);
+        if (disabled != null && cipherSuites.stream().anyMatch(suite -> suite.startsWith("TLS_RSA_"))) {
+            Security.setProperty(DISABLED_PROPERTY, disabled.replaceAll(",\\s*TLS_RSA_\\*", ""));
         }
     }
 

@@ -94,9 +94,9 @@ final class TransportContext {
                 .replaceFirst("");
     }
 
-    /** The technical prefix of messages from epoll and BoringSSL. */
-    private static final Pattern NATIVE_ERROR_PREFIX = Pattern.compile(
-            "^(\\w+\\(\\.\\.\\) failed with error\\(-?\\d+\\): |error:\\w+:SSL routines:OPENSSL_internal:)");
+    /** The technical prefix of messages from epoll. */
+    private static final Pattern NATIVE_ERROR_PREFIX =
+            Pattern.compile("^\\w+\\(\\.\\.\\) failed with error\\(-?\\d+\\): ");
 
     private static final int CAUSES_MAX = 16;
 }
