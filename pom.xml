@@ -517,7 +517,6 @@
             <includes>
               <include>**/*Test.java</include>
               <include>**/*Properties.java</include>
-              <include>**/*Scenarios.java</include>
             </includes>
             <trimStackTrace>false</trimStackTrace>
             <!-- Tests provoke warnings on purpose. Their output is in target/surefire-reports/*-output.txt. -->

@@ -22,7 +22,7 @@ class RocksBackendContractTest extends DurableBackendContract {
         return control.openBackend(directory.resolve(disk), CONFIG);
     }
 
-    /** RocksDB keeps nothing that was not flushed. {@link CrashScenarios} kills real processes. */
+    /** RocksDB keeps nothing that was not flushed. {@link CrashSystemTest} kills real processes. */
     @Override
     protected void crash(String disk, DurableBackend running) {
         Objects.requireNonNull(disks.get(disk)).failFromNowOn(new IllegalStateException("the power is off"));

@@ -32,7 +32,7 @@ final class UnitTestSuite implements CheckSuite {
         TestPlan plan = launcher.discover(request()
                 .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(testClasses)))
                 .filters(
-                        ClassNameFilter.includeClassNamePatterns(".*(Test|Properties|Scenarios)"),
+                        ClassNameFilter.includeClassNamePatterns(".*(Test|Properties)"),
                         TagFilter.excludeTags("processes", "slow", "exhaustive"))
                 .build());
         List<String> names = new ArrayList<>();

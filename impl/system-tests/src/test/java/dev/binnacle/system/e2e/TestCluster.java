@@ -13,7 +13,7 @@ import java.util.List;
 
 /**
  * The library's cluster without its proxies, and with etcd's default flags. The members run in this JVM, unless a
- * scenario needs a process or {@code -Dbinnacle.processes} is set.
+ * test needs a process or {@code -Dbinnacle.processes} is set.
  */
 final class TestCluster extends LocalCluster {
     static final Launcher LAUNCHER =

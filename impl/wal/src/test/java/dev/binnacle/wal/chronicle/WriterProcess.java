@@ -16,7 +16,7 @@ final class WriterProcess {
     private WriterProcess() {}
 
     public static void main(String[] arguments) {
-        WalConfig config = ProcessKillScenarios.config(Path.of(arguments[1]));
+        WalConfig config = ProcessKillSystemTest.config(Path.of(arguments[1]));
         WriteAheadLog log = LogImplementation.valueOf(arguments[0]).open(config);
         long index = log.recovered().lastIndex();
         for (long round = 1; ; round++) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** Under load, no thread of the write path waits for a monitor or a lock that Binnacle's code has asked for. */
 @Tag("processes")
 @Isolated("the recording has all threads of the JVM")
-class LockFreeScenarios {
+class LockFreeSystemTest {
     private static final Pattern WRITE_PATH = Pattern.compile("(etcd-io|peers)-.*|wal|store");
     private static final int WRITER_COUNT = 24;
     private static final int WARM_UP_WRITE_COUNT = 500;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** After a crash, the database must contain exactly the writes through some log entry. */
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class CrashScenarios {
+class CrashSystemTest {
 
     @TempDir
     Path directory;

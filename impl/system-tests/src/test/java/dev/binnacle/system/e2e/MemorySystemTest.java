@@ -41,7 +41,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 @Tag("processes")
 @Isolated("the load would delay the members of other scenarios")
-class MemoryScenarios {
+class MemorySystemTest {
     private static final int VALUE_COUNT = 80;
     private static final RangeRequest ALL = RangeRequest.newBuilder()
             .setKey(ByteString.copyFromUtf8("a"))

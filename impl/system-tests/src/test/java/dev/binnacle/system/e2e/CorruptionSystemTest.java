@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member that has lost a record is found. */
-class CorruptionScenarios {
+class CorruptionSystemTest {
     private static final int COUNT = 3;
 
     @TempDir

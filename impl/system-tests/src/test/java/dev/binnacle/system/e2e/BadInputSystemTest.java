@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member that cannot start logs the reason in one line. A running member survives invalid input. */
-class BadInputScenarios {
+class BadInputSystemTest {
     private static final int EXIT_CANNOT_START = 1;
 
     @TempDir

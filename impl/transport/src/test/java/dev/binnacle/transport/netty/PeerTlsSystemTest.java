@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Connections between two members with different certificates and trust. */
 @Timeout(120)
-class PeerTlsScenarios {
+class PeerTlsSystemTest {
     private final LogCapture log = new LogCapture();
 
     @TempDir

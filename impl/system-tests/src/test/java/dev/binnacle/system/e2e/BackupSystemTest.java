@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A new cluster is created from the snapshot of another, or from a member that has lost the others. */
-class BackupScenarios {
+class BackupSystemTest {
     private static final int KEYS = 300;
 
     @TempDir

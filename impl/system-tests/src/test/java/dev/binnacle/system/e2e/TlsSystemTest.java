@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Both ports accept only connections with a trusted certificate. */
-class TlsScenarios {
+class TlsSystemTest {
     @TempDir
     Path directory = Path.of("set by JUnit");
 

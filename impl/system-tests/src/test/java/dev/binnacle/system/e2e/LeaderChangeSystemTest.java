@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients of a follower notice a change of leader only as a pause. */
-class LeaderChangeScenarios {
+class LeaderChangeSystemTest {
     private static final long TTL_SECONDS = 60;
     private static final int SIGTERM_EXIT_CODE = 143;
 

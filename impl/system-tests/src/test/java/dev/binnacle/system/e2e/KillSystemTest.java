@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dbinnacle.kills=50 -Dbinnacle.killsOfAll=20 -Dbinnacle.gapMsMax=2000}.
  */
 @Tag("processes")
-class KillScenarios {
+class KillSystemTest {
     private static final int KILL_COUNT = Integer.getInteger("binnacle.kills", 3);
     private static final int KILL_ALL_COUNT = Integer.getInteger("binnacle.killsOfAll", 2);
     private static final int GAP_MS_MAX = Integer.getInteger("binnacle.gapMsMax", 20_000);

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member that has lost files comes back by itself, and never takes part as its former self. */
 @Order(1)
-class HealingScenarios {
+class HealingSystemTest {
     private static final String LOST = "this member has lost data";
 
     @TempDir

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks the traces of real members against the specification. {@code -Dbinnacle.traceLines=10000} makes them longer.
  */
 @Tag("processes")
-class TraceScenarios {
+class TraceSystemTest {
     private static final int LINE_COUNT_MIN = Integer.getInteger("binnacle.traceLines", 2_000);
     private static final int WRITER_COUNT = 4;
 
@@ -83,7 +83,7 @@ class TraceScenarios {
     private static void awaitLines(List<Path> traces, long count) {
         Poll.await(
                 count + " lines",
-                () -> traces.stream().mapToLong(TraceScenarios::lineCount).sum() >= count ? true : null);
+                () -> traces.stream().mapToLong(TraceSystemTest::lineCount).sum() >= count ? true : null);
     }
 
     private static long lineCount(Path trace) {

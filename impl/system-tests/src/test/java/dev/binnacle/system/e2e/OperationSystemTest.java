@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What operators see of a member: ports, health checks and log lines. */
-class OperationScenarios {
+class OperationSystemTest {
     @TempDir
     Path directory = Path.of("set by JUnit");
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real members and the command {@code backup run} write a backup into a directory, and the other commands read it. */
 @Tag("processes")
-class ContinuousBackupScenarios {
+class ContinuousBackupSystemTest {
     private static final Pattern REVISION = Pattern.compile("(?m)^binnacle_backup_revision ([0-9]+)");
 
     @TempDir
@@ -53,7 +53,7 @@ class ContinuousBackupScenarios {
     /** The fixture has the data dir of a killed member, and its encrypted backup through revision 34. */
     @Test
     void after_an_upgrade_a_member_continues_its_backup_of_format_1() throws IOException {
-        DataFormatScenarios.unpack("data-dir-with-backup-v1.zip", directory);
+        DataFormatSystemTest.unpack("data-dir-with-backup-v1.zip", directory);
         String keyFlag = "--backup-key-file="
                 + Files.write(directory.resolve("key"), Base64.getEncoder().encode(new byte[32]));
         int port = FreePort.next();

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Opens a data dir of format version 1, which a killed member has left. It contains 50 keys below {@code /registry/}
  * and a few others, a compaction at revision 900, a lease, and the users root and ann with authentication enabled.
  */
-class DataFormatScenarios {
+class DataFormatSystemTest {
     private static final String DATA_DIR = "data-dir-v1.zip";
     private static final long NEWEST_REVISION = 1007;
     private static final int HASH = 586204;
@@ -114,7 +114,7 @@ class DataFormatScenarios {
     }
 
     static void unpack(String fixture, Path target) throws IOException {
-        try (InputStream file = Objects.requireNonNull(DataFormatScenarios.class.getResourceAsStream(fixture));
+        try (InputStream file = Objects.requireNonNull(DataFormatSystemTest.class.getResourceAsStream(fixture));
                 ZipInputStream zip = new ZipInputStream(file)) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Path path = target.resolve(entry.getName());

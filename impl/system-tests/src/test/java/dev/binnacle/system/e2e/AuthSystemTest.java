@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The user ann may read and write keys that start with "a": on every member, and after a restart. */
-class AuthScenarios {
+class AuthSystemTest {
     private static final String PERMISSION_DENIED = "etcdserver: permission denied";
     private static final String USER_NAME_EMPTY = "etcdserver: user name is empty";
 

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * files of k3s and RKE2. These inputs are in the resource folder {@code deployments}, written from public
  * documentation; only ports and folders are replaced.
  */
-class DeploymentScenarios {
+class DeploymentSystemTest {
     private static final List<String> CERTIFICATES = List.of("server", "peer", "server-client", "peer-server-client");
     private static final List<String> AUTHORITIES = List.of("ca", "server-ca", "peer-ca");
     private static final Pattern DEFAULT_PORT = Pattern.compile(":(2379|238[012])");

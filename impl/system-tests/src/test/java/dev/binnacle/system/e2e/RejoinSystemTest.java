@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Members are removed, replaced and promoted under load, while the log is compacted. */
 @Order(1)
-class RejoinScenarios {
+class RejoinSystemTest {
     private static final int SNAPSHOT_COUNT = 200;
     private static final int CATCH_UP_COUNT = 50;
     private static final int WRITER_COUNT = 3;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("processes")
 @EnabledOnOs(OS.LINUX)
-class ConnectionLimitScenarios {
+class ConnectionLimitSystemTest {
     private static final int OPEN_FILES_MAX = 1024;
 
     private final int clientPort;
@@ -33,7 +33,7 @@ class ConnectionLimitScenarios {
     @TempDir
     Path directory = Path.of("set by JUnit");
 
-    ConnectionLimitScenarios() throws IOException {
+    ConnectionLimitSystemTest() throws IOException {
         clientPort = FreePort.next();
         peerPort = FreePort.next();
         metricsPort = FreePort.next();

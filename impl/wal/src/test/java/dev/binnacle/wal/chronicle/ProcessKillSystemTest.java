@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A writer that is killed with SIGKILL loses no entry that it has acknowledged. */
 @Tag("processes")
-class ProcessKillScenarios {
+class ProcessKillSystemTest {
     private static final int KILLS = 5;
     private static final int ROUNDS_MAX = 600;
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Damage to the log of a member. What a crash can cause is repaired; other damage stops that member with a message. */
 @Tag("processes")
 @Order(1)
-class StorageScenarios {
+class StorageSystemTest {
     private static final int WRITER_COUNT = 3;
     private static final int LOST_WRITE_COUNT = 20; // more than can be in flight
     private static final int TORN_BYTES = 8; // less than the header of a record
