@@ -72,7 +72,12 @@ public final class WorkerProcess implements CheckExecutor, AutoCloseable {
     @Override
     public CheckOutcome run(String check, Map<String, byte[]> replaced, long cpuMsMax, long idleMsMax)
             throws IOException {
-        define(replaced);
+        try {
+            define(replaced);
+        } catch (IOException e) {
+            reset(); // JDK 17 can crash when it replaces a class with nested classes for the second time
+            define(replaced);
+        }
         Optional<String[]> answer =
                 ask("run\t" + check + "\t" + cpuMsMax + "\t" + idleMsMax).map(line -> line.split("\t", 2));
         if (answer.isEmpty() || !Boolean.parseBoolean(answer.get()[0])) {

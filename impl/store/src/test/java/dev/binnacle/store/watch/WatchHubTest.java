@@ -150,6 +150,21 @@ class WatchHubTest {
     }
 
     @Test
+    void the_last_revision_of_a_full_batch_has_all_its_events() {
+        for (int write = 1; write < WatchHub.REVISIONS_PER_BATCH_MAX; write++) {
+            put("k" + write % 2, "1");
+        }
+        apply(new TxnOp.DeleteRange(KeyRange.all(), false));
+        request(new WatchRequest.Create(0, KeyRange.all(), 1, NO_OPTIONS));
+
+        hub.catchUp(view, Integer.MAX_VALUE);
+
+        assertThat(((WatchResponse.Events) responses.get(1)).events())
+                .filteredOn(each -> each.event().isDelete())
+                .hasSize(2);
+    }
+
+    @Test
     void the_number_of_revisions_in_a_batch_is_limited() {
         for (int write = 0; write < WatchHub.REVISIONS_PER_BATCH_MAX + 1; write++) {
             put("a", "1");
