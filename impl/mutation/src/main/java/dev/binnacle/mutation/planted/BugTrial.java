@@ -6,6 +6,9 @@ import java.util.TreeMap;
 
 /** Whether a check has found a planted bug: it passes without the bug, and fails with it under a named property. */
 record BugTrial(boolean isFound, String details) {
+    /** Begins the failure of a campaign that could not decide, as when too few requests succeeded. */
+    static final String NO_VERDICT = "no verdict";
+
     private static final int FAILURE_LENGTH_MAX = 200;
 
     /** Runs the check on one version of the code. */
@@ -16,8 +19,9 @@ record BugTrial(boolean isFound, String details) {
 
     /** @param seedCountMin this many seeds run in any case, to count how many show the bug */
     static BugTrial run(BugCheck check, int seedCountMin, SeededRun control, SeededRun withBug) throws IOException {
-        // The first control run precedes the bug, which therefore cannot affect the constants of a JVM.
-        String controlFailure = control.failureOf(1);
+        // The first control run precedes the bug, which therefore cannot affect the constants of a JVM. Campaigns
+        // share no JVM.
+        String controlFailure = check.kind() == BugCheck.CheckKind.CAMPAIGN ? "" : control.failureOf(1);
         Map<String, Integer> counts = new TreeMap<>();
         int seed = 0;
         int findingSeed = 0;
@@ -25,8 +29,13 @@ record BugTrial(boolean isFound, String details) {
             String failure = withBug.failureOf(++seed);
             counts.merge(failure.isEmpty() ? "passes" : shortened(failure), 1, Integer::sum);
             if (findingSeed == 0 && seed <= check.seedCount() && check.accepts(failure)) {
-                findingSeed = seed;
-                controlFailure = control.failureOf(seed);
+                String withoutBug = control.failureOf(seed);
+                if (withoutBug.startsWith(NO_VERDICT)) {
+                    counts.merge("without the bug: " + shortened(withoutBug), 1, Integer::sum);
+                } else {
+                    findingSeed = seed;
+                    controlFailure = withoutBug;
+                }
             }
         }
         if (!controlFailure.isEmpty()) {

@@ -142,7 +142,7 @@ final class PatchedRuns implements AutoCloseable {
                 .results()
                 .map(line -> line.group(1))
                 .collect(Collectors.joining(", "));
-        return invalid.isEmpty() ? "no verdict; see " + output : invalid;
+        return invalid.isEmpty() ? BugTrial.NO_VERDICT + "; see " + output : invalid;
     }
 
     @Override

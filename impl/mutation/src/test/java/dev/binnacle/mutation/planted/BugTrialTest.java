@@ -42,4 +42,17 @@ class BugTrialTest {
         assertThat(check.accepts(other)).isFalse();
         assertThat(check.accepts("")).isFalse();
     }
+
+    @ParameterizedTest
+    @CsvSource({"'', true", "no verdict, false", "exits, false"})
+    void after_a_control_campaign_without_a_verdict_the_next_seed_decides(String secondControl, boolean isFound)
+            throws IOException {
+        BugTrial trial = BugTrial.run(
+                BugCheck.parse(CheckKind.CAMPAIGN, "run 1s, 2 seeds: exits"),
+                0,
+                seed -> seed == 1 ? BugTrial.NO_VERDICT : secondControl,
+                seed -> "exits");
+
+        assertThat(trial.isFound()).isEqualTo(isFound);
+    }
 }
