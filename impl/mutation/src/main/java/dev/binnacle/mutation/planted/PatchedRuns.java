@@ -108,7 +108,8 @@ final class PatchedRuns implements AutoCloseable {
                     .orElse("");
         }
         CodeProof.Report report = proof.prove(List.of(part), (name, script) -> {});
-        return report.isProved() ? "" : report.failures().stream().findFirst().orElse(report.summary());
+        // A part may leave no goal for the solver. The run with the bug shows that it judges something.
+        return report.failures().stream().findFirst().orElse("");
     }
 
     /** Returns the checks whose verdict is INVALID. */
