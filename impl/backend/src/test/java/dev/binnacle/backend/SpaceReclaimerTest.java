@@ -7,10 +7,14 @@ import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.store.MvccKeyValue;
 import java.nio.file.Path;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 class SpaceReclaimerTest {
     private static final int VALUE_BYTES = 4_000;
@@ -26,6 +30,7 @@ class SpaceReclaimerTest {
     void open() {
         database = new Database(directory, commitOnFlush(), DurableFiles.DISK);
         backend = RocksBackend.open(commitOnFlush(), database);
+        database.housekeeping().close(); // its own reclaimer would merge files at a time that depends on the machine
     }
 
     @AfterEach
@@ -44,7 +49,19 @@ class SpaceReclaimerTest {
         backend.markApplied(main, 1);
     }
 
-    private void reclaim() {
+    /** The reclaimer leaves level 0 to the threads of RocksDB, which can be many files behind. */
+    private void awaitCompactions() throws RocksDBException {
+        RocksDB db = database.files().db();
+        long startNs = System.nanoTime();
+        while (db.getAggregatedLongProperty("rocksdb.compaction-pending") > 0
+                || db.getLongProperty("rocksdb.num-running-compactions") > 0) {
+            assertThat(System.nanoTime() - startNs).isLessThan(TimeUnit.MINUTES.toNanos(1));
+            LockSupport.parkNanos(1_000_000);
+        }
+    }
+
+    private void reclaim() throws RocksDBException {
+        awaitCompactions();
         try (SpaceReclaimer reclaimer =
                 new SpaceReclaimer(database.files(), () -> backend.size().usedBytes())) {
             reclaimer.reclaimIfWorthIt(0);
@@ -52,7 +69,7 @@ class SpaceReclaimerTest {
     }
 
     @Test
-    void an_idle_store_returns_the_space_of_removed_records() {
+    void an_idle_store_returns_the_space_of_removed_records() throws RocksDBException {
         for (int main = 1; main <= 1_000; main++) {
             appendRandom(main);
         }
@@ -73,7 +90,7 @@ class SpaceReclaimerTest {
     }
 
     @Test
-    void small_files_between_larger_ones_are_merged() {
+    void small_files_between_larger_ones_are_merged() throws RocksDBException {
         for (int main = 1; main <= 60; main++) {
             appendRandom(main, main % 20 == 0 ? 2_400_000 : VALUE_BYTES);
             backend.flush();
@@ -86,7 +103,7 @@ class SpaceReclaimerTest {
     }
 
     @Test
-    void the_small_files_of_a_store_with_few_writes_are_merged() {
+    void the_small_files_of_a_store_with_few_writes_are_merged() throws RocksDBException {
         for (int main = 1; main <= 60; main++) {
             appendRandom(main);
             backend.flush();
