@@ -96,6 +96,7 @@ class AwsProfileTest {
         "s3 =;  other = 1;  use_accelerate_endpoint = True, true",
         "s3 =;  use_accelerate_endpoint = false;  other = true, false",
         "s3 =;  other = true, false",
+        "s3 = use_accelerate_endpoint = true, true",
         "use_accelerate_endpoint = true, false"
     })
     void a_switch_is_on_only_below_the_settings_of_s3(String settings, boolean isOn) throws IOException {

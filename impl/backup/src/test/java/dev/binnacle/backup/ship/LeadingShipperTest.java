@@ -156,6 +156,21 @@ class LeadingShipperTest {
     }
 
     @Test
+    void the_loss_of_the_newest_changes_ends_the_upload_of_a_base() throws IOException {
+        member.executor.hold();
+        start();
+        member.applyThrough(3);
+        assertThat(roundAfter(1_000, FILE)).hasSize(1);
+        target.lose("0003_");
+
+        roundAfter(10_000, FILE);
+
+        member.executor.release();
+        assertThat(shipper.status().failureCount()).isOne();
+        assertThat(target.namesWith("/bases/")).isEmpty();
+    }
+
+    @Test
     void a_target_that_has_lost_the_timeline_is_refused_until_it_is_back() throws IOException {
         start();
         Map<String, byte[]> files = new HashMap<>();

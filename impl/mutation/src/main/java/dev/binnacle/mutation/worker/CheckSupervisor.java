@@ -32,9 +32,8 @@ final class CheckSupervisor {
 
     CheckOutcome run(long cpuMsMax, long idleMsMax) throws IOException, InterruptedException {
         Probes.reset();
-        Thread thread = new Thread(task, "check");
-        thread.setDaemon(true);
-        thread.start();
+        // No daemon, as in the build: the threads that a test starts would inherit that.
+        new Thread(task, "check").start();
         boolean isOverdue = false;
         while (idleMs <= idleMsMax && cpuMs() - STOP_CPU_MS_MAX <= cpuMsMax) {
             try {

@@ -59,6 +59,11 @@ class KeySpaceAuthTest {
     }
 
     @Test
+    void a_permitted_command_returns_its_own_result() {
+        assertThat(errorOf(asAnn(put("w", LEASE, false)))).isEqualTo(StoreError.LEASE_NOT_FOUND);
+    }
+
+    @Test
     void returning_the_previous_value_needs_read_permission() {
         assertThat(errorOf(asAnn(put("w", 0, false)))).isNull();
         assertThat(errorOf(asAnn(put("w", 0, true)))).isEqualTo(StoreError.PERMISSION_DENIED);
