@@ -13,6 +13,7 @@ import java.util.Set;
 final class ConcurrentRemovalFault implements Fault {
     private final TargetSelector target;
     private final List<String> requested = new ArrayList<>();
+    private int missingCount;
 
     ConcurrentRemovalFault(TargetSelector target) {
         this.target = target;
@@ -48,9 +49,15 @@ final class ConcurrentRemovalFault implements Fault {
         while (!requested.isEmpty()) {
             if (!membership.isListed(requested.get(0))) {
                 context.cluster().stopRemovedMember(requested.get(0));
-                membership.addVoter(false);
+                missingCount++;
             }
             requested.remove(0);
+        }
+        // A new member refuses to start unless its flags name exactly the present members. So all removals are known
+        // first, and each promotion shows that a member has started before the next is added.
+        while (missingCount > 0) {
+            missingCount--;
+            membership.addVoter(true);
         }
     }
 
