@@ -88,7 +88,16 @@ class GeneratedProgramsTest {
 
     /** Returns the number of runs for which the executor allows no other result. */
     private int compare(int seed, String body, Class<?> programs, Solver solver) throws ReflectiveOperationException {
-        Execution execution = execute(seed);
+        Execution execution;
+        try {
+            execution = execute(seed);
+        } catch (UnknownCodeException e) {
+            // In a.slots[0] = new Circle(1).value, the executor takes the new slots for a replacement of the old.
+// A refusal can only make a proof fail, so it counts like a result that is not exact.
+            assertThat(e).as("seed %d:%n%s", seed, body).hasMessageContaining("an array that has been replaced");
+            
+            return 0;
+        }
         var method = programs.getMethod("run" + seed, long.class, long.class, long.class);
         var random = new SplittableRandom(seed);
         int exactCount = 0;
