@@ -154,6 +154,18 @@ class MishapTest {
     }
 
     @Test
+    void a_second_healing_keeps_the_newer_files_in_place_of_the_older() throws Exception {
+        start(opener("m"));
+        heal(opener("m"), 1);
+        long newerId = opener("m").look().id();
+
+        heal(opener("m"), 2);
+
+        assertThat(Stream.of("wal/set-aside", "set-aside/kv").map(folder.resolve("m/member")::resolve))
+                .allSatisfy(aside -> assertThat(DataDir.label(aside)).content().contains(Long.toHexString(newerId)));
+    }
+
+    @Test
     void healing_twice_moves_all_files_of_the_member_and_no_other() throws Exception {
         start(opener("m"));
         List<Path> foreign = Stream.of(
