@@ -7,8 +7,6 @@ import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.store.MvccKeyValue;
 import java.nio.file.Path;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,11 +50,12 @@ class SpaceReclaimerTest {
     /** The reclaimer leaves level 0 to the threads of RocksDB, which can be many files behind. */
     private void awaitCompactions() throws RocksDBException {
         RocksDB db = database.files().db();
-        long startNs = System.nanoTime();
-        while (db.getAggregatedLongProperty("rocksdb.compaction-pending") > 0
-                || db.getLongProperty("rocksdb.num-running-compactions") > 0) {
-            assertThat(System.nanoTime() - startNs).isLessThan(TimeUnit.MINUTES.toNanos(1));
-            LockSupport.parkNanos(1_000_000);
+        boolean isPending = true;
+        for (int round = 0; isPending; round++) {
+            assertThat(round).isLessThan(1_000);
+            db.pauseBackgroundWork(); // returns when the scheduled compactions have ended
+            isPending = db.getAggregatedLongProperty("rocksdb.compaction-pending") > 0;
+            db.continueBackgroundWork();
         }
     }
 

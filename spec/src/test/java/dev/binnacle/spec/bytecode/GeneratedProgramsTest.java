@@ -93,9 +93,9 @@ class GeneratedProgramsTest {
             execution = execute(seed);
         } catch (UnknownCodeException e) {
             // In a.slots[0] = new Circle(1).value, the executor takes the new slots for a replacement of the old.
-// A refusal can only make a proof fail, so it counts like a result that is not exact.
+            // A refusal can only make a proof fail, so it counts like a result that is not exact.
             assertThat(e).as("seed %d:%n%s", seed, body).hasMessageContaining("an array that has been replaced");
-            
+
             return 0;
         }
         var method = programs.getMethod("run" + seed, long.class, long.class, long.class);
