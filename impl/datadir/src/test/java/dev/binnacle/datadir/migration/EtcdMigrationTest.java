@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.binnacle.backend.bolt.BoltReader;
+import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.DataDirRecord.Origin;
 import dev.binnacle.datadir.Label;
 import dev.binnacle.datadir.MemberStorage;
+import dev.binnacle.datadir.disk.DiskFiles;
 import dev.binnacle.datadir.disk.StoppedMember;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.store.AuthUser;
@@ -139,6 +141,28 @@ class EtcdMigrationTest {
 
         assertThat(storage.dataDir().origin()).isEqualTo(hadLeader ? Origin.EARLIER : Origin.RESTORED);
         assertThat(storage.dataDir().history() == 0).isEqualTo(hadLeader);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void an_interrupted_move_begins_again_with_what_etcd_has_written_since(boolean hasRenamedLog) throws Exception {
+        EtcdDataDir etcd = EtcdDataDir.unpack("etcd-3.7", directory);
+        DataDir dataDir = DataDir.at(directory);
+        new DiskFiles(etcd.config()).prepare();
+        Files.move(dataDir.database(), dataDir.member().resolve("kv.unfinished"));
+        if (!hasRenamedLog) {
+            Files.move(dataDir.walAfterMove(), dataDir.wal().resolve("binnacle.unfinished"));
+        }
+        try (EtcdWalAppender wal = new EtcdWalAppender(etcd.wal())) {
+            wal.put(wal.lastIndex() + 1, 9, 1);
+            wal.commit(wal.lastIndex(), 9);
+        }
+
+        try (StoppedMember member = etcd.start()) {
+            assertThat(member.view().revision()).isEqualTo(etcd.expectedNumber("revision") + 1);
+            assertThat(member.view().hashKv(25).hash()).isEqualTo((int) etcd.expectedNumber("hashAt25"));
+        }
+        assertThat(etcd.files().keySet()).noneMatch(path -> path.contains(".unfinished"));
     }
 
     @Test

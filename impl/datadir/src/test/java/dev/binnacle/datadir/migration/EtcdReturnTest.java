@@ -3,6 +3,7 @@ package dev.binnacle.datadir.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.config.EtcdVersion;
 import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.DataDirRecord;
 import dev.binnacle.datadir.DataDirRecord.Origin;
@@ -28,6 +29,7 @@ import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.wal.log.RecoveredLog;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -119,6 +121,18 @@ class EtcdReturnTest {
         assertThat(storage.dataDir().label()).isEqualTo(label);
         assertThat(storage.recovered().snapshot().membership().voters())
                 .containsExactlyInAnyOrder(storage.serverId(), ServerIds.of(OTHER_ID, 2));
+    }
+
+    @Test
+    void it_still_knows_the_version_of_the_cluster_and_where_the_other_members_are() throws Exception {
+        returnToEtcd();
+
+        MemberStorage storage = etcd.open();
+
+        try (StoppedMember member = StoppedMember.of(storage)) {
+            assertThat(member.view().clusterVersion()).isEqualTo(EtcdVersion.CLUSTER);
+            assertThat(storage.dataDir().peerUrls()).containsExactly(URI.create("http://127.0.0.1:1"));
+        }
     }
 
     @Test

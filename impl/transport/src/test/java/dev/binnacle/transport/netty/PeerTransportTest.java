@@ -230,9 +230,26 @@ class PeerTransportTest {
             sender.transport.setPeers(Map.of(bob.id, List.of(peer.url())));
 
             sender.transport.send(append(sender, bob, 5000));
-            sender.transport.send(append(sender, bob, 100));
+            assertThat(sender.statsOf(bob).sendFailures()).isZero();
 
+            sender.transport.send(append(sender, bob, 100));
             assertThat(sender.statsOf(bob).sendFailures()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void a_queue_can_be_filled_to_its_last_byte() throws Exception {
+        int frameBytes = (int) new OutboundFrame.MessageFrame(append(alice, bob, 100)).sizeBytes();
+        TransportConfig.Limits threeFrames = new TransportConfig.Limits(1 << 20, 1000, 3 * frameBytes);
+        try (UnresponsivePort peer = new UnresponsivePort();
+                TestPeer sender = TestPeer.start(0xd, config -> config.withLimits(threeFrames))) {
+            sender.transport.setPeers(Map.of(bob.id, List.of(peer.url())));
+
+            for (int count = 0; count < 5; count++) {
+                sender.transport.send(append(sender, bob, 100));
+            }
+
+            assertThat(sender.statsOf(bob).sendFailures()).isEqualTo(2);
         }
     }
 
