@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors;
 import com.google.protobuf.Message;
-import dev.binnacle.etcd.api.CompactionRequest;
 import dev.binnacle.etcd.api.DeleteRangeRequest;
 import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.KeyValue;
@@ -61,9 +60,7 @@ final class EtcdDeviations {
             avoidBugs(safe, (TxnResponse) response, new ArrayList<>());
             return safe.build();
         }
-        return request instanceof CompactionRequest compaction
-                ? compaction.toBuilder().setPhysical(true).build()
-                : request;
+        return request;
     }
 
     /** With a sort target but no sort order, etcd applies the limit before it sorts. */

@@ -1,6 +1,7 @@
 package dev.binnacle.simulation.conformance;
 
 import com.google.protobuf.Message;
+import dev.binnacle.etcd.api.CompactionRequest;
 import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.etcd.api.WatchResponse;
@@ -120,8 +121,17 @@ final class RecordedRun implements OpenCall.Opener {
             if (request instanceof WatchRequest watch) {
                 steps.add(server -> server.send(stream, watch));
             }
-            requests.add((Message) request);
-            call.send(request);
+            Q sent = awaitingCompaction(request);
+            requests.add((Message) sent);
+            call.send(sent);
+        }
+
+        /** HashKV at the compact revision has another response once the compaction has ended, so all must wait. */
+        @SuppressWarnings("unchecked") // the result has the class of the request
+        private Q awaitingCompaction(Q request) {
+            return request instanceof CompactionRequest compaction
+                    ? (Q) compaction.toBuilder().setPhysical(true).build()
+                    : request;
         }
 
         @Override
