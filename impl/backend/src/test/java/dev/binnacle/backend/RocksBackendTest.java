@@ -133,6 +133,11 @@ class RocksBackendTest {
         backend.close();
 
         assertThatThrownBy(() -> backend.read(1, 0)).hasMessage("the backend is closed");
+        assertThatThrownBy(() -> backend.append(1, 0, record(1, 0, 10))).hasMessage("the backend is closed");
+        assertThatThrownBy(() -> backend.remove(1, 0)).hasMessage("the backend is closed");
+        assertThatThrownBy(() -> backend.put(Table.META, bytes("k"), bytes("v")))
+                .hasMessage("the backend is closed");
+        assertThatThrownBy(() -> backend.delete(Table.META, bytes("k"))).hasMessage("the backend is closed");
         assertThatThrownBy(() -> backend.markApplied(1, 1)).hasMessage("the backend is closed");
         assertThatThrownBy(backend::flush).hasMessageContaining("the backend is closed");
     }

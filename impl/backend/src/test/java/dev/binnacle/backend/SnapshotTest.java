@@ -14,6 +14,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -141,6 +143,33 @@ class SnapshotTest {
         replaced.close();
 
         assertThatThrownBy(copy::readAllBytes).hasMessage("the member stops");
+    }
+
+    @Test
+    void a_rewound_copy_gives_the_same_bytes_also_singly_and_to_another_thread() throws Exception {
+        try (CopyStream copy = backend.openSnapshot(bytes("members")).join()) {
+            byte[] first = copy.readAllBytes();
+
+            copy.rewind();
+
+            assertThat(onAnotherThread(copy::read)).isEqualTo(Byte.toUnsignedInt(first[0]));
+            assertThat(copy.readAllBytes()).isEqualTo(Arrays.copyOfRange(first, 1, first.length));
+        }
+    }
+
+    @Test
+    void a_copy_that_one_thread_has_closed_fails_for_another() throws IOException {
+        CopyStream copy = backend.openSnapshot(bytes("members")).join();
+
+        copy.close();
+
+        assertThatThrownBy(() -> onAnotherThread(copy::read)).hasRootCauseMessage("the copy is closed");
+    }
+
+    private static int onAnotherThread(Callable<Integer> read) throws Exception {
+        FutureTask<Integer> task = new FutureTask<>(read);
+        new Thread(task).start();
+        return task.get(30, TimeUnit.SECONDS);
     }
 
     @Test

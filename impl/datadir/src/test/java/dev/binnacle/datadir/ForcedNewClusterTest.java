@@ -15,6 +15,7 @@ import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.RecoveredLog;
 import dev.binnacle.wal.log.WalConfig;
 import dev.binnacle.wal.log.WriteAheadLog;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,6 +88,25 @@ class ForcedNewClusterTest {
         assertThat(membershipOf(forced)).isEqualTo(new Membership(List.of(SELF), List.of()));
         assertThat(forced.entries().subList(0, 4)).usingRecursiveComparison().isEqualTo(entries);
         assertThat(forced.hardState()).isEqualTo(new HardState(TERM + 1, SELF, forced.lastIndex()));
+    }
+
+    @Test
+    void the_removals_are_durable_before_the_member_runs_with_them() throws StartException {
+        change(Kind.ADD_VOTER, SELF);
+        change(Kind.ADD_VOTER, 2);
+        write(2);
+        List<String> calls = new ArrayList<>();
+
+        try (WriteAheadLog wal = open()) {
+            var observed = (WriteAheadLog) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), new Class<?>[] {WriteAheadLog.class}, (proxy, method, arguments) -> {
+                        calls.add(method.getName());
+                        return method.invoke(wal, arguments);
+                    });
+            ForcedNewCluster.apply(observed, wal.recovered(), 0, List.of());
+        }
+
+        assertThat(calls).endsWith("append", "force");
     }
 
     @Test

@@ -166,6 +166,18 @@ class MishapTest {
     }
 
     @Test
+    void files_that_are_set_aside_are_durably_gone_from_their_old_place_and_in_their_new_one() throws Exception {
+        start(opener("m"));
+        Path member = folder.resolve("m/member");
+        Files.createDirectories(member.resolve("wal/set-aside")); // its creation would force the log's directory
+
+        assertThat(ForcedFiles.during(() -> new DiskFiles(config("m")).setAside(true)))
+                .containsAll(Stream.of("wal", "wal/set-aside", "kv", "set-aside/kv")
+                        .map(member::resolve)
+                        .toList());
+    }
+
+    @Test
     void healing_twice_moves_all_files_of_the_member_and_no_other() throws Exception {
         start(opener("m"));
         List<Path> foreign = Stream.of(

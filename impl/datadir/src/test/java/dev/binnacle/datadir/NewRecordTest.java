@@ -7,6 +7,7 @@ import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
+import dev.binnacle.config.StartException;
 import dev.binnacle.datadir.DataDirRecord.Origin;
 import dev.binnacle.datadir.DataDirRecord.Stage;
 import dev.binnacle.datadir.MemberFiles.Part;
@@ -180,6 +181,16 @@ class NewRecordTest {
 
         assertThat(record.id()).isEqualTo(restored.id());
         assertThat(record.origin()).isEqualTo(Origin.RESTORED);
+    }
+
+    @Test
+    void a_restored_data_dir_without_its_database_does_not_start() throws Exception {
+        files.writeRecord(
+                DataDirRecord.create(random, 0, Origin.RESTORED, List.of()).encode());
+
+        assertThatThrownBy(this::open)
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("was restored, but the database is missing from " + folder);
     }
 
     @Test

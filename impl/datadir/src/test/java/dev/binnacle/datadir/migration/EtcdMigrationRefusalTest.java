@@ -106,6 +106,31 @@ class EtcdMigrationRefusalTest {
     }
 
     @Test
+    void a_last_record_with_a_sector_that_was_never_written_is_ignored() throws Exception {
+        appendRecordWithZerosFrom(0);
+
+        assertTakenOver();
+    }
+
+    @Test
+    void as_many_zeros_across_two_sectors_are_damage() throws Exception {
+        appendRecordWithZerosFrom(1);
+
+        assertRefused(etcd.wal() + " is damaged: it has a record with a wrong checksum at byte ", "restore a snapshot");
+    }
+
+    private void appendRecordWithZerosFrom(int offsetInSector) throws IOException {
+        int sectorBytes = 512;
+        try (EtcdWalAppender appender = new EtcdWalAppender(etcd.wal())) {
+            appender.put(appender.lastIndex() + 1, 9, 6 * sectorBytes);
+        }
+        byte[] wal = Files.readAllBytes(etcd.wal());
+        int from = (wal.length / sectorBytes - 3) * sectorBytes + offsetInSector;
+        Arrays.fill(wal, from, from + sectorBytes, (byte) 0);
+        Files.write(etcd.wal(), wal);
+    }
+
+    @Test
     void a_damaged_record_is_refused() throws Exception {
         byte[] wal = Files.readAllBytes(etcd.wal());
         wal[3000] ^= 1;

@@ -3,11 +3,13 @@ package dev.binnacle.datadir.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.backend.bolt.BoltReader;
 import dev.binnacle.config.EtcdVersion;
 import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.DataDirRecord;
 import dev.binnacle.datadir.DataDirRecord.Origin;
 import dev.binnacle.datadir.DataDirRecord.Stage;
+import dev.binnacle.datadir.ForcedFiles;
 import dev.binnacle.datadir.Label;
 import dev.binnacle.datadir.MemberStorage;
 import dev.binnacle.datadir.ProposalHeader;
@@ -23,10 +25,12 @@ import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
 import dev.binnacle.store.command.Compare;
+import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.storage.EtcdRecordCodec;
+import dev.binnacle.store.storage.StorageBackend.Table;
 import dev.binnacle.wal.log.RecoveredLog;
 import java.io.IOException;
 import java.net.URI;
@@ -136,6 +140,30 @@ class EtcdReturnTest {
     }
 
     @Test
+    void the_database_for_etcd_names_the_voters_and_the_healed_members() throws Exception {
+        returnToEtcd();
+
+        try (BoltReader reader = new BoltReader(etcd.database(), Files.size(etcd.database()))) {
+            Map<String, String> meta = new TreeMap<>();
+            reader.forEach(
+                    Table.META.bucket(),
+                    (key, value) -> meta.put(EtcdRecordCodec.text(key), EtcdRecordCodec.text(value)));
+            String self = Long.toUnsignedString(etcd.expectedNumber("member"));
+            assertThat(meta).containsEntry("confState", "{\"voters\":[" + OTHER_ID + "," + self + "],\"learners\":[]}");
+            assertThat(new EtcdDatabase(reader).generations()).isEqualTo(Map.of(OTHER_ID, 2));
+        }
+    }
+
+    @Test
+    void each_file_for_etcd_is_forced() throws Exception {
+        List<Path> forced = ForcedFiles.during(this::returnToEtcd);
+
+        String snapshot = "%016x-%016x.snap".formatted(term, lastIndex);
+        assertThat(directory.resolve("member/snap").toFile().list()).containsExactlyInAnyOrder("db", snapshot);
+        assertThat(forced).map(file -> String.valueOf(file.getFileName())).contains("db", snapshot, "wal-for-etcd");
+    }
+
+    @Test
     void after_a_leader_of_etcd_it_has_the_history_of_the_members_that_etcd_may_have_added() throws Exception {
         returnToEtcd();
         try (EtcdWalAppender wal = new EtcdWalAppender(etcd.wal())) {
@@ -204,6 +232,22 @@ class EtcdReturnTest {
 
         assertThatThrownBy(this::returnToEtcd).hasMessageContaining("start Binnacle on all members");
         assertThat(directory.resolve("member/snap")).isRegularFile();
+    }
+
+    /** Such a read can make the transaction fail here, but etcd would skip it and apply the put. */
+    @Test
+    void an_undecided_transaction_that_reads_at_a_revision_is_refused() throws Exception {
+        var read = new RangeQuery(
+                KeyRange.single(new byte[] {'a'}),
+                1,
+                0,
+                RangeQuery.Sort.BY_KEY,
+                RangeQuery.RevisionBounds.NONE,
+                RangeQuery.Projection.FULL);
+        var nested = new TxnOp.Txn(List.of(), List.of(), List.of(read));
+        appendUncommitted(byRoot(new TxnOp.Txn(List.of(), List.of(put("a"), nested), List.of())));
+
+        assertThatThrownBy(this::returnToEtcd).hasMessageContaining("start Binnacle on all members");
     }
 
     @Test

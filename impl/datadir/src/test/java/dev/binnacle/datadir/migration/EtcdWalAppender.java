@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 /** Continues the log of a recorded member, as etcd would have. */
 final class EtcdWalAppender implements Closeable {
@@ -46,11 +47,13 @@ final class EtcdWalAppender implements Closeable {
 
     /** Appends an entry in which root puts a value of this size. */
     void put(long index, long term, int valueBytes) throws IOException {
+        byte[] value = new byte[valueBytes];
+        Arrays.fill(value, (byte) 1); // zeros would look like sectors that were never written
         RaftRequest request = RaftRequest.newBuilder()
                 .setHeader(RequestHeader.newBuilder().setUsername("root").setAuthRevision(100))
                 .setPut(PutRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8("added" + index))
-                        .setValue(ByteString.copyFrom(new byte[valueBytes])))
+                        .setValue(ByteString.copyFrom(value)))
                 .build();
         var entry = WalEntry.newBuilder().setIndex(index).setTerm(term).setData(request.toByteString());
         EtcdMemberWriter.writeRecord(

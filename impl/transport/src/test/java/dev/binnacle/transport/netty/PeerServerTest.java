@@ -72,6 +72,16 @@ class PeerServerTest {
     }
 
     @Test
+    void a_connection_that_sends_too_little_to_show_its_protocol_is_closed() throws Exception {
+        var shortIdleTimeout = new TransportConfig.Timing(1, 60_000, 5, 20, 20, 100);
+        bob.close();
+        bob = TestPeer.start(0xb, config -> config.withTiming(shortIdleTimeout));
+        try (Socket socket = connect()) {
+            assertThat(socket.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    @Test
     void a_flipped_bit_closes_only_its_own_connection() throws Exception {
         byte[] corrupt = message(2);
         corrupt[corrupt.length - 1] ^= 0x10;

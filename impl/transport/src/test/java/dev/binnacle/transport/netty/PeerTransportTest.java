@@ -367,7 +367,7 @@ class PeerTransportTest {
 
         assertThat(toBob.sentBytes()).isGreaterThan(1000);
         assertThat(fromAlice.receivedBytes()).isGreaterThan(1000);
-        assertThat(toBob.roundTripNs()).isPositive();
+        assertThat(toBob.roundTripNs()).isBetween(1L, TimeUnit.SECONDS.toNanos(120)); // the timeout of this test
         assertThat(toBob.connectedForMs()).isNotNegative();
     }
 
