@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors;
 import com.google.protobuf.Message;
 import dev.binnacle.etcd.api.DeleteRangeRequest;
+import dev.binnacle.etcd.api.HashKVRequest;
 import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.KeyValue;
 import dev.binnacle.etcd.api.LeaseGrantRequest;
@@ -26,7 +27,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** How a real server may differ from the model: what the API leaves open, and three bugs of etcd 3.7.1. */
+/** How a real server may differ from the model: what the API leaves open, and four bugs of etcd 3.7.1. */
 final class EtcdDeviations {
     /** Go keeps the order of equal elements only in a list of at most this size. */
     private static final int STABLE_SORT_COUNT_MAX = 12;
@@ -38,6 +39,11 @@ final class EtcdDeviations {
         return method.equals(KVGrpc.getRangeStreamMethod())
                 && request instanceof RangeRequest range
                 && lacksSortOrder(range);
+    }
+
+    /** etcd then takes the hash that this compaction has stored for that of the newest revision, which 0 requests. */
+    static boolean isWrongAfterCompactionToZero(Message request) {
+        return request instanceof HashKVRequest hash && hash.getRevision() == 0;
     }
 
     private static boolean lacksSortOrder(RangeRequest range) {

@@ -42,6 +42,7 @@ final class RealServer implements AutoCloseable {
     private final ManagedChannel channel;
     private final Map<Integer, RealCall> watchStreams = new HashMap<>();
     private long comparedCount;
+    private boolean wasCompactedToZero;
 
     RealServer(int port) {
         channel = NettyChannelBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
@@ -57,10 +58,12 @@ final class RealServer implements AutoCloseable {
 
     void expect(MethodDescriptor<?, ?> method, List<Message> requests, List<Message> responses, Status status) {
         Message request = requests.get(0);
-        if (EtcdDeviations.isKnownToBeWrong(method, request)) {
+        if (EtcdDeviations.isKnownToBeWrong(method, request)
+                || (wasCompactedToZero && EtcdDeviations.isWrongAfterCompactionToZero(request))) {
             return;
         }
-        if (request instanceof CompactionRequest && status.isOk()) {
+        if (request instanceof CompactionRequest compaction && status.isOk()) {
+            wasCompactedToZero |= compaction.getRevision() == 0;
             awaitWatches(((CompactionResponse) responses.get(0)).getHeader().getRevision());
         }
         RealCall call = new RealCall(method);

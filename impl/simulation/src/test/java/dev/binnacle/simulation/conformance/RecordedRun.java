@@ -101,7 +101,10 @@ final class RecordedRun implements OpenCall.Opener {
                 : machine.call(method, caller, listener);
     }
 
-    /** A watch stream is recorded message by message, and any other call as a whole when it has ended. */
+    /**
+     * A watch stream is recorded message by message. Any other call is recorded as a whole, at the place of its last
+     * request, because its events may arrive before its response.
+     */
     private final class RecordedCall<Q, R> implements ClientCall<Q>, ClientCall.Listener<R> {
         private final int stream = streamCount++;
         private final List<Message> requests = new ArrayList<>();
@@ -109,6 +112,7 @@ final class RecordedRun implements OpenCall.Opener {
         private final MethodDescriptor<Q, R> method;
         private final ClientCall.Listener<R> listener;
         private final ClientCall<Q> call;
+        private int stepsBefore = steps.size();
 
         RecordedCall(Machine machine, MethodDescriptor<Q, R> method, Caller caller, ClientCall.Listener<R> listener) {
             this.method = method;
@@ -121,6 +125,7 @@ final class RecordedRun implements OpenCall.Opener {
             if (request instanceof WatchRequest watch) {
                 steps.add(server -> server.send(stream, watch));
             }
+            stepsBefore = steps.size();
             Q sent = awaitingCompaction(request);
             requests.add((Message) sent);
             call.send(sent);
@@ -138,6 +143,7 @@ final class RecordedRun implements OpenCall.Opener {
         public void onMessage(R response) {
             if (response instanceof WatchResponse watch) {
                 steps.add(server -> server.expect(stream, watch));
+                stepsBefore = steps.size();
             }
             responses.add((Message) response);
             listener.onMessage(response);
@@ -145,7 +151,7 @@ final class RecordedRun implements OpenCall.Opener {
 
         @Override
         public void onClose(Status status) {
-            steps.add(server -> server.expect(method, requests, responses, status));
+            steps.add(stepsBefore, server -> server.expect(method, requests, responses, status));
             listener.onClose(status);
         }
 
