@@ -2,20 +2,30 @@ package dev.binnacle.datadir.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.backend.InMemoryTempDir;
+import dev.binnacle.config.ConfigException;
+import dev.binnacle.config.ConfigLoader;
+import dev.binnacle.config.MemberConfig;
 import dev.binnacle.datadir.DiskSpace;
 import dev.binnacle.datadir.MemberStorage;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@link EtcdMigrationRefusalTest} also checks that the forecast names every reason for which the move is refused. */
 class MoveForecastTest {
+    private static final long DISK_BYTES = 1L << 30;
+
     static final MoveForecast.Machine AMPLE = machine(1024, 1024);
 
     @TempDir
@@ -29,7 +39,20 @@ class MoveForecastTest {
     }
 
     private static MoveForecast.Machine machine(long heapMib, long freeMib) {
-        return new MoveForecast.Machine(heapMib << 20, path -> new DiskSpace(1L << 30, freeMib << 20));
+        return new MoveForecast.Machine(heapMib << 20, path -> new DiskSpace(DISK_BYTES, freeMib << 20));
+    }
+
+    private MemberConfig configWith(String flag, Object value) throws ConfigException {
+        return ConfigLoader.load(
+                        Map.of("name", "m1", "data-dir", directory.toString(), flag, value.toString()), Map.of())
+                .config();
+    }
+
+    private MoveEstimate estimate() throws Exception {
+        try (EtcdWalFiles wal = EtcdWalFiles.open(List.of(etcd.wal()), EtcdWalFiles.Lock.NONE);
+                EtcdMemberData data = EtcdMemberData.read(etcd.config(), wal)) {
+            return new MoveEstimate(data);
+        }
     }
 
     @Test
@@ -53,6 +76,42 @@ class MoveForecastTest {
     }
 
     @Test
+    void a_quota_that_the_data_would_fill_is_an_obstacle() throws Exception {
+        long dataBytes = estimate().dataBytes();
+
+        assertThat(new MoveForecast(configWith("quota-backend-bytes", dataBytes), AMPLE).obstacles())
+                .singleElement()
+                .asString()
+                .endsWith("would fill the quota; raise --quota-backend-bytes");
+        assertThat(new MoveForecast(configWith("quota-backend-bytes", dataBytes + 1), AMPLE).obstacles())
+                .isEmpty();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void with_the_log_on_another_disk_each_disk_needs_room_for_its_own_part(
+            @TempDir(factory = InMemoryTempDir.class) Path walDir) throws Exception {
+        MoveEstimate estimate = estimate();
+        Files.move(etcd.wal(), walDir.resolve(etcd.wal().getFileName()));
+        MemberConfig config = configWith("wal-dir", walDir);
+        long reserveBytes = new DiskSpace(DISK_BYTES, 0).reserveBytes();
+        Map<Path, Long> neededBytes = Map.of(
+                directory.resolve("member"),
+                reserveBytes + 2 * estimate.dataBytes(),
+                walDir,
+                reserveBytes + estimate.logDiskBytes());
+        LongFunction<MoveForecast.Machine> lacking = missingBytes -> new MoveForecast.Machine(
+                AMPLE.heapBytes(),
+                path -> new DiskSpace(DISK_BYTES, neededBytes.getOrDefault(path, 0L) - missingBytes));
+
+        assertThat(new MoveForecast(config, lacking.apply(0)).obstacles()).isEmpty();
+        assertThat(new MoveForecast(config, lacking.apply(1)).obstacles())
+                .containsExactly(
+                        "the disk is too full; free 1 MiB in " + directory.resolve("member"),
+                        "the disk is too full; free 1 MiB in " + walDir);
+    }
+
+    @Test
     void a_data_dir_that_has_moved_does_not_pass() throws Exception {
         etcd.open().close();
 
@@ -64,11 +123,7 @@ class MoveForecastTest {
 
     @Test
     void the_estimates_are_above_what_the_member_takes_and_near_it() throws Exception {
-        MoveEstimate estimate;
-        try (EtcdWalFiles wal = EtcdWalFiles.open(List.of(etcd.wal()), EtcdWalFiles.Lock.NONE);
-                EtcdMemberData data = EtcdMemberData.read(etcd.config(), wal)) {
-            estimate = new MoveEstimate(data);
-        }
+        MoveEstimate estimate = estimate();
 
         etcd.start().close();
         MemberStorage storage = etcd.open();
