@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReopeningNeededException extends BackendException {
     private static final long serialVersionUID = 1L;
 
-    ReopeningNeededException(String message, @Nullable Throwable cause) {
+    public ReopeningNeededException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 

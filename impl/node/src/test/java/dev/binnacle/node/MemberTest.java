@@ -3,8 +3,10 @@ package dev.binnacle.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.backend.BackendException;
+import dev.binnacle.backend.ReopeningNeededException;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.node.corruption.DataDiffersException;
+import dev.binnacle.node.fake.FakeDatabase;
 import dev.binnacle.node.fake.FakeEnvironment;
 import dev.binnacle.node.fake.FakeTransport.SentRequest;
 import dev.binnacle.node.fake.LogLines;
@@ -200,6 +202,36 @@ class MemberTest {
 
         assertThat(member.termination()).isEqualTo(Termination.ofFailure(failure));
         assertThat(log.take()).last().isEqualTo("ERROR stopping: the disk has failed");
+    }
+
+    @Test
+    void after_an_exceeded_disk_quota_the_member_opens_the_same_files_again_and_serves() {
+        StartedMember member = StartedMember.alone();
+        FakeDatabase first = member.files.database();
+
+        first.breakDown(new ReopeningNeededException("there is room again", null));
+        member.clock.advanceMs(1_000);
+
+        MemberApi api = member.environment.member();
+        assertThat(member.hasEnded()).isFalse();
+        assertThat(first.isClosed).isTrue();
+        assertThat(member.files.database().isClosed).isFalse();
+        assertThat(member.files.setAsideCount).isZero();
+        assertThat(member.clientPort().acceptsCalls).isTrue();
+        assertThat(api.leaderId()).isEqualTo(api.memberId());
+        assertThat(log.take()).contains("WARN there is room again");
+    }
+
+    @Test
+    void a_member_that_has_forced_a_new_cluster_ends_rather_than_force_it_again() {
+        StartedMember member = StartedMember.alone().restartIn(new FakeEnvironment("force-new-cluster=true"));
+        member.clock.advanceMs(1_000);
+        var failure = new ReopeningNeededException("there is room again", null);
+
+        member.files.database().breakDown(failure);
+        member.clock.settle();
+
+        assertThat(member.termination()).isEqualTo(Termination.ofFailure(failure));
     }
 
     @Test

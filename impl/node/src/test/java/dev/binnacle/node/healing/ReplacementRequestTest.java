@@ -214,6 +214,21 @@ class ReplacementRequestTest {
         assertThat(result).isCompletedWithValue(Optional.empty());
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, true"})
+    void the_member_waits_for_a_former_cluster_for_as_long_as_its_witness_answers(
+            boolean isWitnessAnswering, boolean beginsAnew) {
+        loss = DataLostException.ofFormerCluster("known in a former cluster", List.of(THIRD));
+        run(SECOND, THIRD);
+
+        for (int round = 0; round < 24 && !result.isDone(); round++) { // six seconds
+            refuse(isWitnessAnswering ? THIRD : SECOND, RequestFailure.TIMEOUT);
+        }
+
+        assertThat(result.isDone()).isEqualTo(beginsAnew);
+        assertThat(result.getNow(Optional.empty())).isEmpty();
+    }
+
     @Test
     void a_member_with_unused_files_joins_a_restored_cluster_without_a_new_generation() {
         loss = DataLostException.ofUnusedFiles("it has none", List.of());
