@@ -253,7 +253,8 @@ final class RocksFiles {
         String reason = inspection.reasonOf(cause);
         boolean isQuota = reason.toLowerCase(Locale.ROOT).contains("quota exceeded");
         // A network file system can report these errors also for a read, whose callers do not wait for space.
-        if ((isQuota || reason.contains("No space left")) && !action.equals("read")) {
+        boolean isRead = mode == Mode.READ || action.equals("read");
+        if ((isQuota || reason.contains("No space left")) && !isRead) {
             return new DiskFullException("cannot " + action + " database " + directory + ": " + reason, isQuota, cause);
         }
         // RocksDB calls a file missing that it may not access. The inspection has then met the real error.
