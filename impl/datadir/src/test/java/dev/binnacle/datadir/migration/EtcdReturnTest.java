@@ -164,6 +164,18 @@ class EtcdReturnTest {
     }
 
     @Test
+    void a_deleted_note_cannot_come_back_after_a_power_loss() throws Exception {
+        returnToEtcd();
+        EtcdReturn returned = new EtcdReturn(DataDir.at(directory));
+        assertThat(returned.note()).isPresent();
+
+        List<Path> forced = ForcedFiles.during(returned::deleteNote);
+
+        assertThat(returned.note()).isEmpty();
+        assertThat(forced).contains(DataDir.setAsideByReturn(directory.resolve("member")));
+    }
+
+    @Test
     void after_a_leader_of_etcd_it_has_the_history_of_the_members_that_etcd_may_have_added() throws Exception {
         returnToEtcd();
         try (EtcdWalAppender wal = new EtcdWalAppender(etcd.wal())) {
