@@ -50,6 +50,15 @@ class ContinuousBackupSystemTest {
         });
     }
 
+    /** A failure shows the output of the command. */
+    private static void awaitBackup(RunningServer run, int metricsPort, long revision) {
+        try {
+            awaitBackup(metricsPort, revision);
+        } catch (AssertionError e) {
+            throw new AssertionError("the command " + (run.isAlive() ? "runs" : "has ended") + ":\n" + run.log(), e);
+        }
+    }
+
     /** The fixture has the data dir of a killed member, and its encrypted backup through revision 34. */
     @Test
     void after_an_upgrade_a_member_continues_its_backup_of_format_1() throws IOException {
@@ -89,16 +98,16 @@ class ContinuousBackupSystemTest {
                         url(),
                         "--endpoints=127.0.0.1:" + cluster.clientPort(0),
                         "--listen-metrics=127.0.0.1:" + metricsPort)) {
-            awaitBackup(metricsPort, cluster.client(0).put("first", "value"));
+            awaitBackup(run, metricsPort, cluster.client(0).put("first", "value"));
             cluster.client(0).saveSnapshot(snapshot);
-            awaitBackup(metricsPort, cluster.client(0).put("undone", "value"));
+            awaitBackup(run, metricsPort, cluster.client(0).put("undone", "value"));
 
             cluster.kill(0);
             Files.move(cluster.dataDir(0), directory.resolve("lost"));
             cluster.restore(0, snapshot);
             cluster.restart(0);
             Poll.await("a put", () -> cluster.client(0).put("new", "value"));
-            awaitBackup(metricsPort, cluster.client(0).put("newer", "value"));
+            awaitBackup(run, metricsPort, cluster.client(0).put("newer", "value"));
             run.terminate();
         }
 
