@@ -14,6 +14,7 @@ import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.inspect.source.ClusterClient;
 import dev.binnacle.inspect.source.Source;
 import dev.binnacle.store.MvccKeyValue;
+import io.grpc.Status;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Snapshot;
 import org.slf4j.Logger;
@@ -35,6 +37,9 @@ public final class EtcdSource implements BackupSource, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EtcdSource.class);
     private static final long EVENT_TIMEOUT_MS = 2_000;
     private static final long HASH_TIMEOUT_MINUTES = 10;
+
+    /** The first call also loads the classes of gRPC. With a small share of a CPU, that alone uses up its time. */
+    private static final int START_ROUNDS_MAX = 3;
 
     private final ClusterClient client;
     private final EtcdConnection connection;
@@ -68,19 +73,40 @@ public final class EtcdSource implements BackupSource, AutoCloseable {
             ClusterClient client, ChangeJournal journal, ShippingClock clock, boolean isRestored, Executor executor)
             throws IOException {
         EtcdSource source = new EtcdSource(client, journal, clock, isRestored, executor);
-        List<String> failures = new ArrayList<>();
-        while (failures.size() < source.connection.endpointCount()) {
+        List<IOException> failures = source.startAtAnyEndpoint();
+        for (int round = 1; round < START_ROUNDS_MAX && failures.stream().anyMatch(EtcdSource::isTimeout); round++) {
+            LOG.warn("cannot read the cluster, and will try again: {}", messageOf(failures));
+            failures = source.startAtAnyEndpoint();
+        }
+        if (!failures.isEmpty()) {
+            source.close();
+            throw new IOException("cannot read the cluster: " + messageOf(failures));
+        }
+        source.thread.setDaemon(true);
+        source.thread.start();
+        return source;
+    }
+
+    /** Returns the failure of each endpoint, or nothing if one of them has answered. */
+    private List<IOException> startAtAnyEndpoint() {
+        List<IOException> failures = new ArrayList<>();
+        while (failures.size() < connection.endpointCount()) {
             try {
-                source.start();
-                source.thread.setDaemon(true);
-                source.thread.start();
-                return source;
+                start();
+                return List.of();
             } catch (IOException e) {
-                failures.add(String.valueOf(e.getMessage()));
+                failures.add(e);
             }
         }
-        source.close();
-        throw new IOException("cannot read the cluster: " + String.join("; ", failures));
+        return failures;
+    }
+
+    private static boolean isTimeout(IOException failure) {
+        return Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED;
+    }
+
+    private static String messageOf(List<IOException> failures) {
+        return failures.stream().map(IOException::getMessage).collect(Collectors.joining("; "));
     }
 
     /** When the changes so far were made is not known, so their point is a late one. */
