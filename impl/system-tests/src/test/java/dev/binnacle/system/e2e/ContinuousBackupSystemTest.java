@@ -17,9 +17,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Real members and the command {@code backup run} write a backup into a directory, and the other commands read it. */
 @Tag("processes")
+@Isolated("the load of other scenarios would use up much of the time that a command has for its start")
 class ContinuousBackupSystemTest {
     private static final Pattern REVISION = Pattern.compile("(?m)^binnacle_backup_revision ([0-9]+)");
 
