@@ -37,6 +37,11 @@ public final class Backlog {
         bytesSincePing += bytes;
     }
 
+    /** A ping follows each chunk of a snapshot, because even a small one can be too large for the link. */
+    public void onChunkWritten() {
+        bytesSincePing += BYTES_MIN;
+    }
+
     public boolean needsPing() {
         return !isAwaitingPong && bytesSincePing >= BYTES_MIN;
     }
@@ -64,6 +69,11 @@ public final class Backlog {
         }
         bytesSincePing = 0;
         isAwaitingPong = false;
+    }
+
+    /** Whether a connection has fallen silent with data on it, and no such amount has arrived since. */
+    public boolean hasHung() {
+        return hasHung;
     }
 
     /** Whether a larger amount of data is under way. */

@@ -115,9 +115,13 @@ final class PeerChannel implements OutboundConnection.Listener {
         }
     }
 
-    /** Whether frames are late, or a chunk waits for its connection to open. Thread-safe. */
+    /**
+     * Whether frames are late, or a chunk waits for its connection to open. That does not count if the last connection
+     * has hung: a link that loses large packets lets every new connection open. Thread-safe.
+     */
     boolean isDelivering() {
-        return backlog.isLate() || (purpose == Purpose.SNAPSHOTS && !isConnected && !queue.isEmpty());
+        return backlog.isLate()
+                || (purpose == Purpose.SNAPSHOTS && !isConnected && !queue.isEmpty() && !backlog.hasHung());
     }
 
     /**
@@ -227,6 +231,9 @@ final class PeerChannel implements OutboundConnection.Listener {
     private void write(Channel channel, ByteBuf batch) {
         counters.sentBytes.addAndGet(batch.readableBytes());
         backlog.onWritten(batch.readableBytes());
+        if (purpose == Purpose.SNAPSHOTS) {
+            backlog.onChunkWritten();
+        }
         channel.write(batch, channel.voidPromise());
     }
 

@@ -281,6 +281,28 @@ class PeerChannelTest {
         assertThat(stats().sendFailures()).isEqualTo(3);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {2_000, 40_000})
+    void after_a_chunk_has_hung_a_connection_that_opens_is_no_progress_until_a_chunk_has_arrived(int sizeBytes) {
+        peers.answersPings = false;
+        PeerChannel channel = open(Purpose.SNAPSHOTS, OPEN_PORT);
+        channel.send(entryOf(sizeBytes));
+        assertThat(channel.isDelivering())
+                .as("while the first connection opens")
+                .isTrue();
+        peers.advanceMs(1_100);
+
+        peers.answersPings = true;
+        channel.send(entryOf(sizeBytes));
+        assertThat(channel.isDelivering()).as("while the second one opens").isFalse();
+        peers.run();
+
+        peers.answersPings = false;
+        channel.send(entryOf(sizeBytes));
+        peers.advanceMs(51);
+        assertThat(channel.isDelivering()).as("after a chunk has arrived").isTrue();
+    }
+
     @Test
     void a_member_without_an_address_gets_nothing() {
         var response = request(open(Purpose.SNAPSHOTS), 1);
