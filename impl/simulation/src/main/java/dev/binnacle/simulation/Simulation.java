@@ -254,6 +254,8 @@ public final class Simulation {
     }
 
     private void restoreInAnyOrder() {
+        // Their answers are checked against the history that ends here, and one of them may still remove a member.
+        deadlines.pass(LAST_CALLS_MS);
         List<Machine> machines = cluster.machines();
         Collection<ClusterMember> members = cluster.members().values();
         boolean areFounders =
@@ -265,7 +267,6 @@ public final class Simulation {
                                                 .filter(machine -> machine.hasMet(member.memberId()))
                                                 .count()
                                         == machines.size() - 1)) {
-            deadlines.pass(LAST_CALLS_MS); // their answers are checked against the history that ends here
             cluster.clients().onDisturbance();
             RestoredCluster restored = new RestoredCluster(machines, new SimulationRandom(scenario.seed()));
             restored.begin();

@@ -87,4 +87,10 @@ class SimulationTest {
     void the_check_of_the_member_list_waits_for_client_urls() {
         assertThat(Simulation.run(77104533).violation()).isNull();
     }
+
+    /** With this seed, a removal that has waited for a leader is committed after all members have served again. */
+    @Test
+    void no_backup_is_restored_on_a_member_that_one_of_the_last_calls_removes() {
+        assertThat(Simulation.run(9101451).violation()).isNull();
+    }
 }
