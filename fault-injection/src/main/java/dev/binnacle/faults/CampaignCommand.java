@@ -33,10 +33,10 @@ public final class CampaignCommand extends Subcommand {
             %s
             A store file, for another store with etcd's API (docs/checking/other-stores.md):
               name kine
-              start ./kine --listen-address {client} --metrics-bind-address 0 --endpoint sqlite://{data}/state.db
+              start kine --listen-address {client} --metrics-bind-address 0 --endpoint sqlite://{data}/db?_sync=EXTRA
               nodes 1
               api kubernetes
-              accept version
+              accept version read-revision put-revision late-progress
 
             Examples:
               ./binnacle campaign

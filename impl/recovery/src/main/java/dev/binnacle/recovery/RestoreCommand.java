@@ -43,6 +43,8 @@ import picocli.CommandLine.Parameters;
             "It reads a continuous backup, a file of 'etcdctl snapshot save', or the database of a stopped member"
                     + " (DATA_DIR/member/kv).",
             "Restore the same file or --point for each member, then start the members with the same flags.",
+            "With --config-file, the member's name, directories and URLs come from that file alone. The options that"
+                    + " only a restore has still apply, and so does --backup-key-file, which is never read from the file.",
             ""
         },
         footer = {
@@ -58,7 +60,9 @@ import picocli.CommandLine.Parameters;
 public final class RestoreCommand extends DataDirCommand {
     private static final Set<String> LISTED_FLAGS = Set.of(
             "name",
+            "config-file",
             "data-dir",
+            "wal-dir",
             "initial-cluster",
             "initial-advertise-peer-urls",
             "initial-cluster-token",
