@@ -18,6 +18,9 @@ final class PhysicalScenarios {
     private static final int JUDGED_MS = 12_000;
     private static final int LARGE_VALUE_BYTES = 1_000_000;
 
+    /** Nearly the limit of a request. On the slowest link, it takes longer than a leader waits for a commit. */
+    private static final int LARGEST_VALUE_BYTES = 1_560_000;
+
     /** After so many entries, a member with a short log has compacted it. */
     private static final int SMALL_VALUE_COUNT = 120;
 
@@ -149,7 +152,7 @@ final class PhysicalScenarios {
     }
 
     private void drawBurst() {
-        int sizeBytes = random.pick(List.of(LARGE_VALUE_BYTES, LARGE_VALUE_BYTES, 100_000));
+        int sizeBytes = random.pick(List.of(LARGEST_VALUE_BYTES, LARGE_VALUE_BYTES, 100_000));
         burst(
                 random.nextBoolean(0.4) ? LEADER : anyMember(),
                 random.between(2, 4) * LARGE_VALUE_BYTES / sizeBytes,
