@@ -7,14 +7,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.store.storage.PinnedRecords;
 import dev.binnacle.store.storage.StorageBackend.Table;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The hand-off from the store thread to the commit thread, with readers beside it. Only Fray runs these tests; see
@@ -28,9 +34,10 @@ final class CommitRaces {
     private static final int ENTRY_COUNT = 4;
     private static final byte[] LAST_INDEX = bytes("last index");
     private static final BackendConfig COMMITS_AT_ONCE = new BackendConfig(0, 1, HOUR_MS, 1 << 20, 1 << 20, 60_000);
+    private static final Map<Path, byte[]> EMPTY_DATABASE = new TreeMap<>();
 
     void a_reader_finds_each_write_on_its_way_from_the_buffer_to_the_database(Path folder) {
-        try (RocksBackend backend = RocksBackend.open(folder, COMMITS_AT_ONCE)) {
+        try (RocksBackend backend = RocksBackend.open(withEmptyDatabase(folder), COMMITS_AT_ONCE)) {
             AtomicLong applied = new AtomicLong(apply(backend, 1, 10));
             var reader = onNewThread(() -> {
                 for (int round = 0; round < ENTRY_COUNT; round++) {
@@ -57,7 +64,8 @@ final class CommitRaces {
     }
 
     void each_write_becomes_durable_without_a_request_and_without_a_later_write(Path folder) {
-        try (RocksBackend backend = RocksBackend.open(folder, new BackendConfig(0, 1, 0, 1 << 20, 1 << 20, 60_000))) {
+        try (RocksBackend backend =
+                RocksBackend.open(withEmptyDatabase(folder), new BackendConfig(0, 1, 0, 1 << 20, 1 << 20, 60_000))) {
             for (int index = 1; index <= 2 * ENTRY_COUNT; index += 2) {
                 apply(backend, index, 10);
                 apply(backend, index + 1, 10);
@@ -70,8 +78,8 @@ final class CommitRaces {
     }
 
     void a_writer_that_has_filled_the_buffer_goes_on_as_soon_as_there_is_room(Path folder) {
-        try (RocksBackend backend =
-                RocksBackend.open(folder, new BackendConfig(0, 1, HOUR_MS, 1_000, 1 << 20, 60_000))) {
+        try (RocksBackend backend = RocksBackend.open(
+                withEmptyDatabase(folder), new BackendConfig(0, 1, HOUR_MS, 1_000, 1 << 20, 60_000))) {
             long startNs = System.nanoTime();
 
             for (int index = 1; index <= ENTRY_COUNT; index++) {
@@ -86,7 +94,7 @@ final class CommitRaces {
 
     void a_full_disk_loses_no_write_and_holds_up_no_request_and_no_stop(Path folder) {
         CommitControl disk = CommitControl.allowing();
-        RocksBackend backend = disk.openBackend(folder, COMMITS_AT_ONCE);
+        RocksBackend backend = disk.openBackend(withEmptyDatabase(folder), COMMITS_AT_ONCE);
         disk.fillDisk();
         var operator = onNewThread(() -> {
             disk.awaitCommit();
@@ -113,7 +121,7 @@ final class CommitRaces {
     }
 
     void each_request_that_meets_a_stop_is_answered(Path folder) {
-        RocksBackend backend = RocksBackend.open(folder, COMMITS_AT_ONCE);
+        RocksBackend backend = RocksBackend.open(withEmptyDatabase(folder), COMMITS_AT_ONCE);
         List<CompletableFuture<Long>> requests = new ArrayList<>();
         var caller = onNewThread(() -> {
             for (int count = 0; count < 4; count++) {
@@ -128,7 +136,7 @@ final class CommitRaces {
     }
 
     void each_request_is_answered_when_a_reader_finds_damage(Path folder) {
-        Database database = new Database(folder, COMMITS_AT_ONCE, DurableFiles.DISK);
+        Database database = new Database(withEmptyDatabase(folder), COMMITS_AT_ONCE, DurableFiles.DISK);
         RocksBackend backend = RocksBackend.open(COMMITS_AT_ONCE, database);
 
         CompletableFuture<Long> before = backend.flushAsync();
@@ -140,7 +148,7 @@ final class CommitRaces {
     }
 
     void a_large_response_keeps_its_records_through_their_removal_and_then_releases_them(Path folder) {
-        try (RocksBackend backend = RocksBackend.open(folder, COMMITS_AT_ONCE)) {
+        try (RocksBackend backend = RocksBackend.open(withEmptyDatabase(folder), COMMITS_AT_ONCE)) {
             for (int index = 1; index <= ENTRY_COUNT; index++) {
                 long[] revision = {apply(backend, index, 10)};
                 PinnedRecords pinned = backend.pinRecords();
@@ -160,6 +168,28 @@ final class CommitRaces {
                         .as("the references that are left")
                         .isZero();
             }
+        }
+    }
+
+    /** Only the first schedule creates a database, which would take a third of the time of each. */
+    private static Path withEmptyDatabase(Path folder) {
+        try {
+            if (EMPTY_DATABASE.isEmpty()) {
+                RocksBackend.open(folder, COMMITS_AT_ONCE).close();
+                try (Stream<Path> files = Files.walk(folder)) {
+                    for (Path file : files.filter(Files::isRegularFile).toList()) {
+                        EMPTY_DATABASE.put(folder.relativize(file), Files.readAllBytes(file));
+                    }
+                }
+            }
+            for (var file : EMPTY_DATABASE.entrySet()) {
+                Path copy = folder.resolve(file.getKey());
+                Files.createDirectories(copy.getParent());
+                Files.write(copy, file.getValue());
+            }
+            return folder;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -14,6 +14,11 @@ record GeneratedMutant(String id, MutationDetails details) {
         return details.getClassName().asJavaName();
     }
 
+    /** The path of its source file below {@code dev/binnacle}, without the suffix. */
+    String type() {
+        return id.substring(0, id.indexOf(' '));
+    }
+
     /** Without {@link #BASE_PACKAGE}. */
     String packageName() {
         return className().substring(BASE_PACKAGE.length(), className().lastIndexOf('.'));

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Runs a sample against the simulation, and the survivors against the unit tests of one module after the other. */
 final class SampleRun {
@@ -64,13 +65,24 @@ final class SampleRun {
         Map<GeneratedMutant, MutantFate> fates = new HashMap<>();
         List<GeneratedMutant> left = new ArrayList<>(survivors);
         for (String module : TESTED_MODULES) {
-            if (!left.isEmpty()) {
+            if (canReachAny(root.resolve(module), left)) {
                 test(root.resolve(module), left).forEach((mutant, fate) -> fates.merge(mutant, fate, MutantFate::plus));
                 left.removeIf(mutant ->
                         fates.getOrDefault(mutant, MutantFate.NOT_REACHED).isDetected());
             }
         }
         return fates;
+    }
+
+    private boolean canReachAny(Path module, List<GeneratedMutant> mutants) throws IOException {
+        String classPath = ProjectLayout.testClassPath(module);
+        for (String type : mutants.stream().map(GeneratedMutant::type).collect(Collectors.toSet())) {
+            Path owner = root.relativize(new ProjectLayout(root).moduleOf("main", type));
+            if (classPath.contains("/" + owner + "/target/")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private Map<GeneratedMutant, MutantFate> test(Path module, List<GeneratedMutant> mutants) throws IOException {
