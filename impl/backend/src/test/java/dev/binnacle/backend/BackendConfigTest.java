@@ -1,11 +1,18 @@
 package dev.binnacle.backend;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BackendConfigTest {
+    @Test
+    void the_memory_outside_the_heap_is_that_of_two_write_buffers_and_the_cache() {
+        assertThat(new BackendConfig(0, 1, 0, 100, 7, 1).nativeSizeBytesMax()).isEqualTo(207);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "0, commitIntervalMs",

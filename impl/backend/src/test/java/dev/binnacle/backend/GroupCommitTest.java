@@ -7,12 +7,15 @@ import static dev.binnacle.backend.BackendFixtures.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.backend.file.Revision;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +32,37 @@ class GroupCommitTest {
         BackendConfig config = new BackendConfig(3_600_000, 100, 0, 64L << 20, 1 << 20, 60_000);
 
         assertThat(indexOfFirstFlush(config, 100)).isEqualTo(100);
+    }
+
+    @Test
+    void a_quarter_of_the_write_buffer_is_a_full_group_and_less_waits_for_more() {
+        long entryBytes =
+                new BufferedWrite.RecordWrite(Revision.NONE, record(1, 0, BUFFER_SIZE_BYTES / 10)).sizeBytes();
+        BackendConfig config = new BackendConfig(3_600_000, 1_000_000, 0, 4 * 3 * entryBytes, 1 << 20, 60_000);
+        try (RocksBackend backend = RocksBackend.open(directory, config)) {
+            CompletableFuture<Long> flushed = new CompletableFuture<>();
+            backend.observeCommits(durationNs -> flushed.complete(backend.flushedIndex()));
+            fill(backend, 2);
+            assertThat(flushed).failsWithin(Duration.ofMillis(200)).withThrowableOfType(TimeoutException.class);
+
+            backend.append(3, 0, record(3, 0, BUFFER_SIZE_BYTES / 10));
+            backend.markApplied(3, 1);
+
+            assertThat(flushed.join()).isEqualTo(3);
+        }
+    }
+
+    @Test
+    void an_entry_of_more_than_a_quarter_of_the_write_buffer_reaches_the_database_before_its_end() {
+        BackendConfig config = new BackendConfig(0, 100, 0, BUFFER_SIZE_BYTES, 1 << 20, 60_000);
+        try (RocksBackend backend = RocksBackend.open(directory, config)) {
+            CompletableFuture<Long> flushed = new CompletableFuture<>();
+            backend.observeCommits(durationNs -> flushed.complete(backend.flushedIndex()));
+
+            backend.append(1, 0, record(1, 0, BUFFER_SIZE_BYTES / 4));
+
+            assertThat(flushed.join()).isZero();
+        }
     }
 
     @Test

@@ -7,6 +7,8 @@ import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.store.MvccKeyValue;
 import java.nio.file.Path;
 import java.util.Random;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,6 +88,44 @@ class SpaceReclaimerTest {
 
         assertThat(database.files().fileBytes()).isLessThan(400L * VALUE_BYTES);
         assertThat(BackendFixtures.records(backend, 0, 1_000)).hasSize(333);
+    }
+
+    /** Returns the size of the files afterwards. */
+    private long removeAndFlush(int count, IntPredicate isRemoved) throws RocksDBException {
+        IntStream.rangeClosed(1, count).filter(isRemoved).forEach(main -> backend.remove(main, 0));
+        backend.markApplied(count, 1);
+        backend.flush();
+        awaitCompactions();
+        return database.files().fileBytes();
+    }
+
+    @Test
+    void files_are_not_rewritten_for_less_than_a_third_of_garbage() throws RocksDBException {
+        IntStream.rangeClosed(1, 1_500).forEach(this::appendRandom);
+        backend.flush();
+        long before = removeAndFlush(1_500, main -> main % 4 == 0);
+
+        reclaim();
+
+        assertThat(database.files().fileBytes()).isEqualTo(before);
+    }
+
+    @Test
+    void garbage_is_measured_again_when_a_mebibyte_was_removed_and_half_of_the_records_is_enough()
+            throws RocksDBException {
+        IntStream.rangeClosed(1, 1_000).forEach(this::appendRandom);
+        backend.flush();
+        try (SpaceReclaimer reclaimer =
+                new SpaceReclaimer(database.files(), () -> backend.size().usedBytes())) {
+            reclaimer.reclaimIfWorthIt(0);
+            long before = removeAndFlush(1_000, main -> main % 2 == 0);
+
+            reclaimer.reclaimIfWorthIt((1 << 20) - 1);
+            assertThat(database.files().fileBytes()).isEqualTo(before);
+
+            reclaimer.reclaimIfWorthIt(1);
+            assertThat(database.files().fileBytes()).isLessThan(600L * VALUE_BYTES);
+        }
     }
 
     @Test

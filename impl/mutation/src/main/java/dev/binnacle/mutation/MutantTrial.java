@@ -73,7 +73,7 @@ final class MutantTrial {
 
     /**
      * First the tests that are named after the mutated class. Then, in turn, the check with the most hits for its cost,
-     * and the next one in the order of the suite, for variety.
+     * the one that reaches the fewest other mutants, and the next one in the order of the suite, for variety.
      */
     private List<String> reaching(int probe, Set<String> classNames) {
         List<String> inOrder = baseline.keySet().stream()
@@ -86,6 +86,9 @@ final class MutantTrial {
                             / Math.sqrt(usual.hits().getOrDefault(probe, 0L));
                 }))
                 .toList();
+        List<String> narrowestFirst = inOrder.stream()
+                .sorted(Comparator.comparingInt(check -> usual(check).hits().size()))
+                .toList();
         Set<String> checks = new LinkedHashSet<>();
         for (String className : classNames) {
             String simpleName = className.replaceAll(".*[./]|\\$.*", "");
@@ -95,6 +98,7 @@ final class MutantTrial {
         }
         for (int i = 0; i < inOrder.size(); i++) {
             checks.add(byHits.get(i));
+            checks.add(narrowestFirst.get(i));
             checks.add(inOrder.get(i));
         }
         return List.copyOf(checks);

@@ -1,5 +1,6 @@
 package dev.binnacle.fray;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
@@ -7,7 +8,9 @@ import java.util.ArrayList;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import kotlin.Unit;
 import org.pastalab.fray.core.TestRunner;
 import org.pastalab.fray.core.command.Configuration;
@@ -46,6 +49,7 @@ record Schedule(long number) {
                 /* interleaveMemoryOps= */ false,
                 STEP_COUNT_MAX);
         Random random = new Random(new SplittableRandom(number).nextLong());
+        seedThreadLocalRandom(random.nextLong());
         Randomness choices = new ControlledRandom(new ArrayList<>(), new ArrayList<>(), random);
         var configuration = new Configuration(
                 execution,
@@ -78,6 +82,17 @@ record Schedule(long number) {
 
     private Scheduler schedulerOf(Randomness choices) {
         return new POSScheduler(choices);
+    }
+
+    /** The levels of a skip list come from there, and each level adds steps. */
+    private static void seedThreadLocalRandom(long seed) {
+        try {
+            Field seeder = ThreadLocalRandom.class.getDeclaredField("seeder");
+            seeder.setAccessible(true);
+            ((AtomicLong) seeder.get(null)).set(seed);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this JDK seeds its threads in another way", e);
+        }
     }
 
     private static void invoke(Method test, Path folder) {

@@ -48,6 +48,24 @@ class StoredBytesTest {
         view.putInt(0, (int) checksum.getValue());
 
         assertThat(KeyValueCodec.isValid(AT, record)).isEqualTo(isValid);
+        assertThat(isDecoded(record)).isEqualTo(isValid);
+    }
+
+    @Test
+    void a_record_in_a_buffer_is_checked_as_one_in_an_array() {
+        assertThat(isDecoded(record)).isTrue();
+        assertThat(isDecoded(KeyValueCodec.encode(AT, new MvccKeyValue(new byte[0], 3, 5, 4, new byte[0], 7))))
+                .isTrue();
+        for (int offset = 0; offset < record.length; offset++) {
+            assertThat(isDecoded(flipped(record, offset))).as("byte %d", offset).isFalse();
+            assertThat(isDecoded(Arrays.copyOf(record, offset)))
+                    .as("%d bytes", offset)
+                    .isFalse();
+        }
+    }
+
+    private static boolean isDecoded(byte[] stored) {
+        return KeyValueCodec.decodeIfValid(AT, ByteBuffer.wrap(stored)) != null;
     }
 
     @Test
