@@ -49,6 +49,18 @@ class LeaderLeasesTest {
         assertThat(leases.isStillPrimary(leases.leadershipEpoch())).isFalse();
     }
 
+    /** Entries of earlier terms can still grant and revoke leases. */
+    @Test
+    void a_new_leader_serves_leases_only_when_it_has_applied_an_entry_of_its_term() {
+        leases.roleChanged(leaderIn(2));
+
+        leases.published(NO_LEASES, 1);
+        assertThat(leases.isPrimary()).isFalse();
+
+        leases.published(NO_LEASES, 2);
+        assertThat(leases.isPrimary()).isTrue();
+    }
+
     /** The log may have brought along the revoke of the lease that would be renewed. spec: Lease!Prove. */
     @Test
     void a_request_from_an_earlier_leadership_is_not_served_in_a_later_one() {
