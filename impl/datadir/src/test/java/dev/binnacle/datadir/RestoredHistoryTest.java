@@ -41,6 +41,23 @@ class RestoredHistoryTest {
     }
 
     @Test
+    void states_with_the_same_keys_and_values_differ_by_their_revisions_and_their_place_in_the_log() {
+        List<MemoryBackend> states = List.of(
+                backendAfter(put("a", "1"), put("b", "2"), put("b", "2")),
+                backendAfter(put("a", "1"), put("a", "1"), put("b", "2")),
+                backendAfter(put("a", "1"), put("a", "1"), put("b", "2"), new Command.LeaseRevoke(1)));
+
+        assertThat(states).map(RestoredHistory::of).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void a_key_or_a_lease_shows_that_a_client_has_changed_the_database() {
+        assertThat(List.of(backendAfter(), backendAfter(put("a", "1")), backendAfter(new Command.LeaseGrant(1, 60))))
+                .map(RestoredHistory::hasContents)
+                .containsExactly(false, true, true);
+    }
+
+    @Test
     void it_does_not_depend_on_how_far_a_compaction_has_come() {
         MemoryBackend backend = backendAfter(put("a", "1"), put("a", "2"), new Command.Compact(3));
         long before = RestoredHistory.of(backend);

@@ -31,6 +31,15 @@ class SmallFormatsTest {
         }
     }
 
+    @Test
+    void an_unknown_label_under_a_right_checksum_is_of_a_later_release_and_a_damaged_one_is_not() {
+        byte[] known = new Label(3, 5).encode();
+
+        assertThat(List.of(ChecksummedText.encode("a new kind of label\n"), known, flipped(known.clone(), 0)))
+                .map(Label::isOfLaterRelease)
+                .containsExactly(true, false, false);
+    }
+
     private static byte[] flipped(byte[] bytes, int offset) {
         bytes[offset] ^= 1;
         return bytes;

@@ -6,11 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.datadir.disk.DiskFiles;
+import dev.binnacle.raft.ConfigurationChange;
+import dev.binnacle.raft.ConfigurationChange.Kind;
+import dev.binnacle.raft.Entry;
+import dev.binnacle.raft.EntryKind;
+import dev.binnacle.raft.HardState;
 import dev.binnacle.wal.chronicle.ChronicleLog;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.WalConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -22,18 +28,7 @@ class StorageOpenerTest {
     /** A member that joins a cluster is in the same state if it was killed before it received its first snapshot. */
     @Test
     void a_member_stopped_before_its_first_log_entry_bootstraps_again(@TempDir Path folder) throws Exception {
-        MemberConfig config = ConfigLoader.load(
-                        Map.of(
-                                "name",
-                                "a",
-                                "data-dir",
-                                folder.toString(),
-                                "initial-advertise-peer-urls",
-                                "http://127.0.0.1:2380",
-                                "initial-cluster",
-                                "a=http://127.0.0.1:2380,b=http://127.0.0.1:2381"),
-                        Map.of())
-                .config();
+        MemberConfig config = firstOfTwo(folder, false);
         Path log = Files.createDirectories(folder.resolve("member/wal"));
         ChronicleLog.open(WalConfig.of(log, new WalIdentity(7, 8))).close();
 
@@ -45,6 +40,54 @@ class StorageOpenerTest {
         assertThat(storage.identity()).isEqualTo(new WalIdentity(7, 8));
         assertThat(storage.initialMembers()).hasSize(2);
         assertThat(storage.recovered().lastIndex()).isEqualTo(2);
+    }
+
+    private static MemberConfig firstOfTwo(Path folder, boolean forcesNewCluster) throws Exception {
+        Map<String, String> flags = Map.of(
+                "name", "a",
+                "data-dir", folder.toString(),
+                "initial-advertise-peer-urls", "http://127.0.0.1:2380",
+                "initial-cluster", "a=http://127.0.0.1:2380,b=http://127.0.0.1:2381",
+                "force-new-cluster", Boolean.toString(forcesNewCluster));
+        return ConfigLoader.load(flags, Map.of()).config();
+    }
+
+    private static StorageOpener openerOf(MemberConfig config) throws Exception {
+        DiskFiles files = new DiskFiles(config);
+        files.prepare();
+        return new StorageOpener(
+                config, files, new SplittableRandom(config.storage().forcesNewCluster() ? 1 : 2));
+    }
+
+    @Test
+    void forcing_a_new_cluster_does_nothing_at_the_first_start_and_removes_the_others_at_the_second(
+            @TempDir Path folder) throws Exception {
+        MemberConfig config = firstOfTwo(folder, true);
+
+        MemberStorage first = openerOf(config).create(InitialState.ofNewCluster(config));
+        first.close();
+        MemberStorage second = openerOf(config).open().orElseThrow();
+        second.close();
+
+        assertThat(first.recovered().lastIndex()).isEqualTo(2);
+        assertThat(second.recovered().lastIndex()).isEqualTo(3);
+    }
+
+    @Test
+    void a_removed_member_that_is_told_to_force_a_new_cluster_keeps_its_record(@TempDir Path folder) throws Exception {
+        MemberConfig config = firstOfTwo(folder, false);
+        MemberStorage storage = openerOf(config).create(InitialState.ofNewCluster(config));
+        var removal = new ConfigurationChange(Kind.REMOVE, storage.identity().memberId(), new byte[0]);
+        storage.wal()
+                .append(new HardState(2, 0, 3), List.of(new Entry(3, 2, EntryKind.CONFIGURATION, removal.encode())));
+        storage.wal().force();
+        storage.close();
+        byte[] record = Files.readAllBytes(folder.resolve("member/data-dir"));
+
+        assertThatThrownBy(openerOf(firstOfTwo(folder, true))::open)
+                .hasMessageContaining("was removed from its cluster");
+
+        assertThat(folder.resolve("member/data-dir")).hasBinaryContent(record);
     }
 
     @Test

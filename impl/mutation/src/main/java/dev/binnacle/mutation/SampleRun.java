@@ -17,17 +17,17 @@ import java.util.stream.Collectors;
 
 /** Runs a sample against the simulation, and the survivors against the unit tests of one module after the other. */
 final class SampleRun {
-    /** The modules whose tests run mutated code within their own JVM. */
+    /** The modules whose tests run mutated code within their own JVM, each before those that use it. */
     static final List<String> TESTED_MODULES = List.of(
             "impl/raft",
             "impl/store",
             "impl/wal",
             "impl/backend",
             "impl/transport",
+            "impl/datadir",
             "impl/node",
             "impl/backup",
             "impl/etcd",
-            "impl/datadir",
             "impl/recovery");
 
     private static final long BASELINE_CPU_MS_MAX = 300_000;

@@ -102,6 +102,23 @@ class EtcdWalReaderTest {
                 .hasMessageContainingAll(first + " is damaged", problem + " at byte 40");
     }
 
+    @ParameterizedTest
+    @CsvSource({"100, 101, false", "513, 1024, false", "512, 1023, false", "512, 1024, true", "1024, 1264, true"})
+    void a_wrong_checksum_in_the_last_record_is_damage_unless_a_whole_sector_was_never_written(
+            int zerosFrom, int zerosTo, boolean isTorn) throws IOException {
+        Path file = write(0, 0, "a", "x".repeat(1_205));
+        byte[] bytes = Files.readAllBytes(file);
+        assertThat(bytes).hasSize(1_264);
+        Arrays.fill(bytes, zerosFrom, zerosTo, (byte) 0);
+        Files.write(file, bytes);
+
+        if (isTorn) {
+            assertThat(recordsAfter(0)).isEqualTo("a");
+        } else {
+            assertThatThrownBy(() -> recordsAfter(0)).hasMessageContaining("a wrong checksum at byte 40");
+        }
+    }
+
     @Test
     void a_missing_file_between_two_others_is_refused() throws IOException {
         write(0, 0, "a");

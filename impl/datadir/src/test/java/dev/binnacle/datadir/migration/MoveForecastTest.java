@@ -76,6 +76,25 @@ class MoveForecastTest {
     }
 
     @Test
+    void the_heap_must_be_four_times_as_large_as_the_entries_that_stay_in_the_log() throws Exception {
+        try (EtcdWalAppender log = new EtcdWalAppender(etcd.wal())) {
+            for (int count = 0; count < 21; count++) {
+                log.put(log.lastIndex() + 1, 100, 1 << 20);
+            }
+        }
+
+        assertThat(estimate().heapBytes()).isEqualTo(96 << 20);
+        assertThat(new MoveForecast(etcd.config(), machine(96, 1024)).obstacles())
+                .isEmpty();
+    }
+
+    @Test
+    void a_dry_run_judges_the_heap_of_its_own_process() {
+        assertThat(MoveForecast.Machine.ofThisProcess().heapBytes())
+                .isEqualTo(Runtime.getRuntime().maxMemory());
+    }
+
+    @Test
     void a_quota_that_the_data_would_fill_is_an_obstacle() throws Exception {
         long dataBytes = estimate().dataBytes();
 

@@ -336,6 +336,44 @@ class PeerChannelTest {
 
         assertThat(peers.connections.get(0).countOf(FrameType.REQUEST)).isEqualTo(sentCount);
         assertFailed(response, sentCount == 1 ? "did not respond within 30 ms" : "larger than the limit");
+        assertThat(log.lines.stream().filter(line -> line.startsWith("WARN dropped a frame of 100001 bytes")))
+                .hasSize(1 - sentCount);
+    }
+
+    @Test
+    void a_response_may_be_larger_than_the_frames_of_a_handshake() {
+        var response = request(open(Purpose.MESSAGES, OPEN_PORT), 1);
+        peers.run();
+
+        peers.connections
+                .get(0)
+                .send(FrameType.REPLY_OK, out -> out.writeByte(1).writeZero(90_000));
+        peers.run();
+
+        assertThat(response.getNow(new byte[0])).hasSize(90_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"74971, 0", "74972, 1"})
+    void requests_count_with_their_headers_against_the_limit_of_the_queue(int sizeBytes, int droppedCount) {
+        PeerChannel channel = open(Purpose.SNAPSHOTS, OPEN_PORT);
+
+        request(channel, sizeBytes);
+        request(channel, sizeBytes);
+
+        assertThat(stats().sendFailures()).isEqualTo(droppedCount);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"65506, 0", "65507, 1"})
+    void a_request_overtakes_a_queue_of_64_kibibytes(int queuedBytes, int overtakingCount) {
+        PeerChannel channel = open(Purpose.MESSAGES, OPEN_PORT);
+
+        request(channel, queuedBytes);
+        request(channel, 1);
+        peers.run();
+
+        assertThat(peers.connections.get(1).countOf(FrameType.REQUEST)).isEqualTo(overtakingCount);
     }
 
     @Test

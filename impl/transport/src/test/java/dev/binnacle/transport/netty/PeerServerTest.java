@@ -55,6 +55,17 @@ class PeerServerTest {
             socket.getOutputStream().write(message(1));
 
             assertThat(TestPeer.next(bob.messages)).isEqualTo(timeoutNow(1));
+            assertThat(bob.transport.stats().connectionCount()).isOne();
+        }
+    }
+
+    @Test
+    void four_bytes_are_enough_to_refuse_a_protocol() throws Exception {
+        try (Socket socket = connect()) {
+            socket.getOutputStream().write(new byte[4]);
+
+            assertClosed(socket);
+            assertThat(bob.transport.stats().unknownProtocols()).isOne();
         }
     }
 

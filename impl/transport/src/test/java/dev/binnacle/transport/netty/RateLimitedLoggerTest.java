@@ -40,12 +40,16 @@ class RateLimitedLoggerTest {
     }
 
     @Test
-    void the_number_of_remembered_keys_is_bounded() {
-        for (int i = 0; i < 1000; i++) {
+    void at_most_256_keys_are_remembered() {
+        for (int i = 0; i < 256; i++) {
             logger.warn("key " + i, "line");
         }
         logger.warn("key 0", "again");
+        assertThat(log.lines).hasSize(256);
 
-        assertThat(log.lines).hasSize(1001);
+        logger.warn("key 256", "line");
+        logger.warn("key 0", "again");
+
+        assertThat(log.lines).hasSize(258);
     }
 }
