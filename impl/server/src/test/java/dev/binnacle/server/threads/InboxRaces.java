@@ -56,6 +56,12 @@ final class InboxRaces {
                 assertThat(answer).isEqualTo(RequestFailure.TOO_MANY_REQUESTS.toString());
             }
         }
+        // No later write wakes the consensus thread for one of these, and each comes while that thread goes to sleep.
+        for (int number = answers.size(); number < 2 * answers.size(); number++) {
+            CompletableFuture<StoreResponse> answer = new CompletableFuture<>();
+            client.replicate(new byte[] {(byte) number}, Clients.callbackOf(answer));
+            acknowledged.add((int) await("the answer", answer).revision());
+        }
         await("the stop", runner.stop());
         loop.shutdown();
         assertThat(proposed).containsExactlyInAnyOrderElementsOf(acknowledged).hasSizeGreaterThanOrEqualTo(CAPACITY);
