@@ -32,17 +32,22 @@ final class Housekeeping implements AutoCloseable {
     private boolean isClosed;
 
     Housekeeping(RocksFiles files, LongSupplier usedBytes, OpenCopies copies) {
+        this(files, usedBytes, copies, new ScheduledThreadPoolExecutor(1, task -> {
+            Thread created = new Thread(task, "backend-housekeeping");
+            created.setDaemon(true);
+            return created;
+        }));
+    }
+
+    /** @param thread has one thread, and is shut down by {@link #close} */
+    Housekeeping(RocksFiles files, LongSupplier usedBytes, OpenCopies copies, ScheduledThreadPoolExecutor thread) {
         files.acquire();
         this.files = files;
         this.copies = copies;
         this.check = new FileCheck(files, FileInspection.Source.DISK);
         this.reclaimer = new SpaceReclaimer(files, usedBytes);
         this.fileBytes = files.fileBytes();
-        thread = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread created = new Thread(task, "backend-housekeeping");
-            created.setDaemon(true);
-            return created;
-        });
+        this.thread = thread;
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         schedule(this::checkNextFile, FileCheck.PAUSE_MS_MIN);
         schedule(this::tidyRegularly, TIDY_INTERVAL_MS);

@@ -27,6 +27,7 @@ final class SpaceReclaimer implements AutoCloseable {
 
     private final RocksFiles files;
     private final LongSupplier usedBytes;
+    private final LongSupplier freeBytes;
     private final CompactRangeOptions options = new CompactRangeOptions()
             .setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized)
             .setExclusiveManualCompaction(false)
@@ -37,7 +38,13 @@ final class SpaceReclaimer implements AutoCloseable {
     private long removedBytes = Long.MAX_VALUE / 2;
 
     SpaceReclaimer(RocksFiles files, LongSupplier usedBytes) {
+        this(files, usedBytes, files.directory().toFile()::getUsableSpace);
+    }
+
+    /** @param freeBytes of the disk */
+    SpaceReclaimer(RocksFiles files, LongSupplier usedBytes, LongSupplier freeBytes) {
         this.files = files;
+        this.freeBytes = freeBytes;
         this.usedBytes = usedBytes;
     }
 
@@ -79,7 +86,7 @@ final class SpaceReclaimer implements AutoCloseable {
 
     private boolean hasSpaceFor(long outputBytes) {
         long neededBytes = Math.min(STEP_BYTES_MAX, outputBytes);
-        return files.directory().toFile().getUsableSpace() > neededBytes + GARBAGE_BYTES_MIN;
+        return freeBytes.getAsLong() > neededBytes + GARBAGE_BYTES_MIN;
     }
 
     private long property(String name) {

@@ -18,6 +18,7 @@ import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -117,11 +118,15 @@ class BackendResourcesTest {
     }
 
     @Test
-    void a_closed_copy_cannot_be_rewound() {
+    void a_closed_copy_cannot_be_rewound_or_read() {
         CopyStream copy = backend.openSnapshot(new byte[0]).join();
         copy.close();
 
         assertThatThrownBy(copy::rewind).hasMessage("the copy is closed");
+        assertThatThrownBy(copy::read).hasMessage("the copy is closed");
+        assertThat(CompletableFuture.runAsync(copy::close, task -> new Thread(task).start()))
+                .as("the failures have released its lock")
+                .succeedsWithin(Duration.ofMinutes(1));
     }
 
     @Test

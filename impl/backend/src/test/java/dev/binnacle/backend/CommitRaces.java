@@ -14,11 +14,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -32,6 +35,7 @@ final class CommitRaces {
 
     private static final int HOUR_MS = 3_600_000;
     private static final int ENTRY_COUNT = 4;
+    private static final int ROUND_COUNT = 8;
     private static final byte[] LAST_INDEX = bytes("last index");
     private static final BackendConfig COMMITS_AT_ONCE = new BackendConfig(0, 1, HOUR_MS, 1 << 20, 1 << 20, 60_000);
     private static final Map<Path, byte[]> EMPTY_DATABASE = new TreeMap<>();
@@ -121,30 +125,51 @@ final class CommitRaces {
     }
 
     void each_request_that_meets_a_stop_is_answered(Path folder) {
-        RocksBackend backend = RocksBackend.open(withEmptyDatabase(folder), COMMITS_AT_ONCE);
-        List<CompletableFuture<Long>> requests = new ArrayList<>();
-        var caller = onNewThread(() -> {
-            for (int count = 0; count < 4; count++) {
-                requests.add(backend.flushAsync());
-            }
+        inRounds(folder, (commits, failure) -> {
+            List<CompletableFuture<Long>> requests = new ArrayList<>();
+            var caller = onNewThread(() -> {
+                for (int count = 0; count < 4; count++) {
+                    requests.add(flush(commits));
+                }
+            });
+
+            commits.stop(true);
+            caller.join();
+
+            assertThat(requests).as("the requests").allMatch(CompletableFuture::isDone, "answered");
         });
-
-        backend.close();
-        caller.join();
-
-        assertThat(requests).as("the requests").allMatch(CompletableFuture::isDone, "answered");
     }
 
     void each_request_is_answered_when_a_reader_finds_damage(Path folder) {
-        Database database = new Database(withEmptyDatabase(folder), COMMITS_AT_ONCE, DurableFiles.DISK);
-        RocksBackend backend = RocksBackend.open(COMMITS_AT_ONCE, database);
+        inRounds(folder, (commits, failure) -> {
+            CompletableFuture<Long> before = flush(commits);
+            failure.complete(new DatabaseDamagedException("a block has a wrong checksum", null));
+            List<CompletableFuture<Long>> requests = List.of(before, flush(commits), flush(commits));
+            commits.stop(true);
 
-        CompletableFuture<Long> before = backend.flushAsync();
-        database.failure().complete(new DatabaseDamagedException("a block has a wrong checksum", null));
-        List<CompletableFuture<Long>> requests = List.of(before, backend.flushAsync(), backend.flushAsync());
-        backend.close();
+            assertThat(requests).as("the requests").allMatch(CompletableFuture::isDone, "answered");
+        });
+    }
 
-        assertThat(requests).as("the requests").allMatch(CompletableFuture::isDone, "answered");
+    /** Each round gets a commit thread and a failure of its own. That costs much less than to open a database. */
+    private static void inRounds(Path folder, BiConsumer<GroupCommit, CompletableFuture<BackendException>> round) {
+        var failure = new AtomicReference<>(new CompletableFuture<BackendException>());
+        Database database = new Database(withEmptyDatabase(folder), COMMITS_AT_ONCE, DurableFiles.DISK) {
+            @Override
+            CompletableFuture<BackendException> failure() {
+                return Objects.requireNonNull(failure.get());
+            }
+        };
+        for (int count = 0; count < ROUND_COUNT; count++) {
+            GroupCommit commits = new GroupCommit(new WriteBuffer(database.state()), database, COMMITS_AT_ONCE);
+            commits.start();
+            round.accept(commits, failure.getAndSet(new CompletableFuture<>()));
+        }
+        database.close();
+    }
+
+    private static CompletableFuture<Long> flush(GroupCommit commits) {
+        return commits.request(true, () -> 0L);
     }
 
     void a_large_response_keeps_its_records_through_their_removal_and_then_releases_them(Path folder) {

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -81,6 +82,11 @@ class DamageTest {
     private static void truncate(Path file, double share) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(bytes, (int) (share * bytes.length)));
+    }
+
+    @AfterEach
+    void all_files_are_closed() throws IOException {
+        assertThat(OpenFiles.below(directory)).isEmpty();
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,6 +62,11 @@ class DatabaseDirectoryTest {
 
     private void addFileOfFormatOne() throws IOException {
         Files.write(path.resolve("data.mdb"), BackendFixtures.recorded("format-1.mdb"));
+    }
+
+    @AfterEach
+    void all_files_are_closed() throws IOException {
+        assertThat(OpenFiles.below(folder)).isEmpty();
     }
 
     @Test
@@ -232,5 +238,11 @@ class DatabaseDirectoryTest {
         assertThat(new DatabaseDirectory(path.resolve("missing"), files).hasRoomFor(1))
                 .isFalse();
         assertThat(names()).isEmpty();
+    }
+
+    @Test
+    void a_probe_that_cannot_be_written_finds_no_room() {
+        assertThat(new DatabaseDirectory(folder.resolve("missing"), DurableFiles.DISK).hasRoomFor(0))
+                .isFalse();
     }
 }

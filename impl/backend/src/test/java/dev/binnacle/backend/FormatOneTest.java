@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,11 @@ class FormatOneTest {
         assertThat(path.resolve("data.mdb"))
                 .as("earlier releases cannot open it")
                 .isDirectory();
+    }
+
+    @AfterEach
+    void all_files_are_closed() throws IOException {
+        assertThat(OpenFiles.below(directory)).isEmpty();
     }
 
     @Test

@@ -7,6 +7,7 @@ import static dev.binnacle.backend.BackendFixtures.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -252,5 +254,31 @@ class GroupCommitTest {
             assertThat(BackendFixtures.contentsOf(restored)).isEqualTo(before);
             restored.close();
         }
+    }
+
+    @Test
+    void an_exceeded_quota_is_probed_for_room_only_every_five_seconds() {
+        AtomicInteger probes = new AtomicInteger();
+        Database database = new Database(directory, commitOnFlush(), DurableFiles.DISK) {
+            @Override
+            EntryBoundary commit(EntryBoundary from, EntryBoundary target) {
+                throw new DiskFullException("Disk quota exceeded", true, null);
+            }
+
+            @Override
+            boolean hasRoomToFlush() {
+                probes.incrementAndGet();
+                return false;
+            }
+        };
+        long startNs = System.nanoTime();
+        try (RocksBackend backend = RocksBackend.open(commitOnFlush(), database)) {
+            fill(backend, 1);
+            for (int count = 0; count < 3; count++) {
+                assertThatThrownBy(backend::flush).isInstanceOf(UncheckedIOException.class);
+            }
+        }
+
+        assertThat(probes.longValue()).isBetween(1L, 1 + (System.nanoTime() - startNs) / 5_000_000_000L);
     }
 }

@@ -5,6 +5,8 @@ import static dev.binnacle.backend.BackendFixtures.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.backend.file.Revision;
 import dev.binnacle.store.KeyValueSlice;
 import dev.binnacle.store.storage.PinnedRecords;
 import java.io.IOException;
@@ -12,8 +14,11 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RecordPinsTest {
     @TempDir
@@ -121,6 +126,32 @@ class RecordPinsTest {
 
             assertThat(installed.appliedIndex()).isEqualTo(2);
             assertThat(valueSizes(pinned)).containsExactly(10, 20);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"435, -1", "436, 11"})
+    void all_pins_together_save_only_a_limited_size_of_uncommitted_records(long savedBytesMax, int secondSize) {
+        Database database = new Database(directory, commitOnFlush(), DurableFiles.DISK);
+        try (RocksBackend empty = RocksBackend.open(commitOnFlush(), database)) {
+            WriteBuffer buffer = new WriteBuffer(StoredState.EMPTY);
+            buffer.append(new Revision(1, 0), record(1, 0, 11)); // 218 bytes with its key and its objects
+            buffer.append(new Revision(2, 0), record(2, 0, 11));
+            RecordPins pins = new RecordPins(empty, buffer, database.files(), savedBytesMax);
+            Supplier<PinnedRecords> savedPin = () -> {
+                database.files().acquire();
+                PinnedRecords pinned = pins.pin(2);
+                pins.beforeRemoval();
+                return pinned;
+            };
+
+            for (int round = 0; round < 2; round++) {
+                try (PinnedRecords first = savedPin.get();
+                        PinnedRecords second = savedPin.get()) {
+                    assertThat(valueSizes(first)).containsExactly(11, secondSize);
+                    assertThat(valueSizes(second)).containsExactly(-1, -1);
+                }
+            }
         }
     }
 }

@@ -5,11 +5,15 @@ import static dev.binnacle.backend.BackendFixtures.commitImmediately;
 import static dev.binnacle.backend.BackendFixtures.commitOnFlush;
 import static dev.binnacle.backend.BackendFixtures.record;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.store.storage.PinnedRecords;
 import dev.binnacle.store.storage.StorageBackend.Table;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -179,5 +183,62 @@ class RocksBackendTest {
             assertThat(database.state().usedBytes()).isGreaterThan(850_000);
             assertThat(database.state().applied().index()).isZero();
         }
+    }
+
+    @Test
+    void a_scan_of_stored_records_ends_when_its_visitor_says_so() {
+        try (RocksBackend backend = RocksBackend.open(directory, commitOnFlush())) {
+            BackendFixtures.applyEntry(backend, 3);
+            backend.flush();
+            List<Integer> visited = new ArrayList<>();
+
+            backend.scan(0, 9, (main, sub, record) -> !visited.add(sub));
+            backend.scanKeys(0, 9, (main, sub, head) -> !visited.add(sub));
+
+            assertThat(visited).containsExactly(0, 0);
+        }
+    }
+
+    @Test
+    void a_replaced_backend_that_is_closed_answers_from_its_successor_although_a_copy_keeps_its_files()
+            throws IOException {
+        RocksBackend old = RocksBackend.open(directory, commitOnFlush());
+        BackendFixtures.applyEntry(old, 1);
+        CopyStream copy = old.openSnapshot(new byte[0]).join();
+        try (RocksBackend successor = old.replaceWith(BackendFixtures.send(old, old.snapshotReceiver()))) {
+            BackendFixtures.applyEntry(successor, 2);
+            assertThat(old.get(Table.META, bytes("at"))).isEqualTo(bytes("1"));
+
+            old.close();
+            assertThat(old.get(Table.META, bytes("at"))).isEqualTo(bytes("2"));
+
+            copy.close();
+            assertThat(old.read(2, 0)).isNotNull();
+            assertThat(old.readMany(new long[] {2}, new int[1], 1 << 20)).doesNotContainNull();
+            assertThat(BackendFixtures.records(old, 2, 2)).hasSize(3);
+            try (PinnedRecords pinned = old.pinRecords()) {
+                assertThat(pinned.read(new long[] {2}, new int[1])).doesNotContainNull();
+            }
+        }
+    }
+
+    @Test
+    void no_thread_of_a_backend_keeps_the_process_alive() {
+        List<Thread> threads = new ArrayList<>();
+        Thread opener = new Thread(new ThreadGroup("of this test"), () -> {
+            try (RocksBackend backend = RocksBackend.open(directory, commitOnFlush())) {
+                backend.flush();
+                Thread.getAllStackTraces().keySet().stream()
+                        .filter(thread -> thread.getName().startsWith("backend-"))
+                        .filter(thread -> thread.getThreadGroup()
+                                == Thread.currentThread().getThreadGroup())
+                        .forEach(threads::add);
+            }
+        });
+        opener.setDaemon(false); // a new thread inherits this
+        opener.start();
+        assertThatCode(opener::join).doesNotThrowAnyException();
+
+        assertThat(threads).hasSize(2).allMatch(Thread::isDaemon);
     }
 }

@@ -2,11 +2,13 @@ package dev.binnacle.backend;
 
 import static dev.binnacle.backend.BackendFixtures.commitOnFlush;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.store.MvccKeyValue;
 import java.nio.file.Path;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -152,5 +154,61 @@ class SpaceReclaimerTest {
 
         assertThat(database.files().db().getLiveFilesMetaData()).hasSizeLessThan(20);
         assertThat(BackendFixtures.records(backend, 0, 1_000)).hasSize(60);
+    }
+
+    @Test
+    void a_rewrite_needs_room_for_the_records_in_use_and_a_mebibyte() throws RocksDBException {
+        IntStream.rangeClosed(1, 1_000).forEach(this::appendRandom);
+        backend.flush();
+        long before = removeAndFlush(1_000, main -> main % 2 == 0);
+        long neededBytes = before / 2 + (1 << 20);
+        AtomicLong freeBytes = new AtomicLong(neededBytes - 10_000);
+        try (SpaceReclaimer reclaimer =
+                new SpaceReclaimer(database.files(), () -> backend.size().usedBytes(), freeBytes::get)) {
+            reclaimer.reclaimIfWorthIt(0);
+            assertThatThrownBy(reclaimer::reclaimAll).isInstanceOf(DiskFullException.class);
+            assertThat(database.files().fileBytes()).isEqualTo(before);
+
+            freeBytes.set(neededBytes + 10_000);
+            reclaimer.reclaimIfWorthIt(0);
+
+            assertThat(database.files().fileBytes()).isLessThan(600L * VALUE_BYTES);
+        }
+    }
+
+    @Test
+    void nothing_is_rewritten_while_a_copy_needs_the_removed_records_or_after_a_stop() throws RocksDBException {
+        IntStream.rangeClosed(1, 500).forEach(this::appendRandom);
+        backend.flush();
+        long before = removeAndFlush(500, main -> true);
+        try (SpaceReclaimer reclaimer = new SpaceReclaimer(database.files(), () -> 0)) {
+            try (ReadSnapshot copy = database.openSnapshot()) {
+                reclaimer.reclaimIfWorthIt(0);
+                assertThat(copy.appliedPosition().index()).isEqualTo(500);
+                assertThat(database.files().fileBytes()).isEqualTo(before);
+            }
+
+            reclaimer.cancel();
+            assertThatThrownBy(reclaimer::reclaimAll).isInstanceOf(BackendException.class);
+        }
+    }
+
+    @Test
+    void small_files_stay_while_they_are_few_or_the_disk_is_full() throws RocksDBException {
+        for (int main = 1; main <= 45; main++) {
+            appendRandom(main);
+            backend.flush();
+            if (main == 25 || main == 45) {
+                awaitCompactions();
+                int fileCount = database.files().db().getLiveFilesMetaData().size();
+                long freeBytes = main == 25 ? Long.MAX_VALUE : 1 << 20;
+
+                try (SpaceReclaimer reclaimer = new SpaceReclaimer(database.files(), () -> 1 << 20, () -> freeBytes)) {
+                    reclaimer.reclaimIfWorthIt(0);
+                }
+
+                assertThat(database.files().db().getLiveFilesMetaData()).hasSize(fileCount);
+            }
+        }
     }
 }

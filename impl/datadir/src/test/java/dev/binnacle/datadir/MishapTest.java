@@ -3,6 +3,7 @@ package dev.binnacle.datadir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.backend.ForcedFiles;
 import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;

@@ -2,7 +2,7 @@ package dev.binnacle.datadir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.backend.file.OutputFile;
+import dev.binnacle.backend.ForcedFiles;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.datadir.disk.DiskFiles;
@@ -48,17 +48,9 @@ class SyncsTest {
         List<String> syncs = syncsOf(() -> {
             new DiskFiles(config()).writeRecord(new byte[1]);
             EtcdGuard.install(DataDir.at(directory));
-            OutputFile.write(directory.resolve("member/out"), out -> out.write(1));
         });
 
-        assertThat(syncs)
-                .containsExactly(
-                        "member/data-dir.unfinished",
-                        "member",
-                        "member/snap.unfinished",
-                        "member",
-                        "member/out.N.part",
-                        "member");
+        assertThat(syncs).containsExactly("member/data-dir.unfinished", "member", "member/snap.unfinished", "member");
     }
 
     @Test

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** Runs a sample against the simulation, and the survivors against the unit tests of one module after the other. */
@@ -32,7 +32,11 @@ final class SampleRun {
 
     private static final long BASELINE_CPU_MS_MAX = 300_000;
     private static final long BASELINE_IDLE_MS_MAX = 60_000;
-    private static final int TRIED_TEST_COUNT_MAX = 40;
+
+    /** Most tests of a module reach its common code, and the one that looks at a mutant may be any of them. */
+    private static final int TRIED_OWN_TEST_COUNT_MAX = 200;
+
+    private static final int TRIED_OTHER_TEST_COUNT_MAX = 15;
 
     private final Path root;
     private final Path folder;
@@ -57,7 +61,11 @@ final class SampleRun {
         List<String> options = new ProjectLayout(root).workerOptions(System.getProperty("java.class.path"));
         try (var workers = new WorkerPool(folder, folder, options, List.of("seeds", Integer.toString(seedCount)))) {
             Map<String, CheckOutcome> baseline = baseline("seeds", workers, sample);
-            return run("seeds", workers, worker -> new MutantTrial(worker, baseline, triedCountMax, true), sample);
+            return run(
+                    "seeds",
+                    workers,
+                    (worker, mutant) -> new MutantTrial(worker, baseline, triedCountMax, true),
+                    sample);
         }
     }
 
@@ -92,8 +100,16 @@ final class SampleRun {
         try (var workers = new WorkerPool(folder, module, options, List.of("tests", testClasses.toString()))) {
             Map<String, CheckOutcome> baseline = baseline(stage, workers, mutants);
             return run(
-                    stage, workers, worker -> new MutantTrial(worker, baseline, TRIED_TEST_COUNT_MAX, false), mutants);
+                    stage,
+                    workers,
+                    (worker, mutant) -> new MutantTrial(worker, baseline, triedTestCountMax(module, mutant), false),
+                    mutants);
         }
+    }
+
+    private static int triedTestCountMax(Path module, GeneratedMutant mutant) {
+        boolean isOwn = mutant.type().startsWith(module.getFileName() + "/");
+        return isOwn ? TRIED_OWN_TEST_COUNT_MAX : TRIED_OTHER_TEST_COUNT_MAX;
     }
 
     /** Runs each check once, with a probe for each mutant. */
@@ -130,7 +146,7 @@ final class SampleRun {
     private Map<GeneratedMutant, MutantFate> run(
             String stage,
             WorkerPool workers,
-            Function<CheckExecutor, MutantTrial> trialOn,
+            BiFunction<CheckExecutor, GeneratedMutant, MutantTrial> trialOn,
             List<GeneratedMutant> mutants)
             throws IOException {
         ResultFile saved = new ResultFile(folder.resolve(stage + ".mutants.tsv"));
@@ -138,7 +154,7 @@ final class SampleRun {
         workers.forEach(mutants, (worker, mutant) -> {
             MutantFate fate = MutantFate.parse(saved.computeIfAbsent(mutant.id(), () -> {
                 byte[] code = ProbeWriter.stoppable(new MutantGenerator().mutated(mutant), mutant);
-                return trialOn.apply(worker)
+                return trialOn.apply(worker, mutant)
                         .run(sample.indexOf(mutant), Map.of(mutant.className(), code))
                         .format();
             }));

@@ -119,7 +119,7 @@ public final class ThreadsCommand implements Callable<Integer> {
     }
 
     private static Optional<Throwable> run(Method test, long number, Path work) throws IOException {
-        Path folder = Files.createDirectory(work.resolve("schedule"));
+        Path folder = Files.createDirectory(work.resolve("schedule-" + number));
         try {
             return new Schedule(number).failureOf(test, folder, work.resolve("report"));
         } finally {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.backend.OpenFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +79,11 @@ class BoltFileTest {
 
     private static void seal(ByteBuffer file, int metaPageOffset) {
         file.putLong(metaPageOffset + 72, BoltFormat.checksum(file, metaPageOffset + 16));
+    }
+
+    @AfterEach
+    void all_files_are_closed() throws IOException {
+        assertThat(OpenFiles.below(directory)).isEmpty();
     }
 
     @ParameterizedTest

@@ -2,12 +2,15 @@ package dev.binnacle.backend.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.binnacle.backend.ForcedFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -93,5 +96,24 @@ class FileOperationsTest {
         try (NativePath path = NativePath.of(directory)) {
             assertThat(path.name()).isEqualTo(directory.toString());
         }
+    }
+
+    @Test
+    void the_output_of_a_command_is_synced_before_it_gets_its_name_and_its_directory_after() throws Exception {
+        List<Path> forced = ForcedFiles.during(() -> OutputFile.write(directory.resolve("out"), out -> out.write(1)));
+
+        assertThat(forced)
+                .map(path -> directory.relativize(path).toString().replaceAll("[0-9]+", "N"))
+                .containsExactly("out.N.part", "");
+    }
+
+    @Test
+    void a_refusal_states_the_free_space_in_megabytes() {
+        long totalMegabytes = directory.toFile().getTotalSpace() / 1_000_000;
+
+        Throwable refusal = catchThrowable(() -> DurableFiles.requireSpace(directory, Long.MAX_VALUE / 2, "it"));
+
+        String free = String.valueOf(refusal.getMessage()).replaceAll(".*but only|MB are free.*|\\D", "");
+        assertThat(Long.parseLong(free)).isBetween(1L, totalMegabytes);
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.backend.OpenFiles;
 import dev.binnacle.backend.file.AppliedPosition;
 import dev.binnacle.backend.file.DamagedFileException;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,6 +97,11 @@ class LmdbPagesTest {
         try (LmdbFile database = new LmdbFile(saved())) {
             return database.applied();
         }
+    }
+
+    @AfterEach
+    void all_files_are_closed() throws IOException {
+        assertThat(OpenFiles.below(directory)).isEmpty();
     }
 
     @Test

@@ -86,7 +86,7 @@ class TreeDecoderTest {
         decoder.accept(Trees.sliceKey(AT, 0), Arrays.copyOf(stored(AT, 5_000), 2_000));
 
         assertDamaged(() -> decoder.accept(Trees.sliceKey(AT, 4_000), new byte[1_000]), WRONG_CHECKSUM);
-        assertDamaged(() -> decoder.startTree("lease"), WRONG_CHECKSUM);
+        assertDamaged(() -> decoder.startTree(Trees.RECORDS), WRONG_CHECKSUM);
         assertDamaged(decoder::finish, WRONG_CHECKSUM);
     }
 

@@ -3,13 +3,13 @@ package dev.binnacle.datadir.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.backend.ForcedFiles;
 import dev.binnacle.backend.bolt.BoltReader;
 import dev.binnacle.config.EtcdVersion;
 import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.DataDirRecord;
 import dev.binnacle.datadir.DataDirRecord.Origin;
 import dev.binnacle.datadir.DataDirRecord.Stage;
-import dev.binnacle.datadir.ForcedFiles;
 import dev.binnacle.datadir.Label;
 import dev.binnacle.datadir.MemberStorage;
 import dev.binnacle.datadir.ProposalHeader;

@@ -1,4 +1,4 @@
-package dev.binnacle.datadir;
+package dev.binnacle.backend;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
