@@ -17,8 +17,10 @@ record SoakCurve(Resource resource, List<Sample> samples) {
         MEMORY("anonymous memory", "MiB", 0.10, 16),
         FILES("open files", "", 0, 8),
         THREADS("threads", "", 0, 3),
+        /** If these grow, the load does, and the other curves say nothing about the member. */
+        KEYS("keys", "", 0.10, 50),
         DISK("data dir", "MiB", 0.10, 16),
-        BACKUP("backup", "MiB", 0.25, 4),
+        BACKUP("backup", "MiB", 0.25, 1),
         LATENCY("median time of a write", "ms", 0.50, 2);
 
         final String title;
