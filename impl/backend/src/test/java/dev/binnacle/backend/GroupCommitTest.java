@@ -281,4 +281,19 @@ class GroupCommitTest {
 
         assertThat(probes.longValue()).isBetween(1L, 1 + (System.nanoTime() - startNs) / 5_000_000_000L);
     }
+
+    @Test
+    void a_flush_that_finds_the_disk_full_fails_its_request_and_a_later_one_succeeds() {
+        CommitControl disk = CommitControl.allowing();
+        try (RocksBackend backend = disk.openBackend(directory, commitOnFlush())) {
+            fill(backend, 1);
+            backend.openSnapshot(new byte[0]).join().close(); // commits, and does not flush
+            disk.fillDisk();
+
+            assertThatThrownBy(backend::flush).isInstanceOf(UncheckedIOException.class);
+
+            disk.succeedFromNowOn();
+            assertThat(backend.flushAsync().join()).isOne();
+        }
+    }
 }

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.store.MvccKeyValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -82,6 +84,23 @@ class HousekeepingTest {
     }
 
     @Test
+    void the_check_reads_eight_megabytes_a_second_and_then_pauses_ten_times_as_long() {
+        byte[] value = new byte[12_000_000];
+        new Random(1).nextBytes(value);
+        backend.append(2, 0, new MvccKeyValue(new byte[] {1}, 2, 2, 1, value, 0));
+        backend.markApplied(2, 1);
+        backend.flush();
+        FileCheck check = new FileCheck(database.files(), FileInspection.Source.CACHE);
+        List<Long> pauses = new ArrayList<>();
+
+        do {
+            pauses.add(check.checkNext());
+        } while (pauses.get(pauses.size() - 1) < FileCheck.PAUSE_MS_MIN);
+
+        assertThat(pauses).endsWith(15_000L).isSubsetOf(0L, 1_500L, 15_000L);
+    }
+
+    @Test
     void the_check_reports_damage_and_goes_on() throws IOException {
         Files.writeString(directory.resolve("db-1/CURRENT"), "something else");
 
@@ -115,10 +134,11 @@ class HousekeepingTest {
 
         for (int round = 1; round <= 2; round++) {
             measurements.set(0);
-            housekeeping.flushed(1);
-            housekeeping.flushed(1);
+            for (int flush = 0; flush < 2; flush++) {
+                housekeeping.flushed(1);
+                assertThat(tasks).extracting(Task::delayMs).containsExactly(0L);
+            }
 
-            assertThat(tasks).extracting(Task::delayMs).containsExactly(0L);
             assertThat(run(0)).isEmpty();
             assertThat(measurements).hasPositiveValue();
         }

@@ -38,10 +38,6 @@ public record TransportConfig(
         return new TransportConfig(memberId, clusterId, listenUrls, null, Limits.DEFAULT, Timing.DEFAULT);
     }
 
-    public TransportConfig withTls(PeerTls newTls) {
-        return new TransportConfig(memberId, clusterId, listenUrls, newTls, limits, timing);
-    }
-
     public TransportConfig withLimits(Limits newLimits) {
         return new TransportConfig(memberId, clusterId, listenUrls, tls, newLimits, timing);
     }

@@ -4,9 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.backend.BackendFixtures;
 import dev.binnacle.backend.OpenFiles;
 import dev.binnacle.backend.file.AppliedPosition;
 import dev.binnacle.backend.file.DamagedFileException;
+import dev.binnacle.backend.file.KeyValueCodec;
+import dev.binnacle.backend.file.Revision;
+import dev.binnacle.backend.file.TableEntry;
+import dev.binnacle.backend.snapshot.TreeDecoder;
+import dev.binnacle.backend.snapshot.Trees;
+import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -222,5 +229,25 @@ class LmdbPagesTest {
         database.close();
 
         assertThatThrownBy(database::applied).isInstanceOf(ClosedChannelException.class);
+    }
+
+    @Test
+    void a_last_record_that_lacks_its_end_is_refused() throws IOException {
+        Revision at = new Revision(5, 0);
+        byte[] stored = KeyValueCodec.encode(at, BackendFixtures.record(5, 0, 100));
+        leaf(2, Trees.RECORDS, 2, 48).put(new byte[32]).putLong(1).putLong(4);
+        leaf(4, new String(Arrays.copyOf(at.encode(), Revision.SIZE_BYTES + Short.BYTES), UTF_8), 0, 50)
+                .put(stored, 0, 50);
+        TreeDecoder.Target nowhere = new TreeDecoder.Target() {
+            @Override
+            public void addRecord(Revision revision, byte[] bytes) {}
+
+            @Override
+            public void addEntry(Table table, TableEntry entry) {}
+        };
+
+        try (LmdbFile database = new LmdbFile(saved())) {
+            assertThatThrownBy(() -> database.readRecords(nowhere)).hasMessageContaining("the record at revision 5");
+        }
     }
 }

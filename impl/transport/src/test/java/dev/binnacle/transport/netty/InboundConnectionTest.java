@@ -161,6 +161,18 @@ class InboundConnectionTest {
     }
 
     @Test
+    void the_server_forgets_a_connection_that_has_ended() {
+        speak("members");
+        channel.close();
+        handler.memberCheckCount = 0;
+
+        server.closeRemovedMembers();
+        channel.runPendingTasks();
+
+        assertThat(handler.memberCheckCount).isZero();
+    }
+
+    @Test
     void a_failure_is_described_by_the_first_line_of_its_innermost_cause() {
         Throwable deep = new IOException("connect(..) failed with error(-111): Connection refused\nmore");
         for (int depth = 0; depth < 16; depth++) {

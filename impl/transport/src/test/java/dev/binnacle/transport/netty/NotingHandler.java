@@ -12,6 +12,7 @@ import java.util.List;
 final class NotingHandler implements PeerHandler {
     final List<String> calls = new ArrayList<>();
     boolean acceptsMembers = true;
+    int memberCheckCount;
 
     @Override
     public void onMessage(Message message) {
@@ -35,6 +36,7 @@ final class NotingHandler implements PeerHandler {
 
     @Override
     public boolean acceptsMember(long memberId) {
+        memberCheckCount++;
         return acceptsMembers;
     }
 

@@ -14,6 +14,7 @@ import dev.binnacle.transport.TransportConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -342,6 +343,28 @@ class PeerTransportTest {
 
         assertThat(TestPeer.next(alice.unreachable)).isEqualTo(bob.id);
         assertThat(TestPeer.next(alice.refusals)).isEqualTo(HandshakeRefusal.REMOVED);
+    }
+
+    @Test
+    void a_request_to_a_member_fails_when_that_member_is_no_longer_a_peer() throws Exception {
+        alice.setPeers(bob);
+        var response = alice.transport.request(bob.id, 1, new byte[0], Duration.ofHours(1));
+        TestPeer.next(bob.requests);
+
+        alice.transport.setPeers(Map.of());
+
+        assertThat(response.toCompletableFuture())
+                .failsWithin(TestPeer.TIMEOUT)
+                .withThrowableThat()
+                .withMessageContaining("it is no longer a member");
+    }
+
+    @Test
+    void a_request_to_an_invalid_url_is_refused() {
+        URI withPath = URI.create("http://127.0.0.1:1/path");
+
+        assertThatThrownBy(() -> alice.transport.requestUrl(withPath, 1, new byte[0], TestPeer.TIMEOUT))
+                .hasMessageContaining("not have a path");
     }
 
     @Test
