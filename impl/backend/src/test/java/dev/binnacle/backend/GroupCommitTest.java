@@ -296,4 +296,24 @@ class GroupCommitTest {
             assertThat(backend.flushAsync().join()).isOne();
         }
     }
+
+    @Test
+    void the_commit_thread_reports_the_time_of_a_flush_and_then_sleeps() {
+        try (RocksBackend backend = RocksBackend.open(directory, commitOnFlush())) {
+            CompletableFuture<Thread> committer = new CompletableFuture<>();
+            CompletableFuture<Long> durationNs = new CompletableFuture<>();
+            backend.observeCommits(ns -> {
+                committer.complete(Thread.currentThread());
+                durationNs.complete(ns);
+            });
+            long startNs = System.nanoTime();
+            fill(backend, 1);
+            backend.flush();
+
+            assertThat(durationNs.join()).isBetween(0L, System.nanoTime() - startNs);
+            while (committer.join().getState() != Thread.State.TIMED_WAITING) {
+                Thread.onSpinWait(); // until the timeout of this test, if that thread never sleeps
+            }
+        }
+    }
 }

@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.backend.file.KeyValueCodec;
+import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.PinnedRecords;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
@@ -241,5 +243,14 @@ class RocksBackendTest {
         assertThatCode(opener::join).doesNotThrowAnyException();
 
         assertThat(threads).hasSize(2).allMatch(Thread::isDaemon);
+    }
+
+    @Test
+    void a_record_that_no_snapshot_could_hold_is_refused() {
+        byte[] value = new byte[KeyValueCodec.SIZE_BYTES_MAX - KeyValueCodec.KEY_OFFSET];
+        try (RocksBackend backend = RocksBackend.open(directory, commitOnFlush())) {
+            assertThatThrownBy(() -> backend.append(1, 0, new MvccKeyValue(new byte[1], 1, 1, 1, value, 0)))
+                    .hasMessageContaining("must not exceed 131,070,000 bytes");
+        }
     }
 }
