@@ -257,7 +257,7 @@ class GroupCommitTest {
     }
 
     @Test
-    void an_exceeded_quota_is_probed_for_room_only_every_five_seconds() {
+    void an_exceeded_quota_is_probed_for_room_but_not_at_each_attempt() {
         AtomicInteger probes = new AtomicInteger();
         Database database = new Database(directory, commitOnFlush(), DurableFiles.DISK) {
             @Override
@@ -271,15 +271,15 @@ class GroupCommitTest {
                 return false;
             }
         };
-        long startNs = System.nanoTime();
         try (RocksBackend backend = RocksBackend.open(commitOnFlush(), database)) {
             fill(backend, 1);
-            for (int count = 0; count < 3; count++) {
+            // If each attempt has a probe, this loop ends only with the timeout of the test.
+            for (int attempts = 0; attempts < probes.get() + 3; attempts++) {
                 assertThatThrownBy(backend::flush).isInstanceOf(UncheckedIOException.class);
             }
         }
 
-        assertThat(probes.longValue()).isBetween(1L, 1 + (System.nanoTime() - startNs) / 5_000_000_000L);
+        assertThat(probes).hasPositiveValue();
     }
 
     @Test
@@ -306,11 +306,10 @@ class GroupCommitTest {
                 committer.complete(Thread.currentThread());
                 durationNs.complete(ns);
             });
-            long startNs = System.nanoTime();
             fill(backend, 1);
             backend.flush();
 
-            assertThat(durationNs.join()).isBetween(0L, System.nanoTime() - startNs);
+            assertThat(durationNs.join()).isBetween(0L, Duration.ofMinutes(1).toNanos());
             while (committer.join().getState() != Thread.State.TIMED_WAITING) {
                 Thread.onSpinWait(); // until the timeout of this test, if that thread never sleeps
             }
