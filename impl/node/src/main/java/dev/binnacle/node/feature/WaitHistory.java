@@ -2,16 +2,18 @@ package dev.binnacle.node.feature;
 
 import dev.binnacle.etcd.rpc.RequestWaits;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Remembers what this member has waited for in the last minute. It gets a sample at each tick of the consensus agent,
- * so a request causes no work until it turns out to be slow. Thread-safe.
+ * so a request causes no work until it turns out to be slow. Any thread may read it, and takes no lock that could delay
+ * that agent.
  *
  * <p>Under load, every stage has some entry in progress at any time. So the history follows one entry at a time through
  * the log, the peers and the store, and each tick counts for the stage in which that entry still is.
@@ -38,23 +40,40 @@ public final class WaitHistory {
         PAUSE
     }
 
-    private record Span(Cause cause, long fromNs, long toNs) {}
+    /** The newest span grows for as long as its cause lasts. */
+    private static final class Span {
+        private final Cause cause;
+        private final long fromNs;
+        private volatile long toNs;
 
-    // guarded by this
-    private final Deque<Span> spans = new ArrayDeque<>();
+        Span(Cause cause, long fromNs, long toNs) {
+            this.cause = cause;
+            this.fromNs = fromNs;
+            this.toNs = toNs;
+        }
+    }
+
+    private final Deque<Span> spans = new ConcurrentLinkedDeque<>();
+    private final AtomicLong pausedNs = new AtomicLong();
+
+    // owned by the consensus thread
+    private int spanCount;
     private Progress previous = new Progress(0, 0, 0, 0, false);
     private boolean hasTicked;
     private long previousNs;
     private long followedIndex;
-    private long pausedNs;
 
-    /** @param lateNs how long ago this tick was due */
-    public synchronized void onTick(long nowNs, long lateNs, Progress progress) {
+    /**
+     * Consensus thread only.
+     *
+     * @param lateNs how long ago this tick was due
+     */
+    public void onTick(long nowNs, long lateNs, Progress progress) {
         if (hasTicked) {
             long runningUntilNs = lateNs >= PAUSE_NS_MIN ? nowNs - lateNs : nowNs;
             recordWait(progress, runningUntilNs);
             if (lateNs >= PAUSE_NS_MIN) {
-                pausedNs += lateNs;
+                pausedNs.addAndGet(lateNs);
                 add(new Span(Cause.PAUSE, runningUntilNs, nowNs));
             }
         }
@@ -79,22 +98,28 @@ public final class WaitHistory {
 
     private void add(Span span) {
         Span last = spans.peekLast();
-        boolean continues = last != null && last.cause == span.cause && last.toNs == span.fromNs;
-        spans.add(continues ? new Span(span.cause, spans.removeLast().fromNs, span.toNs) : span);
-        while (spans.size() > SPAN_COUNT_MAX || span.toNs - spans.getFirst().toNs > KEPT_NS) {
+        if (last != null && last.cause == span.cause && last.toNs == span.fromNs) {
+            last.toNs = span.toNs;
+        } else {
+            spans.add(span);
+            spanCount++;
+        }
+        while (spanCount > SPAN_COUNT_MAX || span.toNs - spans.getFirst().toNs > KEPT_NS) {
             spans.removeFirst();
+            spanCount--;
         }
     }
 
     /** The waits since {@code startNs}, exact to about one tick. */
-    public synchronized RequestWaits since(long startNs) {
+    public RequestWaits since(long startNs) {
         Map<Cause, Long> sumsNs = new EnumMap<>(Cause.class);
         for (Iterator<Span> newest = spans.descendingIterator(); newest.hasNext(); ) {
             Span span = newest.next();
-            if (span.toNs - startNs <= 0) {
+            long toNs = span.toNs;
+            if (toNs - startNs <= 0) {
                 break;
             }
-            sumsNs.merge(span.cause, Math.min(span.toNs - span.fromNs, span.toNs - startNs), Long::sum);
+            sumsNs.merge(span.cause, Math.min(toNs - span.fromNs, toNs - startNs), Long::sum);
         }
         return new RequestWaits(
                 millis(sumsNs, Cause.DISK),
@@ -108,12 +133,12 @@ public final class WaitHistory {
     }
 
     /** The sum of all pauses since the start of the member. */
-    public synchronized long pausedNs() {
-        return pausedNs;
+    public long pausedNs() {
+        return pausedNs.get();
     }
 
     /** The longest pause that has ended after {@code startNs}. */
-    public synchronized long longestPauseNs(long startNs) {
+    public long longestPauseNs(long startNs) {
         return spans.stream()
                 .filter(span -> span.cause == Cause.PAUSE && span.toNs - startNs > 0)
                 .mapToLong(span -> span.toNs - span.fromNs)

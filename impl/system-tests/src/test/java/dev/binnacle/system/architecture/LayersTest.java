@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethodCall;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.properties.HasName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,6 +154,24 @@ class LayersTest {
     @Test
     void no_thread_of_a_member_waits() {
         DeterminismRules.mustNotAccess(DeterminismRules.sleeps().or(DeterminismRules.blocks()), Layer.NODE)
+                .check(MAIN);
+    }
+
+    /** A recording finds such a lock only in the rare run in which two threads meet at it. */
+    @Test
+    void the_agents_of_a_member_call_no_synchronized_method_of_the_member() {
+        DescribedPredicate<JavaMethodCall> isSynchronized = DescribedPredicate.describe(
+                "the target is a synchronized method of the member",
+                call -> call.getTargetOwner().getPackageName().startsWith("dev.binnacle.node")
+                        && call.getTarget()
+                                .resolveMember()
+                                .filter(method -> method.getModifiers().contains(JavaModifier.SYNCHRONIZED))
+                                .isPresent());
+        noClasses()
+                .that()
+                .implement("dev.binnacle.node.runtime.Agent")
+                .should()
+                .callMethodWhere(isSynchronized)
                 .check(MAIN);
     }
 
