@@ -21,6 +21,9 @@ public interface Majorities {
     /** Whether the links of this machine to a majority of the voters, itself included, are cut in neither direction. */
     boolean reachesMajority(Machine machine);
 
+    /** Whether a connection of this machine to another one hangs without an error. */
+    boolean hasHangingConnection(Machine machine);
+
     /** The current members by their machines. */
     Map<Machine, ClusterMember> members();
 

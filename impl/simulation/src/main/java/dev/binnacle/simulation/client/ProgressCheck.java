@@ -5,6 +5,7 @@ import dev.binnacle.simulation.invariant.InvariantChecker;
 import dev.binnacle.simulation.machine.EventQueue;
 import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.scenario.ActionType;
+import dev.binnacle.simulation.scenario.PhysicalConditions;
 import dev.binnacle.simulation.scenario.ScenarioAction;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * What a healthy and fully connected majority must achieve while other members and links have faults.
  *
  * <ul>
- *   <li>MajorityCommits: some write succeeds in every {@value #TIMEOUTS_TO_COMMIT} election timeouts.
+ *   <li>MajorityCommits: some write succeeds in every {@value #TIMEOUTS_TO_COMMIT} election timeouts. If a connection
+ *       hangs in that time, the promise adds the time for which it counts as slow, but only once.
  *   <li>LeaderStays: no other member deposes a leader that belongs to such a majority.
  *   <li>LeaderStepsDown: a leader that is cut off from every majority notices it.
  * </ul>
@@ -34,6 +36,7 @@ final class ProgressCheck {
 
     private final Map<List<Machine>, Long> healthySinceMs = new LinkedHashMap<>();
     private long writtenMs;
+    private long hungMs; // when a connection was last seen to hang
     private @Nullable Machine leader;
     private long term;
     private long unchallengedSinceMs;
@@ -80,6 +83,9 @@ final class ProgressCheck {
         List<List<Machine>> connected = majorities.connected();
         healthySinceMs.keySet().retainAll(connected);
         connected.forEach(majority -> healthySinceMs.putIfAbsent(majority, events.nowMs()));
+        if (majorities.machines().stream().anyMatch(majorities::hasHangingConnection)) {
+            hungMs = events.nowMs();
+        }
         healthySinceMs.forEach(this::checkMajority);
         observeLeader();
         if (leader != null && havePassed(TIMEOUTS_TO_STEP_DOWN, cutOffSinceMs)) {
@@ -90,7 +96,9 @@ final class ProgressCheck {
     }
 
     private void checkMajority(List<Machine> majority, long sinceMs) {
-        if (havePassed(TIMEOUTS_TO_COMMIT, Math.max(sinceMs, writtenMs))) {
+        long waitsSinceMs = Math.max(sinceMs, writtenMs);
+        long hangMs = hungMs > waitsSinceMs ? PhysicalConditions.IDLE_TIMEOUT_MS : 0;
+        if (havePassed(TIMEOUTS_TO_COMMIT, waitsSinceMs + hangMs)) {
             invariants.reportViolation(
                     "MajorityCommits",
                     "no write has succeeded since " + writtenMs + " ms" + although(majority, sinceMs));

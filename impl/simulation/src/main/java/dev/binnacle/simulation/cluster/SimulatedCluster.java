@@ -151,6 +151,11 @@ public final class SimulatedCluster implements Majorities {
     }
 
     @Override
+    public boolean hasHangingConnection(Machine machine) {
+        return machines.stream().anyMatch(to -> context.network().isHanging(machine.number(), to.number()));
+    }
+
+    @Override
     public boolean hasClients(Machine machine) {
         return context.events().nowMs() >= unreachedUntilMs.getOrDefault(machine, 0L);
     }

@@ -144,11 +144,12 @@ public final class SimulatedNetwork {
 
     /** Whether the link is cut, loses large messages, or has a hanging connection. */
     public boolean hasFault(int from, int to) {
+        return isCut(from, to) || isTooLarge(from, to, Long.MAX_VALUE) || isHanging(from, to);
+    }
+
+    public boolean isHanging(int from, int to) {
         SimulatedTransport sender = listenerAt(MemberFlags.peerUrlOf(from));
-        return isCut(from, to)
-                || isTooLarge(from, to, Long.MAX_VALUE)
-                || (sender != null && sender.isHanging(to))
-                || tcp.isHanging(from, to);
+        return (sender != null && sender.isHanging(to)) || tcp.isHanging(from, to);
     }
 
     public void reconnectAll() {

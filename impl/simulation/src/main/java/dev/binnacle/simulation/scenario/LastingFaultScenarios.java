@@ -58,7 +58,15 @@ final class LastingFaultScenarios {
                 generator.voterCount, new RaftConfig.Timing(1, 5, 3), RaftConfig.Limits.DEFAULT, true, true);
         var config = new SimulationConfig(
                 members, SimulationConfig.NetworkSettings.HEALTHY, SimulationConfig.DiskSettings.HEALTHY, false);
-        return new SimulationScenario(seed, config, generator.endMs, generator.actions);
+        return new SimulationScenario(seed, config, generator.endMs + generator.hangMs(), generator.actions);
+    }
+
+    /** A connection that hangs adds to the promised time, so the faults must last that much longer to be judged. */
+    private int hangMs() {
+        boolean hangs = actions.stream()
+                .map(ScenarioAction::type)
+                .anyMatch(type -> type == ActionType.HANG_ON_LARGE || type == ActionType.HANG_CONNECTION);
+        return hangs ? PhysicalConditions.IDLE_TIMEOUT_MS : 0;
     }
 
     private void drawRequests() {

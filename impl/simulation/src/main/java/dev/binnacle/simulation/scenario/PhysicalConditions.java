@@ -19,7 +19,7 @@ public record PhysicalConditions(long syncMs, long roundTripMs, long kbits, int 
     private static final long ELECTION_MS = 1_000;
 
     /** A connection that hangs silently is closed after this time. */
-    private static final long IDLE_TIMEOUT_MS = 5_000;
+    public static final int IDLE_TIMEOUT_MS = 5_000;
 
     /** A member that has used up a tenth of a core may wait half a second, on each way of a message. */
     private static final long THROTTLED_MS_TIMES_PERCENT = 5_000;
