@@ -80,8 +80,12 @@ public sealed interface TxnOp permits RangeQuery, TxnOp.Put, TxnOp.DeleteRange, 
         }
 
         private static boolean hasPuts(List<TxnOp> branch) {
-            return branch.stream()
-                    .anyMatch(operation -> operation instanceof Put || (operation instanceof Txn txn && txn.hasPuts()));
+            for (TxnOp operation : branch) {
+                if (operation instanceof Put || (operation instanceof Txn txn && txn.hasPuts())) {
+                    return true;
+                }
+            }
+            return false;
         }
     }
 }

@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 record TxnBranch(boolean succeeded, List<TxnOp> operations, List<TxnBranch> nested) {
 
     static TxnBranch select(TxnOp.Txn txn, Predicate<Compare> holds) {
-        boolean succeeded = txn.compares().stream().allMatch(holds);
+        boolean succeeded = true;
+        for (Compare compare : txn.compares()) {
+            succeeded = succeeded && holds.test(compare);
+        }
         List<TxnOp> operations = succeeded ? txn.success() : txn.failure();
         List<TxnBranch> nested = new ArrayList<>();
         for (TxnOp operation : operations) {

@@ -34,7 +34,11 @@ public sealed interface WatchResponse {
     record Events(long watchId, long revision, List<WatchedEvent> events) implements WatchResponse {
         /** The memory that the response takes, approximately. */
         public long sizeBytes() {
-            return events.stream().mapToLong(WatchedEvent::sizeBytes).sum();
+            long sizeBytes = 0;
+            for (WatchedEvent event : events) {
+                sizeBytes += event.sizeBytes();
+            }
+            return sizeBytes;
         }
     }
 

@@ -67,8 +67,9 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
         CommitIndexCoalescer coalescer = new CommitIndexCoalescer(node.peers()::send, node.clock()::nowNs, task -> {
             var unused = node.peers().eventLoop().schedule(task, CommitIndexCoalescer.DELAY_NS, TimeUnit.NANOSECONDS);
         });
-        return new HeartbeatMonitor(
-                node.metrics(), node.config().timing().heartbeatMs(), node.clock()::nowNs, coalescer);
+        long heartbeatMs = node.config().timing().heartbeatMs();
+        RepeatedReplyFilter filter = new RepeatedReplyFilter(heartbeatMs, node.clock()::nowNs, coalescer);
+        return new HeartbeatMonitor(node.metrics(), heartbeatMs, node.clock()::nowNs, filter);
     }
 
     @Override

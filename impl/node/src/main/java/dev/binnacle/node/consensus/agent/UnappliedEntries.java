@@ -19,7 +19,10 @@ final class UnappliedEntries {
     }
 
     void add(List<Entry> entries) {
-        long batchBytes = entries.stream().mapToLong(Entry::sizeBytes).sum();
+        long batchBytes = 0;
+        for (Entry entry : entries) {
+            batchBytes += entry.sizeBytes();
+        }
         batches.add(new EntryBatch(entries.get(entries.size() - 1).index(), batchBytes));
         sizeBytes += batchBytes;
     }
