@@ -38,6 +38,9 @@ final class LargeCluster {
     private static final int OBJECTS_PER_FILL = 10;
     private static final int END_TIMEOUT_S = 300;
 
+    /** On a small machine, writing gigabytes can make a store time out now and then. */
+    private static final int FILL_ATTEMPT_COUNT = 10;
+
     /** In measurements of {@code --seconds}; by default 15 s, 30 s and 90 s. */
     private static final int LIST_INTERVAL_FACTOR = 5;
 
@@ -146,7 +149,7 @@ final class LargeCluster {
             for (long object = number * OBJECTS_PER_FILL; object < (number + 1) * OBJECTS_PER_FILL; object++) {
                 puts.addSuccess(BenchRequests.put(KubernetesObjects.key(object), value(object, 0)));
             }
-            return ClientLoad.call(keys(client)::txn, puts.build());
+            return ClientLoad.withAttempts(FILL_ATTEMPT_COUNT, () -> ClientLoad.call(keys(client)::txn, puts.build()));
         });
     }
 
@@ -191,6 +194,7 @@ final class LargeCluster {
         long stepsPerList = Math.max(1, LIST_INTERVAL_FACTOR * unitNs / stepNs);
         long stepsPerCompaction = Math.max(1, COMPACTION_INTERVAL_FACTOR * unitNs / stepNs);
         List<CompletableFuture<?>> requests = new ArrayList<>();
+        List<CompletableFuture<?>> compactions = new ArrayList<>();
         CompletableFuture<?> list = CompletableFuture.completedFuture(true);
         long startNs = System.nanoTime();
         for (long step = 0; step < durationNs / stepNs; step++) {
@@ -207,14 +211,22 @@ final class LargeCluster {
                 requests.add(list);
             }
             if (step % stepsPerCompaction == stepsPerCompaction - 1) {
-                requests.add(compact());
+                compactions.add(compact());
             }
         }
+        awaitAll(requests);
+        // A store that fails updates is overloaded, which is a result. It may then fail a compaction too.
+        if (current.updates.failedCount.get() == 0) {
+            awaitAll(compactions);
+        }
+        awaitEvents(current.updates.okCount());
+        return current.updates.result(durationNs);
+    }
+
+    private static void awaitAll(List<CompletableFuture<?>> requests) {
         CompletableFuture.allOf(requests.toArray(CompletableFuture<?>[]::new))
                 .orTimeout(END_TIMEOUT_S, TimeUnit.SECONDS)
                 .join();
-        awaitEvents(current.updates.okCount());
-        return current.updates.result(durationNs);
     }
 
     private String randomKey() {
