@@ -73,11 +73,11 @@ final class SocketlessEnvironment implements MemberEnvironment, Network {
         return random;
     }
 
-    /** Short queues save steps. The ticks that begin the first election must leave room for the clients. */
+    /** Short queues save steps. The 40 ticks that begin the first election must leave room for the clients. */
     @Override
     public MemoryLimits memoryLimits() {
         long mib = 1 << 20;
-        return new MemoryLimits(32, mib, mib, mib, mib, mib, 16 * mib, 4 << 10);
+        return new MemoryLimits(64, mib, mib, mib, mib, mib, 16 * mib, 4 << 10);
     }
 
     @Override
