@@ -36,8 +36,13 @@ final class DatabaseBuilder implements TreeDecoder.Target, AutoCloseable {
         commitIfLarge();
     }
 
+    /** What waits in memory for the next commit. */
+    long uncommittedBytes() {
+        return commit.usedBytes() - committedBytes;
+    }
+
     private void commitIfLarge() {
-        if (commit.usedBytes() - committedBytes >= COMMIT_SIZE_BYTES) {
+        if (uncommittedBytes() >= COMMIT_SIZE_BYTES) {
             committedBytes = commit.finish(AppliedPosition.NONE, lastRecord).usedBytes();
             commit.close();
             commit = new Commit(files, committedBytes);

@@ -17,6 +17,7 @@ import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -267,6 +268,15 @@ class BackendResourcesTest {
         } finally {
             small.close();
         }
+    }
+
+    @Test
+    void a_database_has_no_room_to_flush_while_its_probe_cannot_be_written() throws IOException {
+        Path obstacle = Files.createDirectory(directory.resolve("space-probe"));
+        assertThat(database.hasRoomToFlush()).isFalse();
+
+        Files.delete(obstacle);
+        assertThat(database.hasRoomToFlush()).isTrue();
     }
 
     @Test

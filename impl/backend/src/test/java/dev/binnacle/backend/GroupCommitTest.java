@@ -181,6 +181,29 @@ class GroupCommitTest {
     }
 
     @Test
+    void the_commit_thread_sleeps_between_its_attempts_on_a_full_disk() {
+        CommitControl commits = CommitControl.holding();
+        try (RocksBackend backend = commits.openBackend(directory, BackendFixtures.commitImmediately());
+                commits) {
+            commits.fillDisk();
+            fill(backend, 1);
+            commits.awaitCommit();
+            CompletableFuture<Thread> failedOn =
+                    backend.flushAsync().handle((index, failure) -> Thread.currentThread());
+            commits.allow();
+
+            // If the thread never sleeps, this loop ends only with the timeout of the test.
+            Thread committer = failedOn.join();
+            while (committer.getState() != Thread.State.TIMED_WAITING) {
+                Thread.onSpinWait();
+            }
+
+            assertThat(backend.flushedIndex()).isZero();
+            commits.succeedFromNowOn();
+        }
+    }
+
+    @Test
     void a_request_does_not_fail_because_the_disk_was_full_before_it() {
         CommitControl commits = CommitControl.holding();
         try (RocksBackend backend = commits.openBackend(directory, commitOnFlush());
