@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.backend.file.AppliedPosition;
 import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backend.file.KeyValueCodec;
 import dev.binnacle.store.MvccKeyValue;
@@ -111,6 +112,7 @@ class RocksBackendTest {
 
             assertThatThrownBy(() -> backend.append(5, 1, record(5, 1, 10))).hasMessageContaining("must ascend");
             assertThatThrownBy(() -> backend.append(5, 0, record(5, 0, 10))).hasMessageContaining("must ascend");
+            assertThatThrownBy(() -> backend.append(6, -1, record(6, 0, 10))).hasMessageContaining("negative");
             assertThatThrownBy(() -> backend.append(6, 0, record(7, 0, 10))).hasMessageContaining("mod revision");
             assertThatThrownBy(() -> backend.put(Table.META, new byte[0], bytes("x")))
                     .hasMessageContaining("at least one byte");
@@ -146,6 +148,8 @@ class RocksBackendTest {
         assertThatThrownBy(() -> backend.delete(Table.META, bytes("k"))).hasMessage("the backend is closed");
         assertThatThrownBy(() -> backend.markApplied(1, 1)).hasMessage("the backend is closed");
         assertThatThrownBy(backend::flush).hasMessageContaining("the backend is closed");
+        assertThatThrownBy(() -> backend.replaceWith(() -> AppliedPosition.NONE))
+                .hasMessage("the backend is closed");
     }
 
     @Test
