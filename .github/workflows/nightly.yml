@@ -11,7 +11,7 @@ permissions:
 jobs:
   extended:
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ matrix.part == 'reports' && 330 || 180 }} # the large clusters alone take over an hour
+    timeout-minutes: ${{ (matrix.part == 'reports' || matrix.part == 'threads') && 330 || 180 }} # these two take hours
     strategy:
       fail-fast: false
       matrix:
