@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Drops an acknowledgement that only repeats the one sent a moment ago. A follower acknowledges an entry, and would do
  * so again when it learns that the entry is committed. That is a quarter of the messages of a write. For Raft this is a
- * network that loses a message; the next heartbeat is answered in any case. Consensus thread only.
+ * network that loses a message, and the leader has just been sent the same one. Consensus thread only.
  */
 final class RepeatedReplyFilter implements Consumer<Message> {
     /** A moment is this part of the heartbeat interval. */
