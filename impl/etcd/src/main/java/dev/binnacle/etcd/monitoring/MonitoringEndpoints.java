@@ -25,6 +25,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The HTTP endpoints for health checks, metrics and the version. */
 public final class MonitoringEndpoints implements HttpService {
@@ -33,6 +35,7 @@ public final class MonitoringEndpoints implements HttpService {
             Pattern.compile("(# TYPE etcd_(?:server_health|server_learner_promote|network_snapshot_(?:send|receive))"
                     + "_(?:success|successes|failures) )gauge");
 
+    private static final Logger LOG = LoggerFactory.getLogger(MonitoringEndpoints.class);
     private static final String JSON = "application/json";
     private static final List<HealthCheck> LIVENESS_CHECKS = List.of(HealthCheck.SERIALIZABLE_READ);
     private static final List<HealthCheck> READINESS_CHECKS = List.of(
@@ -121,6 +124,9 @@ public final class MonitoringEndpoints implements HttpService {
                     .getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e); // not possible: the stream is in memory
+        } catch (RuntimeException e) {
+            LOG.error("cannot collect the metrics", e);
+            return errorResponse(500, "cannot collect the metrics; the log of the member has the cause");
         } finally {
             metrics.scrapeEnded();
         }

@@ -8,6 +8,7 @@ import dev.binnacle.etcd.fixture.RawHttp1Client;
 import dev.binnacle.etcd.fixture.TestServer;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.request.RequestFailure;
+import io.prometheus.metrics.model.registry.Collector;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -169,6 +170,15 @@ class MonitoringEndpointsTest {
                         .isEmpty();
             }
         }
+    }
+
+    @Test
+    void a_metric_that_cannot_be_read_gives_an_error_instead_of_no_answer() {
+        server.registry.register((Collector) () -> {
+            throw new IllegalStateException("the database cannot be read");
+        });
+
+        assertThat(get("/metrics")).startsWith("500 cannot collect the metrics");
     }
 
     @Test
