@@ -25,7 +25,7 @@ public interface StoredKeys extends List<MvccKeyValue> {
      */
     Reader open();
 
-    /** Reads the elements. One thread at a time may use it. */
+    /** Reads the elements. Several threads may read at once, but none while it is closed. */
     interface Reader extends AutoCloseable {
         /** The room that an element may take in the buffer, beyond its size as a message. */
         int OVERHEAD_BYTES = 48;

@@ -5,6 +5,7 @@ import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.codec.http2.Http2ConnectionEncoder;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Stream;
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 /** Writes the parts of a gRPC message as frames of its stream. Netty holds them back while the client has no room. */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the stream, which its call observes
 final class Http2PartWriter implements PartWriter {
+    /** With Netty's default, a part would take four system calls, and wake the client as often. */
+    private static final WriteBufferWaterMark WRITE_BUFFER_LIMITS = new WriteBufferWaterMark(512 << 10, 1 << 20);
+
     private final GrpcHttp2ConnectionHandler connection;
     private final ChannelHandlerContext context;
     private final int streamId;
@@ -42,6 +46,7 @@ final class Http2PartWriter implements PartWriter {
             onWritten.accept(false);
             return;
         }
+        context.channel().config().setWriteBufferWaterMark(WRITE_BUFFER_LIMITS);
         Http2ConnectionEncoder encoder = connection.encoder();
         if (!hasBegun && beforeStatus != null) {
             encoder.writeHeaders(context, streamId, DirectResponseWriter.HEADERS, 0, false, context.newPromise());

@@ -43,6 +43,11 @@ public final class ClientMemory {
         return new Reservation(connectionBytes, eventLoop, endCall);
     }
 
+    /** Whether more than an eighth is used. A call should then take no memory that only makes it quicker. */
+    public boolean isScarce() {
+        return usedBytes.get() > sizeBytesMax / 8;
+    }
+
     private void endOverdueCalls() {
         long nowNs = clockNs.getAsLong();
         if (nowNs - nextScanNs >= 0) {

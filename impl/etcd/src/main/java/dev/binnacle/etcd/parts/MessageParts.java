@@ -22,10 +22,10 @@ final class MessageParts {
     MessageParts(List<Section> sections, long partSizeBytes) {
         this.sections = sections;
         this.partSizeBytes = partSizeBytes;
-        planNext();
+        advance();
     }
 
-    private void planNext() {
+    void advance() {
         start = end;
         nextSizeBytes = 0;
         int section = start.section;
@@ -49,27 +49,50 @@ final class MessageParts {
         return start.section < sections.size();
     }
 
-    /** The memory that {@link #next} takes. */
+    /** The memory that the bytes of the next part take. */
     long nextSizeBytes() {
         return nextSizeBytes;
     }
 
-    /** Reads and encodes the next part. The caller releases it. */
-    ByteBuf next() throws IOException {
-        ByteBuf part = ByteBufAllocator.DEFAULT.ioBuffer(Math.toIntExact(nextSizeBytes));
-        try {
-            for (int index = start.section; index <= end.section && index < sections.size(); index++) {
-                int from = index == start.section ? start.item : 0;
-                int to = index == end.section ? end.item : sections.get(index).count();
-                if (from < to) {
-                    sections.get(index).write(from, to, part);
-                }
-            }
-        } catch (IOException | RuntimeException | Error e) {
-            part.release();
-            throw e;
+    /** The next part, which stays the next one until {@link #advance}. */
+    Part peek() {
+        return new Part(start, end, nextSizeBytes);
+    }
+
+    /** Several parts of a message may be read at once, by any threads. */
+    final class Part {
+        private final Place first;
+        private final Place afterLast;
+        private final long sizeBytes;
+
+        private Part(Place first, Place afterLast, long sizeBytes) {
+            this.first = first;
+            this.afterLast = afterLast;
+            this.sizeBytes = sizeBytes;
         }
-        planNext();
-        return part;
+
+        boolean isLast() {
+            return afterLast.section == sections.size();
+        }
+
+        /** Reads and encodes the part. The caller releases the buffer. */
+        ByteBuf read() throws IOException {
+            ByteBuf bytes = ByteBufAllocator.DEFAULT.ioBuffer(Math.toIntExact(sizeBytes));
+            try {
+                for (int index = first.section; index <= afterLast.section && index < sections.size(); index++) {
+                    int from = index == first.section ? first.item : 0;
+                    int to = index == afterLast.section
+                            ? afterLast.item
+                            : sections.get(index).count();
+                    if (from < to) {
+                        sections.get(index).write(from, to, bytes);
+                    }
+                }
+            } catch (IOException | RuntimeException | Error e) {
+                bytes.release();
+                throw e;
+            }
+            return bytes;
+        }
     }
 }

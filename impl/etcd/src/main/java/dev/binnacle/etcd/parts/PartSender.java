@@ -4,7 +4,12 @@ import dev.binnacle.etcd.http.ClientMemory;
 import dev.binnacle.etcd.rpc.PartChannel;
 import dev.binnacle.store.CompactedException;
 import io.netty.buffer.ByteBuf;
+import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -17,12 +22,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends one message in parts. A reading thread prepares the next part while the event loop writes the previous one, so
- * a client that does not read holds two parts, or one large value. Owned by the event loop of the connection.
+ * Sends one message in parts. Reading threads prepare the next parts while the event loop writes the earlier ones in
+ * their order. Owned by the event loop of the connection.
  */
 final class PartSender {
     /** A response keeps removed records on disk, so it must not stay for ever. */
     static final long STALL_MS_MAX = TimeUnit.MINUTES.toMillis(5);
+
+    /** A response holds so many parts, or one large value. With fewer, its threads would wait for each other. */
+    static final int PART_COUNT_MAX = 8;
+
+    /** The limit while other responses may need the memory. */
+    static final int SCARCE_PART_COUNT_MAX = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger(PartSender.class);
     private static final long RETRY_INTERVAL_MS = 10;
@@ -30,15 +41,33 @@ final class PartSender {
     /** What all senders share. */
     record Resources(Executor readers, ClientMemory memory, ScheduledExecutorService timer, long partSizeBytes) {}
 
+    private static final class Pending {
+        final MessageParts.Part part;
+        final ClientMemory.Reservation reservation;
+
+        @Nullable
+        ByteBuf bytes;
+
+        Pending(MessageParts.Part part, ClientMemory.Reservation reservation) {
+            this.part = part;
+            this.reservation = reservation;
+        }
+    }
+
     private final Resources resources;
     private final MessageParts parts;
     private final PartChannel channel;
     private final Consumer<Boolean> onEnd;
     private final AtomicLong reservedBytes = new AtomicLong();
 
-    private int unwrittenCount;
+    /** The parts that the writer has not got yet, in their order. */
+    private final Queue<Pending> pending = new ArrayDeque<>();
+
+    /** Of all parts that have not left this member. */
+    private final List<ClientMemory.Reservation> held = new ArrayList<>();
+
+    private int readingCount;
     private long writtenCount;
-    private boolean isReading;
     private boolean isWaiting;
     private boolean hasFailed;
     private boolean hasEnded;
@@ -71,31 +100,22 @@ final class PartSender {
     }
 
     private void proceed() {
-        if (isReading || hasEnded) {
+        if (hasEnded) {
             return;
         }
-        if (hasFailed || (!parts.hasNext() && unwrittenCount == 0)) {
+        if (readingCount == 0 && (hasFailed || (!parts.hasNext() && held.isEmpty()))) {
             end();
-        } else if (parts.hasNext() && !isWaiting && isNextPartDue()) {
-            readIfMemoryIsFree();
+        } else if (!hasFailed && !isWaiting) {
+            startReads();
         }
     }
 
-    private boolean isNextPartDue() {
-        return unwrittenCount == 0
-                || (unwrittenCount == 1 && reservedBytes.get() + parts.nextSizeBytes() <= 2 * resources.partSizeBytes);
-    }
-
-    /** Memory is reserved for each part, so that any number of responses take turns. */
-    private void readIfMemoryIsFree() {
-        ClientMemory.Reservation reservation = resources.memory.newReservation(
-                reservedBytes,
-                channel.eventLoop(),
-                () -> abort(
-                        "its client has not read for 30 s, and other responses need the memory",
-                        "the client must read what it has asked for; -Xmx in BINNACLE_JAVA_OPTS sets the memory"));
-        isReading = reservation.tryAdd(parts.nextSizeBytes()) && tryStartRead(reservation);
-        if (!isReading && unwrittenCount == 0) {
+    private void startReads() {
+        boolean isRefused = false;
+        while (!isRefused && !hasFailed && parts.hasNext() && isNextPartDue()) {
+            isRefused = !tryStartRead();
+        }
+        if (isRefused && held.isEmpty()) {
             isWaiting = true;
             channel.onProgress().run(); // the client is not to blame for this wait
             var unused = later(RETRY_INTERVAL_MS, () -> {
@@ -105,23 +125,44 @@ final class PartSender {
         }
     }
 
-    private boolean tryStartRead(ClientMemory.Reservation reservation) {
+    private boolean isNextPartDue() {
+        int countMax = resources.memory.isScarce() ? SCARCE_PART_COUNT_MAX : PART_COUNT_MAX;
+        return held.isEmpty()
+                || (held.size() < countMax
+                        && reservedBytes.get() + parts.nextSizeBytes() <= countMax * resources.partSizeBytes);
+    }
+
+    /** Memory is reserved for each part, so that any number of responses take turns. */
+    private boolean tryStartRead() {
+        ClientMemory.Reservation reservation = resources.memory.newReservation(
+                reservedBytes,
+                channel.eventLoop(),
+                () -> abort(
+                        "its client has not read for 30 s, and other responses need the memory",
+                        "the client must read what it has asked for; -Xmx in BINNACLE_JAVA_OPTS sets the memory"));
+        if (!reservation.tryAdd(parts.nextSizeBytes())) {
+            return false;
+        }
+        Pending next = new Pending(parts.peek(), reservation);
         try {
-            resources.readers.execute(() -> read(reservation));
-            return true;
+            resources.readers.execute(() -> read(next));
         } catch (RejectedExecutionException e) {
             reservation.release();
             return false;
         }
+        parts.advance();
+        pending.add(next);
+        held.add(reservation);
+        readingCount++;
+        return true;
     }
 
     /** On a reading thread. */
-    private void read(ClientMemory.Reservation reservation) {
+    private void read(Pending target) {
         try {
-            ByteBuf part = parts.next();
-            afterRead(() -> write(part, reservation), part::release);
+            ByteBuf bytes = target.part.read();
+            afterRead(() -> onRead(target, bytes), bytes::release);
         } catch (IOException | RuntimeException | Error e) {
-            reservation.release();
             afterRead(() -> abort(e), () -> {});
         }
     }
@@ -129,7 +170,7 @@ final class PartSender {
     private void afterRead(Runnable next, Runnable ifStopped) {
         try {
             channel.eventLoop().execute(() -> {
-                isReading = false;
+                readingCount--;
                 next.run();
                 proceed();
             });
@@ -138,16 +179,20 @@ final class PartSender {
         }
     }
 
-    private void write(ByteBuf part, ClientMemory.Reservation reservation) {
-        if (hasFailed) {
-            part.release();
-            reservation.release();
-            return;
+    private void onRead(Pending target, ByteBuf bytes) {
+        target.bytes = bytes;
+        Pending first = pending.peek();
+        while (!hasFailed && first != null && first.bytes != null) {
+            write(pending.remove(), first.bytes);
+            first = pending.peek();
         }
-        unwrittenCount++;
-        channel.writer().write(part, !parts.hasNext(), isWritten -> {
-            reservation.release();
-            unwrittenCount--;
+    }
+
+    private void write(Pending next, ByteBuf bytes) {
+        channel.writer().write(bytes, next.part.isLast(), isWritten -> {
+            next.reservation.release();
+            held.remove(next.reservation);
+            held.forEach(ClientMemory.Reservation::renew);
             writtenCount++;
             hasFailed |= !isWritten;
             channel.onProgress().run();
@@ -177,6 +222,10 @@ final class PartSender {
         hasEnded = true;
         if (stallCheck != null) {
             stallCheck.cancel(false);
+        }
+        for (Pending unsent = pending.poll(); unsent != null; unsent = pending.poll()) {
+            unsent.reservation.release();
+            ReferenceCountUtil.release(unsent.bytes);
         }
         onEnd.accept(!hasFailed);
     }

@@ -3,7 +3,7 @@ package dev.binnacle.etcd.parts;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 
-/** A run of items of an encoded message. A part may end after each item. */
+/** A run of items of an encoded message. A part may end after each item. Thread-safe. */
 interface Section {
     int count();
 

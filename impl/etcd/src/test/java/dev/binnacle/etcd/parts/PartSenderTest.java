@@ -7,12 +7,17 @@ import dev.binnacle.etcd.http.ClientMemory;
 import dev.binnacle.etcd.rpc.PartChannel;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.Collections;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** How much a slow client holds, and when its response ends. */
@@ -21,22 +26,31 @@ class PartSenderTest {
 
     private final EmbeddedChannel loop = new EmbeddedChannel();
     private long nowMs;
-    private final PartSender.Resources resources = new PartSender.Resources(
-            loop.eventLoop(),
-            new ClientMemory(4 * PART_BYTES, () -> TimeUnit.MILLISECONDS.toNanos(nowMs)),
-            loop.eventLoop(),
-            PART_BYTES);
+    private Executor readers = loop.eventLoop();
+    private ClientMemory memory = memoryOfParts(4);
+
+    private ClientMemory memoryOfParts(int count) {
+        return new ClientMemory((long) count * PART_BYTES, () -> TimeUnit.MILLISECONDS.toNanos(nowMs));
+    }
 
     private final class Client implements PartWriter {
         private final Queue<Consumer<Boolean>> unread = new ArrayDeque<>();
         private String outcome = "open";
 
+        /** The first byte of each part, and then "last" if the part ends the message. */
+        private final List<String> received = new ArrayList<>();
+
         Client(int itemCount, int itemBytes) {
+            this(IntStream.range(0, itemCount)
+                    .mapToObj(number -> item(number, itemBytes))
+                    .toList());
+        }
+
+        Client(List<Section> sections) {
             loop.freezeTime();
-            List<Section> sections = Collections.nCopies(itemCount, new Section.Literal(new byte[itemBytes]));
             PartChannel channel = new PartChannel(this, loop.eventLoop(), "a test", () -> {});
             new PartSender(
-                            resources,
+                            new PartSender.Resources(readers, memory, loop.eventLoop(), PART_BYTES),
                             new MessageParts(sections, PART_BYTES),
                             channel,
                             isComplete -> outcome = isComplete ? "complete" : "ended")
@@ -46,6 +60,7 @@ class PartSenderTest {
 
         @Override
         public void write(ByteBuf part, boolean isLast, Consumer<Boolean> onWritten) {
+            received.add(part.getByte(0) + (isLast ? " last" : ""));
             part.release();
             unread.add(onWritten);
         }
@@ -63,6 +78,12 @@ class PartSenderTest {
         }
     }
 
+    private static Section item(int number, int sizeBytes) {
+        byte[] bytes = new byte[sizeBytes];
+        bytes[0] = (byte) number;
+        return new Section.Literal(bytes);
+    }
+
     private void advanceMs(long durationMs) {
         nowMs += durationMs;
         loop.advanceTimeBy(durationMs, TimeUnit.MILLISECONDS);
@@ -71,7 +92,7 @@ class PartSenderTest {
     }
 
     @Test
-    void a_client_that_does_not_read_holds_two_parts_or_one_large_value() {
+    void a_client_that_does_not_read_holds_two_parts_or_one_large_value_if_memory_is_scarce() {
         assertThat(new Client(10, PART_BYTES / 2).unread).hasSize(2);
         assertThat(new Client(10, PART_BYTES + 1).unread).hasSize(1);
     }
@@ -110,5 +131,88 @@ class PartSenderTest {
 
         assertThat(stalled).allMatch(client -> client.outcome.equals("ended"));
         assertThat(waiting.outcome).isEqualTo("complete");
+    }
+
+    @Test
+    void a_client_that_does_not_read_holds_eight_parts_or_one_large_value_if_memory_is_plentiful() {
+        memory = memoryOfParts(1_000);
+
+        assertThat(new Client(20, PART_BYTES).unread).hasSize(8);
+        assertThat(new Client(3, 4 * PART_BYTES + 1).unread).hasSize(1);
+    }
+
+    @Test
+    void parts_that_are_read_at_once_are_written_in_their_order() {
+        Deque<Runnable> reads = new ArrayDeque<>();
+        readers = reads::add;
+        memory = memoryOfParts(1_000);
+        Client client = new Client(3, PART_BYTES);
+
+        reads.removeLast().run();
+        reads.removeLast().run();
+        loop.runPendingTasks();
+        assertThat(client.received).isEmpty();
+        reads.removeLast().run();
+        loop.runPendingTasks();
+
+        assertThat(client.received).containsExactly("0", "1", "2 last");
+    }
+
+    @Test
+    void a_failed_read_ends_the_response_when_the_other_reads_are_over_and_frees_its_memory() {
+        Deque<Runnable> reads = new ArrayDeque<>();
+        readers = reads::add;
+        memory = memoryOfParts(16);
+        Client client = new Client(List.of(new UnreadableItem(), item(1, PART_BYTES), item(2, PART_BYTES)));
+
+        reads.removeLast().run();
+        reads.removeFirst().run();
+        loop.runPendingTasks();
+        assertThat(client.outcome).isEqualTo("open");
+        assertThat(memory.isScarce()).isTrue();
+        reads.remove().run();
+        loop.runPendingTasks();
+
+        assertThat(client.outcome).isEqualTo("ended");
+        assertThat(client.received).isEmpty();
+        assertThat(memory.newReservation(new AtomicLong(), loop.eventLoop(), () -> {})
+                        .tryAdd(2 * PART_BYTES))
+                .isTrue();
+        assertThat(memory.isScarce()).isFalse();
+    }
+
+    @Test
+    void a_client_that_reads_slowly_is_not_ended_for_the_parts_that_were_read_ahead() {
+        memory = memoryOfParts(64);
+        Client slow = new Client(8, PART_BYTES);
+        advanceMs(20_000);
+        slow.read();
+        for (int count = 0; count < 32; count++) {
+            var unused = new Client(5, PART_BYTES); // the last ones wait for memory
+        }
+
+        for (int part = 1; part < 8; part++) {
+            advanceMs(20_000);
+            slow.read();
+        }
+
+        assertThat(slow.outcome).isEqualTo("complete");
+    }
+
+    private record UnreadableItem() implements Section {
+        @Override
+        public int count() {
+            return 1;
+        }
+
+        @Override
+        public long sizeBytesMax(int index) {
+            return PART_BYTES;
+        }
+
+        @Override
+        public void write(int from, int to, ByteBuf target) throws IOException {
+            throw new IOException("the disk has failed");
+        }
     }
 }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records that stay readable although a compaction removes them from their backend. They keep their space on disk until
- * this is closed. One thread at a time may use it.
+ * this is closed. Several threads may read at once.
  */
 public interface PinnedRecords extends AutoCloseable {
     /**
