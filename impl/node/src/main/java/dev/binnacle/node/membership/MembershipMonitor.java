@@ -46,10 +46,14 @@ final class MembershipMonitor implements StoreObserver {
     @Override
     public void published(View view, long appliedTerm) {
         List<ClusterMember> newMembers = view.members();
-        if (newMembers == members || newMembers.isEmpty() || newMembers.equals(members)) {
+        if (newMembers == members || newMembers.isEmpty()) {
             return;
         }
-        members = newMembers;
+        boolean hasChanged = !newMembers.equals(members);
+        members = newMembers; // also if they are equal, so that the next views need no comparison
+        if (!hasChanged) {
+            return;
+        }
         onChange.accept(newMembers);
         boolean wasMember = isMember;
         isMember = ClusterMember.find(newMembers, memberId) != null;
