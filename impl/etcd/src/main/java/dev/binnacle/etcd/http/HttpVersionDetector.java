@@ -143,6 +143,7 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
                     .frameListener(new Http2RequestHandler(grpcHandler, calls, httpService, client, handlesAllStreams));
         }
         pipeline.addAfter(context.name(), null, grpcHandler);
+        pipeline.addAfter(context.name(), null, new PingAckDelay());
         grpcHandler.handleProtocolNegotiationCompleted(attributes, null);
         pipeline.remove(this);
     }
