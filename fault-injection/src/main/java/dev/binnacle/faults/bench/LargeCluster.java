@@ -34,9 +34,12 @@ import org.HdrHistogram.Histogram;
 final class LargeCluster {
     private static final int VALUE_BYTES = 4096;
     private static final int UPDATES_PER_SECOND = 200;
-    private static final int FILL_CLIENT_COUNT = 30;
-    private static final int OBJECTS_PER_FILL = 10;
     private static final int END_TIMEOUT_S = 300;
+
+    /** Kubernetes creates each object with a request of its own. Beyond this number, objects share one to save time. */
+    private static final int FILL_REQUEST_COUNT_MAX = 50_000;
+
+    private static final int FILL_OBJECTS_IN_FLIGHT = 120;
 
     /** On a small machine, writing gigabytes can make a store time out now and then. */
     private static final int FILL_ATTEMPT_COUNT = 10;
@@ -144,9 +147,10 @@ final class LargeCluster {
     }
 
     private void fill() throws IOException, InterruptedException {
-        ClientLoad.runCounted(FILL_CLIENT_COUNT, objectCount / OBJECTS_PER_FILL, (client, number) -> {
+        int batchCount = Math.max(1, objectCount / FILL_REQUEST_COUNT_MAX);
+        ClientLoad.runCounted(FILL_OBJECTS_IN_FLIGHT / batchCount, objectCount / batchCount, (client, number) -> {
             TxnRequest.Builder puts = TxnRequest.newBuilder();
-            for (long object = number * OBJECTS_PER_FILL; object < (number + 1) * OBJECTS_PER_FILL; object++) {
+            for (long object = number * batchCount; object < (number + 1) * batchCount; object++) {
                 puts.addSuccess(BenchRequests.put(KubernetesObjects.key(object), value(object, 0)));
             }
             return ClientLoad.withAttempts(FILL_ATTEMPT_COUNT, () -> ClientLoad.call(keys(client)::txn, puts.build()));
