@@ -70,16 +70,15 @@ final class CommitIndexCoalescer implements Consumer<Message> {
         private long commitIndex;
         private long readRound;
         private long awaitedIndex; // the newest entry whose commit the follower must learn at once
-        private long committedNs = clockNs.getAsLong() - DELAY_NS;
+        private long writtenNs = clockNs.getAsLong() - DELAY_NS;
         private boolean areWritesClose;
 
         void holdOrSend(AppendRequest request) {
-            boolean isNewCommit = request.commitIndex() > commitIndex;
-            boolean canWait = isNewCommit
+            boolean canWait = request.commitIndex() > commitIndex
                     && request.entries().isEmpty()
                     && request.readRound() == readRound
                     && commitIndex >= awaitedIndex;
-            record(request, isNewCommit);
+            record(request);
             if (canWait && areWritesClose) {
                 held = request;
                 scheduleFlush();
@@ -89,19 +88,17 @@ final class CommitIndexCoalescer implements Consumer<Message> {
             }
         }
 
-        private void record(AppendRequest request, boolean isNewCommit) {
+        private void record(AppendRequest request) {
             long nowNs = clockNs.getAsLong();
             for (Entry entry : request.entries()) {
-                areWritesClose = nowNs - committedNs < DELAY_NS;
+                areWritesClose = nowNs - writtenNs < DELAY_NS;
+                writtenNs = nowNs;
                 boolean isCommand = entry.kind() == EntryKind.COMMAND && entry.payload().length > 0;
                 if (!isCommand || ServerIds.areOfOneMember(ProposalHeader.proposerId(entry.payload()), request.to())) {
                     awaitedIndex = Math.max(awaitedIndex, entry.index());
                 }
             }
-            if (isNewCommit) {
-                commitIndex = request.commitIndex();
-                committedNs = nowNs;
-            }
+            commitIndex = Math.max(commitIndex, request.commitIndex());
             readRound = request.readRound();
         }
 

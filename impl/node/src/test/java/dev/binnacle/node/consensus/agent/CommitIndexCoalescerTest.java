@@ -26,8 +26,13 @@ class CommitIndexCoalescerTest {
     }
 
     private void write(long index, long proposer) {
+        write(index, proposer, 0);
+    }
+
+    private void write(long index, long proposer, long commitDurationNs) {
         Entry entry = new Entry(index, 1, EntryKind.COMMAND, ProposalHeader.prepend(proposer, index, new byte[0]));
         coalescer.accept(new Message.AppendRequest(HEADER, index - 1, 1, List.of(entry), index - 1, 0));
+        nowNs += commitDurationNs;
         coalescer.accept(commit(index, 0));
     }
 
@@ -51,6 +56,14 @@ class CommitIndexCoalescerTest {
         write(3, LEADER);
 
         assertThat(sent).endsWith(commit(3, 0));
+    }
+
+    @Test
+    void writes_are_not_close_because_one_follows_soon_after_the_slow_commit_of_another() {
+        write(3, LEADER, CommitIndexCoalescer.DELAY_NS);
+        write(4, LEADER, CommitIndexCoalescer.DELAY_NS);
+
+        assertThat(sent).endsWith(commit(4, 0));
     }
 
     @Test
