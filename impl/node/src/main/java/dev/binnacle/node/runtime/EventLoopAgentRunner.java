@@ -18,6 +18,12 @@ public final class EventLoopAgentRunner implements AgentRunner {
 
     private static final long IDLE_NS_MAX = TimeUnit.HOURS.toNanos(1);
 
+    /**
+     * After a turn with work, the agent is usually idle, and a continuation would cost a system call for nothing. But
+     * wake-ups that follow each other closely could keep the loop from its sockets, so every fourth turn has one.
+     */
+    private static final int BUSY_TURN_COUNT_MAX = 4;
+
     private final ScheduledExecutorService loop;
     private final WakeupSignal wakeupSignal;
     private final Consumer<Throwable> onFailure;
@@ -27,6 +33,7 @@ public final class EventLoopAgentRunner implements AgentRunner {
     private volatile boolean isStopping;
 
     // owned by the event loop
+    private int busyTurnCount; // since the last continuation
     private boolean isContinuationScheduled;
     private boolean isTimerScheduled;
     private long timerDueNs;
@@ -97,7 +104,7 @@ public final class EventLoopAgentRunner implements AgentRunner {
 
     private void doWork() {
         wakeupSignal.cancelPark();
-        if (agent.doWork() == 0) {
+        if (agent.doWork() == 0 || ++busyTurnCount < BUSY_TURN_COUNT_MAX) {
             wakeupSignal.prepareToPark();
             if (agent.doWork() == 0) {
                 scheduleTimer();
@@ -110,6 +117,7 @@ public final class EventLoopAgentRunner implements AgentRunner {
 
     /** Netty reads its sockets before a scheduled task, but not before one that is passed to {@code execute}. */
     private void scheduleContinuation() {
+        busyTurnCount = 0;
         if (!isContinuationScheduled) {
             isContinuationScheduled = true;
             runAfter(0, () -> isContinuationScheduled = false);
