@@ -210,7 +210,10 @@ Checks ==
   \/ /\ Is("apply") /\ disk[n].term = term[n] /\ Same
      /\ A(1) <= commit[n] /\ A(1) <= synced[n] /\ TermAt(log[n], A(1)) = A(2)
   \/ Is("served-read") /\ A(1) <= Len(chosen) /\ Same
-  \/ (Is("request-read") \/ Is("answer-read")) /\ Same \* raft.proof has the reads of clients and followers
+  \* raft.proof has the reads of clients and followers
+  \/ (Is("request-read") \/ Is("ask-read") \/ Is("answer-read")) /\ Same
+  \/ /\ Is("finish-asked-read") /\ role[n] = "leader" /\ Same
+     /\ A(2) = commit[n] /\ TermAt(log[n], A(2)) = term[n] /\ IsQuorum(n, {n, A(3)})
   \/ /\ Is("state") /\ Same
      /\ role[n] = RoleNames[A(1)] /\ term[n] = A(2) /\ vote[n] = ServerOf(A(3))
      /\ commit[n] = A(4) /\ Len(log[n]) = A(5)

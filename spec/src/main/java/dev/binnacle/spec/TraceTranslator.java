@@ -459,17 +459,28 @@ final class TraceTranslator {
             case "snapshot-chunk" -> step(line, "sent-snapshot", message.get(4), message.get(5));
             case "read-index-reply" -> {
                 if (Long.parseLong(message.get(5)) >= 0) {
-                    finishRead(line, member, message.get(5));
-                    int request = reads.ofFollower(Long.parseLong(message.get(3)), message.get(4));
-                    step(line, "answer-read", request, message.get(5));
+                    sendReadIndex(line, member, message);
                 }
             }
             case "read-index-request" -> {
                 if (reads.ofFollower(line.member(), message.get(4)) == TracedReads.UNKNOWN) {
-                    step(line, "request-read", reads.startOfFollower(line.member(), message.get(4)));
+                    step(line, "ask-read", reads.startOfFollower(line.member(), message.get(4)));
                 }
             }
             default -> {}
+        }
+    }
+
+    /** A reply in the line that receives a request had no round. */
+    private void sendReadIndex(TraceLine line, MemberState member, List<String> reply) {
+        int request = reads.ofFollower(Long.parseLong(reply.get(3)), reply.get(4));
+        if (line.isReceipt()
+                && line.message().get(0).equals("read-index-request")
+                && line.message().get(4).equals(reply.get(4))) {
+            step(line, "finish-asked-read", request, reply.get(5), serverOf(reply.get(3)));
+        } else {
+            finishRead(line, member, reply.get(5));
+            step(line, "answer-read", request, reply.get(5));
         }
     }
 

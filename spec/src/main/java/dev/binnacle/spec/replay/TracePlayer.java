@@ -76,7 +76,9 @@ public final class TracePlayer {
             case "start-read" -> startRead(server);
             case "receive-round" -> receiveRound(server, step.argument(0));
             case "finish-read" -> finishRead(server, world.indexOf(step.argument(0)));
-            case "request-read" -> requestRead(server, step.argument(0));
+            case "request-read" -> requestRead("RequestRead", server, step.argument(0));
+            case "ask-read" -> requestRead("AskForReadIndex", server, step.argument(0));
+            case "finish-asked-read" -> finishAskedRead(server, step.argument(0), world.indexOf(step.argument(1)));
             case "answer-read" -> answerRead(server, step.argument(0), world.indexOf(step.argument(1)));
             case "restore" -> restoring.add(server);
             case "restore-failed" -> restoring.remove(server);
@@ -272,9 +274,19 @@ public final class TracePlayer {
         return hasFinished;
     }
 
-    private boolean requestRead(int server, int request) {
+    private boolean requestRead(String action, int server, int request) {
         readOfRequest.put(request, readCount);
-        return model.take("RequestRead", "s", server, "d", readCount++);
+        return model.take(action, "s", server, "d", readCount++);
+    }
+
+    private boolean finishAskedRead(int server, int request, int index) {
+        Integer read = readOfRequest.get(request);
+        if (read == null) {
+            return false;
+        }
+        newestReadAtIndex.merge(index, read, Math::max);
+        return model.take("ReceiveRound", "s", server, "d", read)
+                && model.take("FinishAskedRead", "s", server, "d", read, "n", index);
     }
 
     private boolean answerRead(int server, int request, int index) {

@@ -39,7 +39,7 @@ final class TraceWorld {
                 }
                 case "begin" -> addVoters(0, step.arguments(), 0);
                 case "change" -> addVoters(step.argument(0), step.arguments(), 1);
-                case "start-read", "request-read" -> readCount++;
+                case "start-read", "request-read", "ask-read" -> readCount++;
                 case "state" -> {
                     termMax = Math.max(termMax, step.argument(1));
                     indexMax = Math.max(indexMax, step.argument(4));

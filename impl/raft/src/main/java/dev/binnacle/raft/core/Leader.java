@@ -315,7 +315,17 @@ final class Leader extends RaftRole {
 
     @Override
     public void onReadIndexRequest(Message.ReadIndexRequest request) {
-        addRead(request.from(), request.readId());
+        if (hasCommittedInTerm() && isMajorityWith(request.from())) {
+            reads.answerWithoutRound(request);
+        } else {
+            addRead(request.from(), request.readId());
+        }
+    }
+
+    private boolean isMajorityWith(long memberId) {
+        FollowerProgress peer = peer(memberId);
+        int voterCount = (node.isVoter() ? 1 : 0) + (peer != null && peer.isVoter ? 1 : 0);
+        return voterCount >= Quorum.majorityOf(node.membership().voters().size());
     }
 
     private void addRead(long requesterId, long readId) {

@@ -30,6 +30,15 @@ final class LeaderReads {
         }
     }
 
+    /**
+     * A follower sends its request after its reads have started, so the term of the request confirms the leader just as
+     * a reply in a round would. If the two members are a majority, no other member must be asked.
+     */
+    void answerWithoutRound(Message.ReadIndexRequest request) {
+        node.send(new Message.ReadIndexReply(
+                node.headerTo(request.from()), request.readId(), node.log().commitIndex()));
+    }
+
     /** The newest round, sent with every AppendEntries. Rounds count from 1 in each term. */
     long newestRound() {
         return newestRound;

@@ -151,23 +151,50 @@ class LeaderTest {
     }
 
     @Test
+    void a_request_for_a_read_index_needs_no_round_if_its_sender_and_the_leader_are_a_majority() {
+        assertThat(leader.receive(new Message.ReadIndexRequest(header(2, 2), 5)))
+                .containsExactly("index 11 for 5");
+    }
+
+    @Test
+    void a_request_for_a_read_index_waits_for_the_first_commit_of_the_term() {
+        SteppedCore elected = SteppedCore.newLeader(TestNode.LIMITS, new Membership(List.of(1L, 2L, 3L), List.of()));
+
+        assertThat(elected.receive(new Message.ReadIndexRequest(header(2, 2), 5)))
+                .isEmpty();
+    }
+
+    @Test
+    void a_request_of_a_learner_for_a_read_index_confirms_nothing() {
+        SteppedCore withLearner =
+                SteppedCore.newLeader(TestNode.LIMITS, new Membership(List.of(1L, 2L, 3L), List.of(4L)));
+        withLearner.receive(appendAccepted(2, 2, 11));
+        withLearner.receive(appendAccepted(2, 3, 11));
+
+        assertThat(withLearner.receive(new Message.ReadIndexRequest(header(2, 4), 5)))
+                .noneMatch(sent -> sent.startsWith("index"));
+        assertThat(withLearner.receive(appendAcceptedInRound(2, 2, 11, 1))).containsExactly("index 11 for 5 to 4");
+    }
+
+    /** The leader does not know member 9 yet, so its requests need a round. */
+    @Test
     void a_repeated_request_of_a_follower_is_answered_once_and_every_own_read_each_time() {
         leader.step(new Input.ReadRequested(1));
         for (int i = 0; i < 2; i++) {
             leader.step(new Input.ReadRequested(5));
-            leader.receive(new Message.ReadIndexRequest(header(2, 2), 5));
-            leader.receive(new Message.ReadIndexRequest(header(2, 2), 6));
+            leader.receive(new Message.ReadIndexRequest(header(2, 9), 5));
+            leader.receive(new Message.ReadIndexRequest(header(2, 9), 6));
         }
 
         assertThat(leader.receive(appendAcceptedInRound(2, 2, 11, 1))).containsExactly("serve 1 at 11", "append 11+0");
         assertThat(leader.receive(appendAcceptedInRound(2, 2, 11, 2)))
-                .containsExactly("serve 5 at 11", "index 11 for 5", "index 11 for 6", "serve 5 at 11");
+                .containsExactly("serve 5 at 11", "index 11 for 5 to 9", "index 11 for 6 to 9", "serve 5 at 11");
     }
 
     @Test
     void a_leader_that_steps_down_fails_each_of_its_own_reads_and_no_others() {
         LongStream.range(0, 40).forEach(readId -> leader.step(new Input.ReadRequested(readId)));
-        leader.receive(new Message.ReadIndexRequest(header(2, 2), 99));
+        leader.receive(new Message.ReadIndexRequest(header(2, 9), 99));
 
         assertThat(leader.receive(voteRejected(3, 2)))
                 .hasSize(41)

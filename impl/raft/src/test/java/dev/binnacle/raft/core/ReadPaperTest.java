@@ -93,6 +93,22 @@ class ReadPaperTest {
     }
 
     @Test
+    void among_four_voters_the_read_of_a_follower_waits_for_a_third() {
+        TestCluster cluster = TestCluster.of(4);
+        cluster.elect(1);
+        cluster.deliverAll();
+        cluster.drop(message -> message.to() > 2);
+        cluster.member(2).step(new Input.ReadRequested(7));
+        cluster.deliverAll();
+        assertThat(served(cluster.member(2))).isEmpty();
+
+        cluster.heal();
+        cluster.tick(TestNode.HEARTBEAT_TICKS);
+
+        assertThat(served(cluster.member(2))).containsExactly(new Output.ServeRead(7, 1));
+    }
+
+    @Test
     void a_lost_read_index_request_is_sent_again() {
         TestCluster cluster = clusterWithOneCommand();
         cluster.drop(message -> message instanceof Message.ReadIndexRequest);
