@@ -88,7 +88,21 @@ class AgentSchedulingTest {
 
         clock.advanceMs(10_000);
 
-        assertThat(agent.wasParked).containsExactly(false, false, false, true, false, false, true);
+        assertThat(agent.wasParked).containsExactly(false, true, false, true, false, true);
+    }
+
+    @Test
+    void after_each_fourth_turn_with_work_no_wake_up_can_go_ahead_of_the_sockets() {
+        List<Boolean> isParkedAfterTurn = new ArrayList<>();
+
+        for (int turn = 0; turn < 8; turn++) {
+            agent.workCounts.add(1);
+            signal.wake();
+            loop.execute(() -> isParkedAfterTurn.add(signal.isParked()));
+            clock.settle();
+        }
+
+        assertThat(isParkedAfterTurn).containsExactly(true, true, true, false, true, true, true, false);
     }
 
     @Test

@@ -12,6 +12,7 @@ final class SlowSyncAgent implements Agent {
     private final SimulatedProcess process;
     private final SimulatedExecutor thread;
     private boolean isSyncing;
+    private boolean isSyncOver;
 
     SlowSyncAgent(WalAgent wal, SimulatedProcess process, SimulatedExecutor thread) {
         this.wal = wal;
@@ -22,7 +23,9 @@ final class SlowSyncAgent implements Agent {
     @Override
     public int doWork() {
         if (isSyncing) {
-            endSync();
+            if (isSyncOver) {
+                endSync();
+            }
             return 1;
         }
         int workCount = wal.appendGroup();
@@ -30,7 +33,10 @@ final class SlowSyncAgent implements Agent {
         long syncNs = wal.needsSync() && workCount > 0 ? machine.speed().nextSyncNs() : 0;
         isSyncing = syncNs > 0 || (wal.needsSync() && workCount > 0 && machine.isDiskHanging());
         if (isSyncing) {
+            // The runner may call again within its task, but time passes only between two tasks.
+            isSyncOver = false;
             thread.blockFor(syncNs);
+            thread.execute(() -> isSyncOver = true);
         } else if (workCount > 0) {
             wal.commitGroup();
         }

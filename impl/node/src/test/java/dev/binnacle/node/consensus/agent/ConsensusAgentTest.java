@@ -177,12 +177,9 @@ class ConsensusAgentTest {
     void a_commit_index_that_was_held_back_is_sent_after_two_milliseconds() {
         Message.Header header = new Message.Header(1, 1, 2);
         Message last = new Message.AppendRequest(header, 4, 1, List.of(), 4, 0);
+        Message write = new Message.AppendRequest(header, 3, 1, List.of(AgentWithFakeCore.fourthEntry(1)), 3, 0);
 
-        member.emit(
-                new Output.Send(new Message.AppendRequest(header, 3, 1, List.of(), 3, 0)),
-                new Output.Send(
-                        new Message.AppendRequest(header, 3, 1, List.of(AgentWithFakeCore.fourthEntry(1)), 3, 0)),
-                new Output.Send(last));
+        member.emit(new Output.Send(write), new Output.Send(write), new Output.Send(last));
 
         node.clock.advanceMs(1);
         assertThat(node.transport.messages).hasSize(2);
