@@ -124,6 +124,11 @@ final class Bench {
     }
 
     private void runOnNewClusters(List<Experiment> experiments) throws IOException, InterruptedException {
+        if (plan.needsWarmClients()) {
+            for (BenchSystem system : systems) {
+                measureOnNewCluster(KubernetesTraffic.clientWarmUp(), system, 0);
+            }
+        }
         List<BenchSystem> order = new ArrayList<>(systems);
         for (int round = 1; round <= plan.rounds(); round++) {
             for (Experiment experiment : experiments) {

@@ -70,6 +70,11 @@ record BenchPlan(
                 : !benchCase.name().matches("large-.*|pods.*|first-health|first-json|objects-.*");
     }
 
+    /** Whether a case measures Kubernetes' traffic from the first request on, and so has no warm-up of its own. */
+    boolean needsWarmClients() {
+        return cases.stream().anyMatch(each -> each.name().matches("kubernetes-(first|new-.*)"));
+    }
+
     /** The experiments that measure the cases of this plan. */
     List<Experiment> experiments() {
         return experimentsOf(Scope.LONG, apiServer).stream()

@@ -95,6 +95,18 @@ final class KubernetesTraffic {
         });
     }
 
+    /**
+     * Lets the JVM of the clients compile this traffic, and records nothing. Otherwise its compilers would take
+     * processor time only from the system that has the first turn.
+     */
+    static Experiment clientWarmUp() {
+        return new Experiment(List.of(), BenchPlan.MEMBER_COUNT, true, (cluster, recorder) -> {
+            KubernetesTraffic traffic = new KubernetesTraffic(cluster);
+            traffic.withEvents(ClientLoad.timed(WRITER_COUNT, traffic::update))
+                    .run(0, SHORT_DURATION_FACTOR * recorder.measureNs());
+        });
+    }
+
     private CaseRecorder.Load paced() {
         return withEvents(ClientLoad.paced(WRITER_COUNT, CALM_UPDATES_PER_SECOND, this::update));
     }

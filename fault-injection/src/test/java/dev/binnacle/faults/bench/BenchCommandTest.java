@@ -81,6 +81,14 @@ class BenchCommandTest {
                 .isEqualTo(RunVerdict.UNKNOWN);
     }
 
+    @Test
+    void the_clients_warm_up_beforehand_for_the_cases_that_begin_with_the_first_request() {
+        assertThat(CASES)
+                .filteredOn(each -> new BenchPlan(List.of(each), 1, 1, null, null).needsWarmClients())
+                .extracting(BenchCase::name)
+                .containsExactly("kubernetes-first", "kubernetes-new-100");
+    }
+
     private static Measurement measured(String benchCase, double perSecond, double errors) {
         return new Measurement(
                 "etcd",
