@@ -61,6 +61,7 @@ final class ResultSanity {
     }
 
     private static String formatMetric(Measurement measurement, Metric metric) {
-        return String.format(Locale.ENGLISH, "%.0f", measurement.metrics().getOrDefault(metric, 0.0));
+        double perSecond = measurement.metrics().getOrDefault(metric, 0.0);
+        return String.format(Locale.ENGLISH, perSecond > 0 && perSecond < 10 ? "%.2g" : "%.0f", perSecond);
     }
 }

@@ -68,6 +68,13 @@ class BenchCommandTest {
     }
 
     @Test
+    void rare_requests_are_not_rounded_to_zero() {
+        ValidatorResult validator = ResultSanity.check(List.of(measured("large-lists-500000", 0.022, 0.011)), CASES);
+
+        assertThat(validator.evidence().get(0).text()).endsWith(": 0.022 ok per second, 0.011 failed");
+    }
+
+    @Test
     void an_overloaded_open_loop_is_valid() {
         assertThat(ResultSanity.check(List.of(measured("put-open-8000", 1000, 7000)), CASES)
                         .verdict())
