@@ -19,6 +19,7 @@ import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.util.AsciiString;
+import io.netty.util.ReferenceCountUtil;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Passes the most frequent gRPC calls from the HTTP/2 frames directly to their handlers. gRPC's streams, contexts and
  * queues would take a third of the time of such a call, and most of its memory.
  *
- * <p>It takes a call only if one frame has its whole request, uncompressed, and ends the stream. gRPC gets all other
- * calls with all their frames, so this class has no errors of the protocol to handle. Owned by the event loop of the
- * connection.
+ * <p>It takes a call only if its request is uncompressed, and the frame that completes it ends the stream. Earlier
+ * frames must fit into {@link PartialRequests}. gRPC gets all other calls, so this class has no errors of the protocol
+ * to handle. Owned by the event loop of the connection.
  */
 public final class DirectCallHandler extends Http2FrameListenerDecorator {
     private static final AsciiString ENCODING = AsciiString.of("grpc-encoding");
@@ -37,6 +38,7 @@ public final class DirectCallHandler extends Http2FrameListenerDecorator {
     private final GrpcHttp2ConnectionHandler grpcHandler;
     private final Http2Connection connection;
     private final Http2Connection.PropertyKey state; // of a stream: its WaitingHeaders, then its DirectCall
+    private final PartialRequests partialRequests;
     private final DirectMethods methods;
     private final Attributes attributes;
     private @Nullable DirectResponseWriter writer;
@@ -53,11 +55,13 @@ public final class DirectCallHandler extends Http2FrameListenerDecorator {
         this.grpcHandler = grpcHandler;
         this.connection = grpcHandler.connection();
         this.state = connection.newKey();
+        this.partialRequests = new PartialRequests(connection);
         this.methods = methods;
         this.attributes = attributes;
         connection.addListener(new Http2ConnectionAdapter() {
             @Override
             public void onStreamClosed(Http2Stream stream) {
+                ReferenceCountUtil.release(partialRequests.remove(stream));
                 Object removed = stream.removeProperty(state);
                 if (removed instanceof DirectCall<?, ?> call) {
                     call.onStreamClosed();
@@ -81,7 +85,7 @@ public final class DirectCallHandler extends Http2FrameListenerDecorator {
         Http2Stream stream = connection.stream(streamId);
         WaitingHeaders waiting = stream.removeProperty(state);
         ServerMethodDefinition<?, ?> method = endOfStream ? null : directMethod(headers);
-        if (waiting != null) { // these are trailers
+        if (waiting != null) { // these are trailers, for which gRPC ends the call
             passToGrpc(context, streamId, waiting);
         } else if (method != null) {
             long deadlineNs = deadlines(context).deadlineNs(headers.get(CallDeadlines.HEADER));
@@ -143,19 +147,32 @@ public final class DirectCallHandler extends Http2FrameListenerDecorator {
                 context, streamId, waiting.headers, 0, Http2CodecUtil.DEFAULT_PRIORITY_WEIGHT, false, 0, false);
     }
 
+    /** Returns the number of bytes that go back to the client's window now. gRPC returns its bytes itself. */
     @Override
     public int onDataRead(ChannelHandlerContext context, int streamId, ByteBuf data, int padding, boolean endOfStream)
             throws Http2Exception {
         Http2Stream stream = connection.stream(streamId);
-        WaitingHeaders waiting = stream.removeProperty(state); // no frame follows the one that started a DirectCall
-        if (waiting != null && endOfStream && isOneMessage(data)) {
-            startCall(context, stream, waiting, data);
-            return data.readableBytes() + padding;
+        WaitingHeaders waiting = stream.getProperty(state); // no frame follows the one that started a DirectCall
+        if (waiting == null) {
+            return super.onDataRead(context, streamId, data, padding, endOfStream);
         }
-        if (waiting != null) {
+        if (!endOfStream && partialRequests.tryAdd(stream, data)) {
+            return padding;
+        }
+        stream.removeProperty(state);
+        ByteBuf earlier = partialRequests.remove(stream);
+        try {
+            ByteBuf request =
+                    earlier == null ? data : earlier.writeBytes(data, data.readerIndex(), data.readableBytes());
+            if (endOfStream && isOneMessage(request)) {
+                startCall(context, stream, waiting, request);
+                return request.readableBytes() + padding;
+            }
             passToGrpc(context, streamId, waiting);
+            return super.onDataRead(context, streamId, request, padding, endOfStream);
+        } finally {
+            ReferenceCountUtil.release(earlier);
         }
-        return super.onDataRead(context, streamId, data, padding, endOfStream);
     }
 
     private static boolean isOneMessage(ByteBuf data) {

@@ -29,7 +29,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A request in one frame is served directly, and a split one by gRPC. Clients see no difference. */
+/**
+ * A request is served directly, unless its frames have an unusual form, such as a first one of one byte. Then gRPC
+ * serves it. Clients see no difference.
+ */
 class DirectCallHandlerTest {
     private static final byte[] RANGE_HEADERS = RawHttp2Client.headers(
             ":method",
@@ -71,7 +74,7 @@ class DirectCallHandlerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 5, 8})
+    @ValueSource(ints = {0, 1, 5, 6, 8})
     void the_response_does_not_depend_on_the_frames_of_the_request(int firstFrameBytes) throws IOException {
         server.put("k", "v");
         try (RawHttp2Client client = new RawHttp2Client(server.address())) {
@@ -260,6 +263,124 @@ class DirectCallHandlerTest {
             for (int i = 0; i < 3; i++) {
                 assertThat(server.kv().range(TestServer.rangeRequest("large")).getKvsCount())
                         .isOne();
+            }
+        }
+    }
+
+    /** A request for a key of this size, with its prefix. */
+    private static byte[] rangeMessage(int keyBytes) {
+        byte[] request = TestServer.rangeRequest("k".repeat(keyBytes)).toByteArray();
+        return ByteBuffer.allocate(5 + request.length)
+                .put((byte) 0)
+                .putInt(request.length)
+                .put(request)
+                .array();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, PartialRequests.MESSAGE_BYTES_MAX - 10, PartialRequests.MESSAGE_BYTES_MAX})
+    void a_request_in_many_frames_arrives_whole(int keyBytes) throws IOException {
+        String key = "k".repeat(keyBytes);
+        server.put(key, "v");
+        byte[] message = rangeMessage(keyBytes);
+        try (RawHttp2Client client = new RawHttp2Client(server.address())) {
+            client.send(HEADERS, END_HEADERS, 1, RANGE_HEADERS);
+            for (int start = 0; start < message.length; start += 50) {
+                int end = Math.min(start + 50, message.length);
+                client.send(DATA, end == message.length ? END_STREAM : 0, 1, Arrays.copyOfRange(message, start, end));
+            }
+
+            assertThat(ByteBuffer.wrap(client.next(DATA).payload()).getInt(1))
+                    .isEqualTo(server.kv().range(TestServer.rangeRequest(key)).getSerializedSize());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"too short", "too long", "trailers"})
+    void a_split_request_that_ends_wrongly_fails_and_leaves_its_connection_usable(String end)
+            throws IOException, Http2Exception {
+        byte[] message = rangeMessage(20);
+        try (RawHttp2Client client = new RawHttp2Client(server.address())) {
+            client.send(HEADERS, END_HEADERS, 1, RANGE_HEADERS);
+            client.send(DATA, 0, 1, Arrays.copyOf(message, 10));
+            if (end.equals("trailers")) {
+                client.send(HEADERS, END_HEADERS | END_STREAM, 1, RawHttp2Client.headers("a", "b"));
+            } else {
+                int length = message.length + (end.equals("too short") ? -1 : 5);
+                client.send(DATA, END_STREAM, 1, Arrays.copyOfRange(message, 10, length));
+            }
+            sendRange(client, 3, "k", 6);
+
+            var decoder = new DefaultHttp2HeadersDecoder();
+            Map<Integer, Integer> statuses = new HashMap<>();
+            while (!statuses.containsKey(3)) {
+                var frame = client.next(HEADERS);
+                Integer status = decoder.decodeHeaders(frame.streamId(), Unpooled.wrappedBuffer(frame.payload()))
+                        .getInt("grpc-status");
+                if (status != null) {
+                    statuses.put(frame.streamId(), status);
+                }
+            }
+            assertThat(statuses).containsEntry(3, 0).doesNotContainEntry(1, 0);
+        }
+    }
+
+    /**
+     * The client obeys its window, and begins more requests than fit into that window before it ends any of them. Every
+     * second one is cancelled. Bytes that did not return to the window would stop it in one of the rounds.
+     */
+    @Test
+    void split_requests_never_use_up_the_window_of_their_connection() throws IOException {
+        byte[] message = rangeMessage(16_000);
+        int callCount = 80;
+        try (TestServer roomy = new TestServer();
+                RawHttp2Client client = new RawHttp2Client(roomy.address())) {
+            WindowedSender sender = new WindowedSender(client);
+            for (int first = 1; first < 2 * 20 * callCount; first += 2 * callCount) {
+                for (int call = 0; call < callCount; call++) {
+                    client.send(HEADERS, END_HEADERS, first + 2 * call, RANGE_HEADERS);
+                    sender.send(0, first + 2 * call, Arrays.copyOf(message, message.length - 1));
+                }
+                for (int call = 0; call < callCount; call += 2) {
+                    client.send(RST_STREAM, 0, first + 2 * call, new byte[] {0, 0, 0, 8});
+                    sender.send(END_STREAM, first + 2 * call + 2, new byte[] {'k'});
+                }
+                sender.awaitResponses(callCount / 2);
+            }
+            assertThat(sender.responseCount).isZero();
+        }
+    }
+
+    private static final class WindowedSender {
+        private final RawHttp2Client client;
+        private int window = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
+        private int responseCount;
+
+        WindowedSender(RawHttp2Client client) {
+            this.client = client;
+        }
+
+        void send(int flags, int streamId, byte[] data) throws IOException {
+            while (window < data.length) {
+                read();
+            }
+            window -= data.length;
+            client.send(DATA, flags, streamId, data);
+        }
+
+        void awaitResponses(int count) throws IOException {
+            while (responseCount < count) {
+                read();
+            }
+            responseCount -= count;
+        }
+
+        private void read() throws IOException {
+            var frame = client.next();
+            if (frame.type() == RawHttp2Client.WINDOW_UPDATE && frame.streamId() == 0) {
+                window += ByteBuffer.wrap(frame.payload()).getInt();
+            } else if (frame.type() == DATA) {
+                responseCount++;
             }
         }
     }
