@@ -18,11 +18,34 @@ class BacklogLimitsTest {
         assertThat(backlog.needsPing()).isTrue();
 
         backlog.onPing(nowNs);
-        backlog.onWritten(32 << 10);
+        backlog.onWritten(1 << 20);
         assertThat(backlog.onPong(nowNs - 1)).as("the pong of another ping").isFalse();
         assertThat(backlog.needsPing()).isFalse();
 
         assertThat(backlog.onPong(nowNs)).isTrue();
+        assertThat(backlog.needsPing()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"19999999, 262143, false", "19999999, 262144, true", "20000000, 32767, false", "20000000, 32768, true"})
+    void within_20_ms_of_an_answered_ping_the_next_one_waits_for_256_kibibytes(
+            long elapsedNs, int writtenBytes, boolean needsPing) {
+        backlog.onPing(nowNs);
+        backlog.onPong(nowNs);
+
+        nowNs += elapsedNs;
+        backlog.onWritten(writtenBytes);
+
+        assertThat(backlog.needsPing()).isEqualTo(needsPing);
+    }
+
+    @Test
+    void a_ping_follows_each_chunk_of_a_snapshot_at_once() {
+        backlog.onPing(nowNs);
+        backlog.onPong(nowNs);
+
+        backlog.onChunkWritten();
+
         assertThat(backlog.needsPing()).isTrue();
     }
 
