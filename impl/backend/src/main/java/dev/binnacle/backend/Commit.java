@@ -19,9 +19,10 @@ import org.rocksdb.WriteBatch;
 final class Commit implements AutoCloseable {
     private static final int REMOVALS_PER_READ = 256;
     private static final int HEADS_BYTES_MAX = 1 << 20;
+    private static final int RESERVED_BYTES_MAX = 8 << 20;
 
     private final RocksFiles files;
-    private final WriteBatch batch = new WriteBatch();
+    private final WriteBatch batch;
     private final Map<ByteBuffer, Integer> entrySizes = new HashMap<>(); // of the table entries in this commit
     private final List<Revision> removalsOfUnknownSize = new ArrayList<>();
     private long usedBytes;
@@ -29,7 +30,13 @@ final class Commit implements AutoCloseable {
 
     /** @param usedBytes before this commit */
     Commit(RocksFiles files, long usedBytes) {
+        this(files, usedBytes, 0);
+    }
+
+    /** @param expectedBytes of the writes. RocksDB copies the whole batch each time that it outgrows its memory. */
+    Commit(RocksFiles files, long usedBytes, long expectedBytes) {
         this.files = files;
+        this.batch = new WriteBatch((int) Math.min(RESERVED_BYTES_MAX, expectedBytes + expectedBytes / 4));
         this.usedBytes = usedBytes;
     }
 

@@ -167,7 +167,7 @@ class Database {
                 "a commit continues where the database ends",
                 from.applied().index(),
                 state.applied().index());
-        try (Commit commit = new Commit(files, state.usedBytes())) {
+        try (Commit commit = new Commit(files, state.usedBytes(), target.bytesSince(from))) {
             BufferedWrite write = from;
             EntryBoundary reached = from;
             while (reached != target && reached.writesSince(from) < config.commitWritesMax()) {
