@@ -92,6 +92,8 @@ public final class WatchHub {
         for (Event event : events) {
             LazyWatchedEvent watchedEvent = new LazyWatchedEvent(event, view);
             index.forEach(event.kv().key(), watcher -> {
+                // A watcher that is behind now will need this value as well.
+                watchedEvent.isWatchedWithPrevious |= watcher.options.wantsPrevious();
                 if (watcher.isSynced && watcher.nextRevision <= revision && watcher.accepts(event)) {
                     addToBatch(watcher, watchedEvent, revision);
                 }
@@ -99,8 +101,7 @@ public final class WatchHub {
             if (watchedEvent.isWatchedWithPrevious
                     && events.size() == 1
                     && event.kv().version() > 0) {
-                WatchedEvent withPrevious = watchedEvent.withPrevious;
-                recentValues.offer(event.kv(), withPrevious == null ? null : withPrevious.previous());
+                recentValues.offer(event.kv(), watchedEvent.previousHead());
             }
         }
         published = revision;
@@ -347,7 +348,6 @@ public final class WatchHub {
         }
 
         WatchedEvent forWatcher(Watcher watcher) {
-            isWatchedWithPrevious |= watcher.options.wantsPrevious();
             if (watcher.options.wantsPrevious() && !event.isCreate()) {
                 if (withPrevious == null) {
                     withPrevious = new WatchedEvent(event, previous());
@@ -367,6 +367,15 @@ public final class WatchHub {
             MvccKeyValue indexed = readPrevious(RangeQuery.Projection.KEYS_ONLY);
             MvccKeyValue recent = indexed == null ? null : recentValues.take(indexed);
             return recent != null ? recent : readPrevious(RangeQuery.Projection.FULL);
+        }
+
+        /** As {@link #previous}, but the value may be missing. */
+        @Nullable
+        MvccKeyValue previousHead() {
+            if (withPrevious != null) {
+                return withPrevious.previous();
+            }
+            return event.isCreate() ? null : readPrevious(RangeQuery.Projection.KEYS_ONLY);
         }
 
         private @Nullable MvccKeyValue readPrevious(RangeQuery.Projection projection) {

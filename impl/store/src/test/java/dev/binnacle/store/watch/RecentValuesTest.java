@@ -120,4 +120,32 @@ class RecentValuesTest {
                 .usingRecursiveComparison()
                 .isEqualTo(new MvccKeyValue(new byte[] {'k'}, 2, 2, 1, new byte[] {1}, 0));
     }
+
+    @Test
+    void a_value_that_was_written_while_its_watch_was_behind_is_kept_too() {
+        MemoryBackend backend = new MemoryBackend();
+        KeySpace store = KeySpace.open(backend, StoreConfig.DEFAULT);
+        WatchHub hub = new WatchHub(store.view(), () -> nowNs);
+        List<WatchResponse> responses = new ArrayList<>();
+        var withPrevious = new WatchRequest.Options(true, false, false, false);
+        put(store, hub, 1);
+        hub.open(responses::add).request(new WatchRequest.Create(0, KeyRange.all(), 2, withPrevious), store.view());
+
+        put(store, hub, 2);
+        assertThat(hub.slowWatcherCount()).isOne();
+        hub.catchUp(store.view(), 100);
+        backend.remove(3, 0);
+        put(store, hub, 3);
+
+        assertThat(((Events) responses.get(2)).events().get(0).previous())
+                .usingRecursiveComparison()
+                .isEqualTo(new MvccKeyValue(new byte[] {2}, 3, 3, 1, new byte[] {2}, 0));
+    }
+
+    /** The first entry writes the key 1, and all later ones the key 2. */
+    private static void put(KeySpace store, WatchHub hub, int index) {
+        byte[] key = {(byte) Math.min(index, 2)};
+        var result = store.apply(index, 1, new TxnOp.Put(key, new byte[] {(byte) index}, 0, false, false, false));
+        hub.publish(result.response().revision(), result.events(), store.view());
+    }
 }
