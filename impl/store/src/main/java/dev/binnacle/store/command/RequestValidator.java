@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Function;
 
 /**
  * Validates requests independently of the store's contents. The etcd API validates a request before it is proposed, so
@@ -52,9 +51,15 @@ public record RequestValidator(int txnOpsMax) {
 
         @Override
         public Optional<RequestError> onTxn(TxnOp.Txn txn) {
-            return super.onTxn(txn)
-                    .or(() -> new DuplicateKeyCheck().check(txn.success()))
-                    .or(() -> new DuplicateKeyCheck().check(txn.failure()));
+            Optional<RequestError> error = super.onTxn(txn);
+            return error.isPresent()
+                    ? error
+                    : errorIf(hasDuplicate(txn.success()) || hasDuplicate(txn.failure()), RequestError.DUPLICATE_KEY);
+        }
+
+        private static boolean hasDuplicate(List<TxnOp> branch) {
+            boolean isSingleOperation = branch.size() == 1 && !(branch.get(0) instanceof TxnOp.Txn);
+            return !isSingleOperation && !new DuplicateKeyCheck().addBranch(branch);
         }
     }
 
@@ -76,9 +81,13 @@ public record RequestValidator(int txnOpsMax) {
 
         @Override
         public Optional<RequestError> onPut(TxnOp.Put put) {
-            return checkKey(put.key())
-                    .or(() -> errorIf(put.ignoresValue() && put.value().length > 0, RequestError.VALUE_PROVIDED))
-                    .or(() -> errorIf(put.ignoresLease() && put.lease() != 0, RequestError.LEASE_PROVIDED));
+            if (put.key().length == 0) {
+                return Optional.of(RequestError.EMPTY_KEY);
+            }
+            if (put.ignoresValue() && put.value().length > 0) {
+                return Optional.of(RequestError.VALUE_PROVIDED);
+            }
+            return errorIf(put.ignoresLease() && put.lease() != 0, RequestError.LEASE_PROVIDED);
         }
 
         @Override
@@ -91,17 +100,22 @@ public record RequestValidator(int txnOpsMax) {
             int ops = Math.max(
                     txn.compares().size(),
                     Math.max(txn.success().size(), txn.failure().size()));
+            if (ops > opsMax) {
+                return Optional.of(RequestError.TOO_MANY_OPS);
+            }
+            for (Compare compare : txn.compares()) {
+                if (compare.keys().key().length == 0) {
+                    return Optional.of(RequestError.EMPTY_KEY);
+                }
+            }
             OperationValidator inner = new OperationValidator(opsMax - ops);
-            return errorIf(ops > opsMax, RequestError.TOO_MANY_OPS)
-                    .or(() -> firstError(
-                            txn.compares(), compare -> checkKey(compare.keys().key())))
-                    .or(() -> firstError(txn.success(), operation -> operation.accept(inner)))
-                    .or(() -> firstError(txn.failure(), operation -> operation.accept(inner)));
+            Optional<RequestError> error = inner.firstError(txn.success());
+            return error.isPresent() ? error : inner.firstError(txn.failure());
         }
 
-        private static <T> Optional<RequestError> firstError(List<T> items, Function<T, Optional<RequestError>> check) {
-            for (T item : items) {
-                Optional<RequestError> error = check.apply(item);
+        private Optional<RequestError> firstError(List<TxnOp> branch) {
+            for (TxnOp operation : branch) {
+                Optional<RequestError> error = operation.accept(this);
                 if (error.isPresent()) {
                     return error;
                 }
@@ -121,10 +135,6 @@ public record RequestValidator(int txnOpsMax) {
     private static final class DuplicateKeyCheck {
         private final SortedSet<byte[]> puts = new TreeSet<>(Arrays::compareUnsigned);
         private final List<KeyRange> deletes = new ArrayList<>();
-
-        Optional<RequestError> check(List<TxnOp> branch) {
-            return errorIf(!addBranch(branch), RequestError.DUPLICATE_KEY);
-        }
 
         /**
          * Returns false at the first duplicate. As in etcd, the order is: deletes of this level, nested transactions,

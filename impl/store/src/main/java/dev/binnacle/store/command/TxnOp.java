@@ -70,8 +70,16 @@ public sealed interface TxnOp permits RangeQuery, TxnOp.Put, TxnOp.DeleteRange, 
 
         /** Whether both branches contain only reads. As in etcd, a nested transaction counts as a write. */
         public boolean isReadOnly() {
-            return success.stream().allMatch(RangeQuery.class::isInstance)
-                    && failure.stream().allMatch(RangeQuery.class::isInstance);
+            return isReadOnly(success) && isReadOnly(failure);
+        }
+
+        private static boolean isReadOnly(List<TxnOp> branch) {
+            for (TxnOp operation : branch) {
+                if (!(operation instanceof RangeQuery)) {
+                    return false;
+                }
+            }
+            return true;
         }
 
         /** Whether a branch, also of a nested transaction, contains a put and thus needs disk space. */
