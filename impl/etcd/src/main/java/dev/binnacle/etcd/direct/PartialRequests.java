@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * The first frames of the small requests that the client of one connection has split. They are copied, because a frame
  * would keep the whole buffer into which it was read. Owned by the event loop.
  *
- * <p>These bytes return to the client's window only when their request is complete, or when Netty closes its stream.
- * The window of a connection is 1 MiB, and is renewed when half of it has returned. So the limit for a connection must
- * stay below that half, or its client could never send the remaining frames.
+ * <p>These bytes return to the window of their stream only when the request is complete, so the limit for a message
+ * must stay below that window of 1 MiB. gRPC renews the window of the connection as the frames arrive. The memory of
+ * the copies counts as that of incomplete requests; past the limit for a connection, gRPC collects the frames.
  */
 final class PartialRequests {
     static final int MESSAGE_BYTES_MAX = 64 << 10;

@@ -325,12 +325,9 @@ class DirectCallHandlerTest {
         }
     }
 
-    /**
-     * The client obeys its window, and begins more requests than fit into that window before it ends any of them. Every
-     * second one is cancelled. Bytes that did not return to the window would stop it in one of the rounds.
-     */
+    /** The client begins more requests than its connection may keep before it ends any, and cancels every second. */
     @Test
-    void split_requests_never_use_up_the_window_of_their_connection() throws IOException {
+    void split_requests_beyond_the_limit_of_their_connection_are_answered_too() throws IOException {
         byte[] message = rangeMessage(16_000);
         int callCount = 80;
         try (TestServer roomy = new TestServer();
