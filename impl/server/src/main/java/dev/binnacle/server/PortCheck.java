@@ -6,7 +6,7 @@ import dev.binnacle.config.StartException;
 import dev.binnacle.transport.PeerUrl;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,8 +54,8 @@ final class PortCheck {
 
     private static void requireFree(InetSocketAddress address, URI url, IntPredicate isAboutToBeFree)
             throws StartException {
-        try (ServerSocket socket = new ServerSocket()) {
-            socket.bind(address);
+        try (Socket socket = new Socket()) {
+            bindWithoutListening(socket, address);
         } catch (IOException e) {
             boolean isInUse = String.valueOf(e.getMessage()).contains("in use");
             if (!isInUse || !isAboutToBeFree.test(address.getPort())) {
@@ -65,6 +65,15 @@ final class PortCheck {
                         e);
             }
         }
+    }
+
+    /**
+     * Fails if a server could not listen on the address. Linux lets sockets with {@code SO_REUSEADDR} share an address
+     * until one of them listens, so this hinders neither a member that starts meanwhile nor another dry run.
+     */
+    static void bindWithoutListening(Socket socket, InetSocketAddress address) throws IOException {
+        socket.setReuseAddress(true);
+        socket.bind(address);
     }
 
     private static void requireDistinct(InetSocketAddress address, URI url, Map<InetSocketAddress, URI> taken)
