@@ -12,27 +12,42 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the acknowledgement of an HTTP/2 ping leave with the next frame. gRPC's clients send a ping after each response,
- * to estimate the bandwidth, and a TLS record and a system call for each acknowledgement would cost both sides about as
- * much as those for the responses. Only the flush waits, so the order of the frames stays. Owned by the event loop.
+ * Holds back the acknowledgement of an HTTP/2 ping while its connection carries little. To estimate the bandwidth, a Go
+ * client sends a ping with the first data after each acknowledgement. With prompt answers, every response and every
+ * watch event would therefore cost a second wake-up of the event loop. Owned by that loop.
+ *
+ * <p>Netty writes a frame in several buffers, but never flushes within one. So only the first buffer after a flush is
+ * known to begin a frame, and a held acknowledgement is written only at such a place.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the writer has the promise
 final class PingAckDelay extends ChannelOutboundHandlerAdapter {
     /** Clients wait many seconds for the answer to a keepalive. */
-    static final long DELAY_MS_MAX = 10;
+    static final long DELAY_MS_MAX = 50;
+
+    /** The first window of a client. It enlarges that window only when it gets the acknowledgement. */
+    static final int PASSING_BYTES_MAX = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
 
     private static final int PING_BYTES = Http2CodecUtil.FRAME_HEADER_LENGTH + Http2CodecUtil.PING_FRAME_PAYLOAD_LENGTH;
     private static final int TYPE_OFFSET = 3;
     private static final int FLAGS_OFFSET = 4;
 
-    private boolean hasWrites;
-    private boolean hasOnlyOneAck;
-    private @Nullable Future<?> lateFlush;
+    private boolean hasWrites; // since the last flush
+    private long passedBytes; // since the held acknowledgement
+    private @Nullable HeldAck held;
+
+    private record HeldAck(ByteBuf frame, ChannelPromise promise, Future<?> timer) {}
 
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-        hasOnlyOneAck = !hasWrites && message instanceof ByteBuf frame && isPingAck(frame);
+        if (!hasWrites && message instanceof ByteBuf frame && isPingAck(frame)) {
+            if (held == null) {
+                hold(context, frame, promise);
+                return;
+            }
+            writeHeld(context);
+        }
         hasWrites = true;
+        passedBytes += message instanceof ByteBuf bytes ? bytes.readableBytes() : 0;
         context.write(message, promise);
     }
 
@@ -42,22 +57,39 @@ final class PingAckDelay extends ChannelOutboundHandlerAdapter {
                 && frame.getByte(frame.readerIndex() + FLAGS_OFFSET) == Http2Flags.ACK;
     }
 
-    @Override
-    public void flush(ChannelHandlerContext context) {
-        if (!hasOnlyOneAck) {
-            flushNow(context);
-        } else if (lateFlush == null) {
-            lateFlush = context.executor().schedule(() -> flushNow(context), DELAY_MS_MAX, TimeUnit.MILLISECONDS);
+    private void hold(ChannelHandlerContext context, ByteBuf frame, ChannelPromise promise) {
+        Runnable send = () -> {
+            writeHeld(context);
+            flush(context);
+        };
+        passedBytes = 0;
+        held = new HeldAck(frame, promise, context.executor().schedule(send, DELAY_MS_MAX, TimeUnit.MILLISECONDS));
+    }
+
+    private void writeHeld(ChannelHandlerContext context) {
+        HeldAck ack = held;
+        if (ack != null) {
+            held = null;
+            hasWrites = true;
+            ack.timer.cancel(false);
+            context.write(ack.frame, ack.promise);
         }
     }
 
-    private void flushNow(ChannelHandlerContext context) {
-        hasWrites = false;
-        hasOnlyOneAck = false;
-        if (lateFlush != null) {
-            lateFlush.cancel(false);
-            lateFlush = null;
+    @Override
+    public void flush(ChannelHandlerContext context) {
+        if (passedBytes >= PASSING_BYTES_MAX) {
+            writeHeld(context);
         }
-        context.flush();
+        if (hasWrites || held == null) {
+            hasWrites = false;
+            context.flush();
+        }
+    }
+
+    /** On a closed connection, the write fails and frees the buffer. */
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        writeHeld(context);
     }
 }

@@ -39,14 +39,76 @@ class PingAckDelayTest {
     }
 
     @Test
-    void an_acknowledgement_leaves_with_the_next_frame() {
+    void small_responses_pass_an_acknowledgement_and_do_not_prolong_its_delay() {
         send(PING_ACK);
-        channel.flush();
-        assertThat(channel.outboundMessages()).isEmpty();
-
+        advanceMs(PingAckDelay.DELAY_MS_MAX - 1);
         send(LAST_DATA);
+        assertThat(channel.outboundMessages()).containsExactly(frame(LAST_DATA));
 
-        assertThat(channel.outboundMessages()).containsExactly(frame(PING_ACK), frame(LAST_DATA));
+        advanceMs(1);
+
+        assertThat(channel.outboundMessages()).containsExactly(frame(LAST_DATA), frame(PING_ACK));
+    }
+
+    @Test
+    void each_acknowledgement_leaves_as_soon_as_a_window_of_data_has_passed_it() {
+        for (int round = 0; round < 2; round++) {
+            send(PING_ACK);
+            send("00".repeat(PingAckDelay.PASSING_BYTES_MAX - 1));
+            assertThat(channel.outboundMessages()).hasSize(1);
+
+            send("00");
+
+            assertThat(channel.outboundMessages()).hasSize(3).last().isEqualTo(frame(PING_ACK));
+            channel.releaseOutbound();
+            advanceMs(PingAckDelay.DELAY_MS_MAX);
+            assertThat(channel.outboundMessages()).isEmpty();
+        }
+    }
+
+    @Test
+    void an_acknowledgement_is_not_written_between_the_buffers_of_a_frame() {
+        String header = "020000000000000001";
+        String half = "00".repeat(1 << 16);
+        send(PING_ACK);
+
+        var unusedHeader = channel.write(frame(header));
+        var unusedHalf = channel.write(frame(half));
+        send(half);
+
+        assertThat(channel.outboundMessages())
+                .containsExactly(frame(header), frame(half), frame(half), frame(PING_ACK));
+    }
+
+    @Test
+    void content_that_looks_like_an_acknowledgement_keeps_its_place() {
+        String header = "000011000000000001";
+
+        var unused = channel.write(frame(header));
+        send(PING_ACK);
+
+        assertThat(channel.outboundMessages()).containsExactly(frame(header), frame(PING_ACK));
+    }
+
+    @Test
+    void a_second_acknowledgement_takes_the_first_one_along() {
+        String second = "000008060100000000" + "09".repeat(8);
+        send(PING_ACK);
+
+        send(second);
+
+        assertThat(channel.outboundMessages()).containsExactly(frame(PING_ACK), frame(second));
+    }
+
+    @Test
+    void closing_the_connection_frees_a_held_acknowledgement() {
+        ByteBuf ack = frame(PING_ACK);
+        var written = channel.writeAndFlush(ack);
+
+        var unused = channel.close();
+
+        assertThat(ack.refCnt()).isZero();
+        assertThat(written.isDone()).isTrue();
     }
 
     @Test
@@ -66,15 +128,5 @@ class PingAckDelayTest {
         send(hex);
 
         assertThat(channel.outboundMessages()).hasSize(1);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {LAST_DATA, PING_ACK})
-    void an_acknowledgement_does_not_hold_back_an_earlier_frame(String earlier) {
-        var unused = channel.write(frame(earlier));
-
-        send(PING_ACK);
-
-        assertThat(channel.outboundMessages()).hasSize(2);
     }
 }
