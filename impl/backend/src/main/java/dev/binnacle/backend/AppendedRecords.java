@@ -47,7 +47,7 @@ final class AppendedRecords {
         long end = tail.get();
         long position = firstFrom(revision, end);
         BufferedWrite.RecordWrite write = position < end ? at(position) : null;
-        return write != null && write.revision.equals(revision) ? write : null;
+        return write != null && write.revision.compareTo(revision) == 0 ? write : null;
     }
 
     /** Visits those from {@code start} on and before {@code end}. */

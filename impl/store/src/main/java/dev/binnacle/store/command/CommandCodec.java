@@ -220,6 +220,10 @@ public final class CommandCodec {
 
     /** Decodes the output of the encoders. */
     private record Decoder(CommandReader in) {
+        private static final RangeQuery.Sort.Target[] SORT_TARGETS = RangeQuery.Sort.Target.values();
+        private static final RangeQuery.Projection[] PROJECTIONS = RangeQuery.Projection.values();
+        private static final Compare.Target[] COMPARE_TARGETS = Compare.Target.values();
+        private static final Compare.Relation[] RELATIONS = Compare.Relation.values();
 
         Command command() {
             Kind kind = in.enumValue(Kind.ALL);
@@ -284,10 +288,10 @@ public final class CommandCodec {
             KeyRange keys = in.keys();
             long revision = in.number();
             long limit = in.number();
-            RangeQuery.Sort sort = new RangeQuery.Sort(in.enumValue(RangeQuery.Sort.Target.values()), in.flags(1)[0]);
+            RangeQuery.Sort sort = new RangeQuery.Sort(in.enumValue(SORT_TARGETS), in.flags(1)[0]);
             RangeQuery.RevisionBounds bounds =
                     new RangeQuery.RevisionBounds(in.number(), in.number(), in.number(), in.number());
-            return new RangeQuery(keys, revision, limit, sort, bounds, in.enumValue(RangeQuery.Projection.values()));
+            return new RangeQuery(keys, revision, limit, sort, bounds, in.enumValue(PROJECTIONS));
         }
 
         private TxnOp.Txn txn(int depth) {
@@ -301,8 +305,8 @@ public final class CommandCodec {
 
         private Compare compare() {
             KeyRange keys = in.keys();
-            Compare.Target target = in.enumValue(Compare.Target.values());
-            Compare.Relation relation = in.enumValue(Compare.Relation.values());
+            Compare.Target target = in.enumValue(COMPARE_TARGETS);
+            Compare.Relation relation = in.enumValue(RELATIONS);
             return new Compare(keys, target, relation, in.number(), in.bytes());
         }
     }
