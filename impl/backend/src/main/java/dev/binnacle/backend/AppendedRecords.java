@@ -47,6 +47,7 @@ final class AppendedRecords {
         long end = tail.get();
         long position = firstFrom(revision, end);
         BufferedWrite.RecordWrite write = position < end ? at(position) : null;
+        // The generated equals of a record is slow until C2 has compiled it.
         return write != null && write.revision.compareTo(revision) == 0 ? write : null;
     }
 

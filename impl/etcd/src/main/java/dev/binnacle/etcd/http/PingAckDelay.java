@@ -81,7 +81,7 @@ final class PingAckDelay extends ChannelOutboundHandlerAdapter {
         if (passedBytes >= PASSING_BYTES_MAX) {
             writeHeld(context);
         }
-        if (hasWrites || held == null) {
+        if (hasWrites || held == null) { // otherwise the flush was only for the held acknowledgement
             hasWrites = false;
             context.flush();
         }
