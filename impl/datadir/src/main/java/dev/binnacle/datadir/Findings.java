@@ -107,7 +107,8 @@ public record Findings(
         PartState databaseState = stateOf(Part.DATABASE, database, record, label);
         RecordState recordState =
                 record != null ? stateOf(record) : bytes.isEmpty() ? RecordState.ABSENT : RecordState.DAMAGED;
-        if (record == null && logState == PartState.ABSENT && databaseState == PartState.INTACT && hasNeverRun(files)) {
+        boolean isDatabaseAlone = record == null && logState == PartState.ABSENT && databaseState == PartState.INTACT;
+        if (isDatabaseAlone && !label.showsEarlierStart() && hasNeverRun(files)) {
             recordState = RecordState.NEW;
         }
         String problem;

@@ -17,6 +17,14 @@ public record Label(long dataDirId, long history) {
     private static final Pattern TEXT =
             Pattern.compile("part of the binnacle data dir ([0-9a-f]{1,16})\nhistory ([0-9a-f]{1,16})\n");
 
+    /**
+     * A restore writes a label without a history, and the first start adds it. The contents of the database cannot
+     * show that start, because they may stay as the restore has left them until the next flush.
+     */
+    boolean showsEarlierStart() {
+        return history != 0;
+    }
+
     public byte[] encode() {
         return ChecksummedText.encode("part of the binnacle data dir " + Long.toHexString(dataDirId) + "\nhistory "
                 + Long.toHexString(history) + "\n");

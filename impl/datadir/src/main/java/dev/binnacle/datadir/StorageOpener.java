@@ -261,6 +261,7 @@ public final class StorageOpener {
         // A restore has left members that have never started, and a state that the log does not produce. The move from
         // etcd writes its own record, because etcd's database does not tell who has started.
         boolean isRestored = self != null
+                && !found.label().showsEarlierStart()
                 && members.stream().noneMatch(ClusterMember::hasStarted)
                 && (RestoredHistory.hasContents(backend)
                         || (found.id() == 0 && log.snapshot().index() > 0));
@@ -270,7 +271,7 @@ public final class StorageOpener {
         List<URI> urls = known.isEmpty() ? config.cluster().otherUrls() : DataDirRecord.urlsOfOthers(known, memberId);
         return DataDirRecord.create(
                         random, self == null ? 0 : self.generation(), isRestored ? Origin.RESTORED : origin, urls)
-                .withHistory(isRestored && found.history() == 0 ? RestoredHistory.of(backend) : found.history())
+                .withHistory(isRestored ? RestoredHistory.of(backend) : found.history())
                 .withStage(Stage.LABELLING, found.id());
     }
 

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a start records about files that have no record, or no log. The other members trust that record. */
 class NewRecordTest {
@@ -149,13 +150,16 @@ class NewRecordTest {
     }
 
     @Test
-    void files_that_have_lost_their_record_keep_the_history_of_their_labels() throws Exception {
+    void restored_files_that_lose_their_record_after_a_start_keep_their_history_and_may_heal() throws Exception {
         writeDatabase(members(false), true);
         writeLog(1, true);
         files.writeLabel(Part.LOG, new Label(9, 11).encode());
         files.writeLabel(Part.DATABASE, new Label(9, 11).encode());
 
-        assertThat(open().history()).isEqualTo(11);
+        DataDirRecord record = open();
+
+        assertThat(record.history()).isEqualTo(11);
+        assertThat(record.origin()).isEqualTo(Origin.EARLIER);
     }
 
     @ParameterizedTest
@@ -169,6 +173,25 @@ class NewRecordTest {
         assertThat(record.history() != 0).isEqualTo(hasContents);
         assertThat(record.generation()).isEqualTo(GENERATION);
         assertThat(record.peerUrls()).containsExactly(OTHER_URL);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_restored_database_that_is_alone_after_a_start_has_lost_its_log(boolean hasContents) throws Exception {
+        writeDatabase(members(false), hasContents);
+        files.writeLabel(Part.DATABASE, new Label(9, 11).encode());
+
+        assertThatThrownBy(() -> opener(false).open())
+                .isInstanceOf(DataLostException.class)
+                .hasMessageContaining("the log of this member is missing");
+    }
+
+    @Test
+    void a_restored_database_that_loses_its_record_before_any_start_still_counts_as_restored() throws Exception {
+        writeDatabase(members(false), true);
+        files.writeLabel(Part.DATABASE, new Label(9, 0).encode());
+
+        assertThat(createLog(false).origin()).isEqualTo(Origin.RESTORED);
     }
 
     @Test
