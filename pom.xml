@@ -28,6 +28,7 @@
     <module>impl/tls</module>
     <module>impl/transport</module>
     <module>impl/etcd</module>
+    <module>impl/diagnosis</module>
     <module>impl/translation</module>
     <module>impl/inspect</module>
     <module>spec</module>
@@ -175,6 +176,11 @@
       <dependency>
         <groupId>dev.binnacle</groupId>
         <artifactId>binnacle-etcd</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.binnacle</groupId>
+        <artifactId>binnacle-diagnosis</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

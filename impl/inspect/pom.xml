@@ -42,6 +42,10 @@
       <artifactId>binnacle-etcd</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-diagnosis</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -46,6 +46,10 @@
       <artifactId>binnacle-etcd</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-diagnosis</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.agrona</groupId>
       <artifactId>agrona</artifactId>
     </dependency>

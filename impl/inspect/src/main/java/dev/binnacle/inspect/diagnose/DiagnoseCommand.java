@@ -2,11 +2,11 @@ package dev.binnacle.inspect.diagnose;
 
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.cli.Subcommand;
-import dev.binnacle.etcd.diagnosis.ClusterFacts;
-import dev.binnacle.etcd.diagnosis.ClusterFacts.Contact;
-import dev.binnacle.etcd.diagnosis.Diagnosis;
-import dev.binnacle.etcd.diagnosis.DiagnosisRules;
-import dev.binnacle.etcd.diagnosis.FindingKind;
+import dev.binnacle.diagnosis.ClusterFacts;
+import dev.binnacle.diagnosis.ClusterFacts.Contact;
+import dev.binnacle.diagnosis.Diagnosis;
+import dev.binnacle.diagnosis.DiagnosisRules;
+import dev.binnacle.diagnosis.FindingKind;
 import dev.binnacle.inspect.ConnectionOptions;
 import dev.binnacle.inspect.diagnose.PrefixCounter.BusiestPrefixes;
 import dev.binnacle.inspect.source.ClusterClient;

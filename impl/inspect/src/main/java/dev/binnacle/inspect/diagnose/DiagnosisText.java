@@ -1,9 +1,9 @@
 package dev.binnacle.inspect.diagnose;
 
-import dev.binnacle.etcd.diagnosis.ClusterFinding;
-import dev.binnacle.etcd.diagnosis.Diagnosis;
-import dev.binnacle.etcd.diagnosis.Diagnosis.MemberSummary;
-import dev.binnacle.etcd.diagnosis.Figures;
+import dev.binnacle.diagnosis.ClusterFinding;
+import dev.binnacle.diagnosis.Diagnosis;
+import dev.binnacle.diagnosis.Diagnosis.MemberSummary;
+import dev.binnacle.diagnosis.Figures;
 import dev.binnacle.inspect.diagnose.PrefixCounter.BusiestPrefixes;
 import java.io.PrintStream;
 import java.util.ArrayList;

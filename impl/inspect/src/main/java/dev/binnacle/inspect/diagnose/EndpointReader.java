@@ -1,17 +1,17 @@
 package dev.binnacle.inspect.diagnose;
 
+import dev.binnacle.diagnosis.ClusterFacts.Contact;
+import dev.binnacle.diagnosis.ClusterFacts.Reading;
+import dev.binnacle.diagnosis.DiagnosedMetric;
+import dev.binnacle.diagnosis.Figures;
+import dev.binnacle.diagnosis.MetricSamples;
+import dev.binnacle.diagnosis.MetricSamples.Series;
 import dev.binnacle.etcd.api.ClusterGrpc;
 import dev.binnacle.etcd.api.MaintenanceGrpc;
 import dev.binnacle.etcd.api.MemberListRequest;
 import dev.binnacle.etcd.api.MemberListResponse;
 import dev.binnacle.etcd.api.StatusRequest;
 import dev.binnacle.etcd.api.StatusResponse;
-import dev.binnacle.etcd.diagnosis.ClusterFacts.Contact;
-import dev.binnacle.etcd.diagnosis.ClusterFacts.Reading;
-import dev.binnacle.etcd.diagnosis.DiagnosedMetric;
-import dev.binnacle.etcd.diagnosis.Figures;
-import dev.binnacle.etcd.diagnosis.MetricSamples;
-import dev.binnacle.etcd.diagnosis.MetricSamples.Series;
 import dev.binnacle.inspect.source.ClusterClient;
 import dev.binnacle.tls.TlsFiles;
 import dev.binnacle.tls.TlsProtocols;

@@ -1,12 +1,12 @@
 package dev.binnacle.inspect.diagnose;
 
+import dev.binnacle.diagnosis.ClusterFacts;
+import dev.binnacle.diagnosis.ClusterFacts.Contact;
+import dev.binnacle.diagnosis.ClusterFacts.ListedMember;
+import dev.binnacle.diagnosis.ClusterFacts.Reading;
+import dev.binnacle.diagnosis.DiagnosisRules;
 import dev.binnacle.etcd.api.Member;
 import dev.binnacle.etcd.api.MemberListResponse;
-import dev.binnacle.etcd.diagnosis.ClusterFacts;
-import dev.binnacle.etcd.diagnosis.ClusterFacts.Contact;
-import dev.binnacle.etcd.diagnosis.ClusterFacts.ListedMember;
-import dev.binnacle.etcd.diagnosis.ClusterFacts.Reading;
-import dev.binnacle.etcd.diagnosis.DiagnosisRules;
 import dev.binnacle.inspect.diagnose.EndpointReader.Calls;
 import dev.binnacle.inspect.source.ClusterClient;
 import io.netty.channel.EventLoopGroup;

@@ -1,6 +1,6 @@
 package dev.binnacle.node.monitoring;
 
-import dev.binnacle.etcd.diagnosis.DiagnosedMetric;
+import dev.binnacle.diagnosis.DiagnosedMetric;
 import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.node.feature.WaitHistory;
 import dev.binnacle.node.log.WalMetrics;

@@ -1,8 +1,8 @@
 package dev.binnacle.node.monitoring;
 
-import static dev.binnacle.etcd.diagnosis.Figures.duration;
+import static dev.binnacle.diagnosis.Figures.duration;
 
-import dev.binnacle.etcd.diagnosis.Thresholds;
+import dev.binnacle.diagnosis.Thresholds;
 import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.node.log.WalMetrics;
 import dev.binnacle.node.runtime.ConditionLog;

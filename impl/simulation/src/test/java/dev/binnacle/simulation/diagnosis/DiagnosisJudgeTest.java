@@ -2,7 +2,7 @@ package dev.binnacle.simulation.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.etcd.diagnosis.FindingKind;
+import dev.binnacle.diagnosis.FindingKind;
 import dev.binnacle.simulation.diagnosis.JudgedDiagnosis.Blame;
 import java.util.ArrayList;
 import java.util.Arrays;

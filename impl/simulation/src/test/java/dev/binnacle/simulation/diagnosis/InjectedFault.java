@@ -1,6 +1,6 @@
 package dev.binnacle.simulation.diagnosis;
 
-import dev.binnacle.etcd.diagnosis.FindingKind;
+import dev.binnacle.diagnosis.FindingKind;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

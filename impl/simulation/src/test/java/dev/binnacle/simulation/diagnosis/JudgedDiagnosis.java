@@ -1,7 +1,7 @@
 package dev.binnacle.simulation.diagnosis;
 
-import dev.binnacle.etcd.diagnosis.ClusterFinding;
-import dev.binnacle.etcd.diagnosis.FindingKind;
+import dev.binnacle.diagnosis.ClusterFinding;
+import dev.binnacle.diagnosis.FindingKind;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import java.util.List;
 import java.util.Set;

@@ -2,7 +2,7 @@ package dev.binnacle.simulation.diagnosis;
 
 import static dev.binnacle.simulation.diagnosis.OperatedCluster.FOREVER_MS;
 
-import dev.binnacle.etcd.diagnosis.FindingKind;
+import dev.binnacle.diagnosis.FindingKind;
 import dev.binnacle.simulation.scenario.ActionType;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import java.util.List;

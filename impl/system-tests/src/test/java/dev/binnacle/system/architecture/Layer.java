@@ -27,6 +27,7 @@ enum Layer {
     TLS,
     TRANSPORT,
     ETCD,
+    DIAGNOSIS,
     TRANSLATION,
     INSPECT,
     CONFIG,
@@ -41,7 +42,7 @@ enum Layer {
 
     private List<Layer> dependencies() {
         return switch (this) {
-            case CLI, LOCAL, RAFT, STORE, HISTORY, TLS -> List.of();
+            case CLI, LOCAL, RAFT, STORE, HISTORY, TLS, DIAGNOSIS -> List.of();
             case SPEC, REPORTS -> List.of(CLI);
             case CHECKER -> List.of(HISTORY);
             case WAL_FORMAT -> List.of(RAFT);
@@ -51,7 +52,7 @@ enum Layer {
             case RECOVERY -> List.of(CLI, STORE, WAL_FORMAT, BACKEND, BACKUP, ETCD, INSPECT, CONFIG, DATADIR);
             case ETCD -> List.of(STORE, TLS);
             case TRANSLATION -> List.of(ETCD, CHECKER);
-            case INSPECT -> List.of(CLI, STORE, BACKEND, BACKUP, TLS, ETCD);
+            case INSPECT -> List.of(CLI, STORE, BACKEND, BACKUP, TLS, ETCD, DIAGNOSIS);
             case WAL_DISK -> List.of(WAL_FORMAT);
             case WAL_CHRONICLE -> List.of(RAFT, WAL_FORMAT, WAL_LOG, WAL_DISK);
             case TRANSPORT -> List.of(RAFT, TLS);
@@ -76,7 +77,19 @@ enum Layer {
             case CONFIG -> List.of(TLS, RAFT, BACKUP, TRANSPORT, ETCD);
             case DATADIR -> List.of(RAFT, STORE, WAL_FORMAT, WAL_LOG, WAL_CHRONICLE, BACKEND, ETCD, CONFIG);
             case NODE ->
-                List.of(CLI, RAFT, STORE, WAL_FORMAT, WAL_LOG, BACKEND, BACKUP, TRANSPORT, ETCD, CONFIG, DATADIR);
+                List.of(
+                        CLI,
+                        RAFT,
+                        STORE,
+                        WAL_FORMAT,
+                        WAL_LOG,
+                        BACKEND,
+                        BACKUP,
+                        TRANSPORT,
+                        ETCD,
+                        DIAGNOSIS,
+                        CONFIG,
+                        DATADIR);
             case SERVER -> ofNodeAnd(NODE, TLS);
         };
     }

@@ -38,6 +38,7 @@ class LayersTest {
         Layer.DATADIR,
         Layer.BACKUP,
         Layer.ETCD,
+        Layer.DIAGNOSIS,
         Layer.NODE,
         Layer.SIMULATION
     };

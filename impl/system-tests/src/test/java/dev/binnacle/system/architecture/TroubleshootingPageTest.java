@@ -2,8 +2,8 @@ package dev.binnacle.system.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.etcd.diagnosis.DiagnosedMetric;
-import dev.binnacle.etcd.diagnosis.FindingKind;
+import dev.binnacle.diagnosis.DiagnosedMetric;
+import dev.binnacle.diagnosis.FindingKind;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.store.StoreError;
 import dev.binnacle.store.command.RequestValidator.RequestError;

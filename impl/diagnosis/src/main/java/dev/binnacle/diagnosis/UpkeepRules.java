@@ -1,10 +1,10 @@
-package dev.binnacle.etcd.diagnosis;
+package dev.binnacle.diagnosis;
 
-import static dev.binnacle.etcd.diagnosis.Figures.bytes;
-import static dev.binnacle.etcd.diagnosis.Figures.duration;
+import static dev.binnacle.diagnosis.Figures.bytes;
+import static dev.binnacle.diagnosis.Figures.duration;
 
-import dev.binnacle.etcd.diagnosis.ClusterFinding.Severity;
-import dev.binnacle.etcd.diagnosis.MetricSamples.Series;
+import dev.binnacle.diagnosis.ClusterFinding.Severity;
+import dev.binnacle.diagnosis.MetricSamples.Series;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.binnacle.etcd.diagnosis;
+package dev.binnacle.diagnosis;
 
 import java.util.Locale;
 

@@ -1,10 +1,10 @@
-package dev.binnacle.etcd.diagnosis;
+package dev.binnacle.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.etcd.diagnosis.ClusterFacts.Contact;
-import dev.binnacle.etcd.diagnosis.ClusterFinding.Severity;
-import dev.binnacle.etcd.diagnosis.Diagnosis.Health;
+import dev.binnacle.diagnosis.ClusterFacts.Contact;
+import dev.binnacle.diagnosis.ClusterFinding.Severity;
+import dev.binnacle.diagnosis.Diagnosis.Health;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

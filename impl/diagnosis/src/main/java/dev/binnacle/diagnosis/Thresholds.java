@@ -1,4 +1,4 @@
-package dev.binnacle.etcd.diagnosis;
+package dev.binnacle.diagnosis;
 
 /** From where on a measurement is a problem. The log of a member and the diagnosis use the same limits. */
 public final class Thresholds {

@@ -1,8 +1,8 @@
-package dev.binnacle.etcd.diagnosis;
+package dev.binnacle.diagnosis;
 
-import dev.binnacle.etcd.diagnosis.ClusterFacts.Contact;
-import dev.binnacle.etcd.diagnosis.ClusterFacts.ListedMember;
-import dev.binnacle.etcd.diagnosis.ClusterFacts.Reading;
+import dev.binnacle.diagnosis.ClusterFacts.Contact;
+import dev.binnacle.diagnosis.ClusterFacts.ListedMember;
+import dev.binnacle.diagnosis.ClusterFacts.Reading;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

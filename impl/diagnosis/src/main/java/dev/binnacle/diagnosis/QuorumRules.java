@@ -1,8 +1,8 @@
-package dev.binnacle.etcd.diagnosis;
+package dev.binnacle.diagnosis;
 
-import static dev.binnacle.etcd.diagnosis.ObservedMember.names;
+import static dev.binnacle.diagnosis.ObservedMember.names;
 
-import dev.binnacle.etcd.diagnosis.ClusterFinding.Severity;
+import dev.binnacle.diagnosis.ClusterFinding.Severity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

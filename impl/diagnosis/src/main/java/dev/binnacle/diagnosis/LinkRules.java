@@ -1,8 +1,8 @@
-package dev.binnacle.etcd.diagnosis;
+package dev.binnacle.diagnosis;
 
-import static dev.binnacle.etcd.diagnosis.Figures.duration;
+import static dev.binnacle.diagnosis.Figures.duration;
 
-import dev.binnacle.etcd.diagnosis.ClusterFinding.MemberPair;
+import dev.binnacle.diagnosis.ClusterFinding.MemberPair;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;

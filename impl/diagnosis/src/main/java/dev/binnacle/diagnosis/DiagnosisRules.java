@@ -1,9 +1,9 @@
-package dev.binnacle.etcd.diagnosis;
+package dev.binnacle.diagnosis;
 
-import dev.binnacle.etcd.diagnosis.ClusterFacts.Contact;
-import dev.binnacle.etcd.diagnosis.ClusterFacts.Reading;
-import dev.binnacle.etcd.diagnosis.ClusterFinding.Severity;
-import dev.binnacle.etcd.diagnosis.Diagnosis.MemberSummary;
+import dev.binnacle.diagnosis.ClusterFacts.Contact;
+import dev.binnacle.diagnosis.ClusterFacts.Reading;
+import dev.binnacle.diagnosis.ClusterFinding.Severity;
+import dev.binnacle.diagnosis.Diagnosis.MemberSummary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

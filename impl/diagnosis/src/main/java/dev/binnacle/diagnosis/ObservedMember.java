@@ -1,8 +1,8 @@
-package dev.binnacle.etcd.diagnosis;
+package dev.binnacle.diagnosis;
 
-import dev.binnacle.etcd.diagnosis.ClusterFacts.Contact;
-import dev.binnacle.etcd.diagnosis.ClusterFacts.ListedMember;
-import dev.binnacle.etcd.diagnosis.ClusterFacts.Reading;
+import dev.binnacle.diagnosis.ClusterFacts.Contact;
+import dev.binnacle.diagnosis.ClusterFacts.ListedMember;
+import dev.binnacle.diagnosis.ClusterFacts.Reading;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;

@@ -1,9 +1,9 @@
-package dev.binnacle.etcd.diagnosis;
+package dev.binnacle.diagnosis;
 
-import static dev.binnacle.etcd.diagnosis.Figures.duration;
-import static dev.binnacle.etcd.diagnosis.ObservedMember.names;
+import static dev.binnacle.diagnosis.Figures.duration;
+import static dev.binnacle.diagnosis.ObservedMember.names;
 
-import dev.binnacle.etcd.diagnosis.ClusterFacts.Contact;
+import dev.binnacle.diagnosis.ClusterFacts.Contact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
