@@ -13,8 +13,8 @@ public sealed interface Result {
         return (long) KEY_OVERHEAD_BYTES + kv.key().length + kv.value().length;
     }
 
-    private static long sizeBytes(List<MvccKeyValue> kvs) {
-        if (kvs instanceof StoredKeys stored) {
+    private static long sizeBytes(List<MvccKeyValue> kvs, @Nullable StoredKeys stored) {
+        if (stored != null) {
             return stored.heapBytes();
         }
         long sizeBytes = 0;
@@ -57,32 +57,49 @@ public sealed interface Result {
         }
     }
 
-    /** @param previous states of the deleted keys, if requested */
-    record DeleteRange(long deletedCount, List<MvccKeyValue> previous) implements Result {
+    /**
+     * @param previous states of the deleted keys, if requested
+     * @param storedPrevious in place of {@code previous}, which is then empty, if the result is large
+     */
+    record DeleteRange(
+            long deletedCount,
+            List<MvccKeyValue> previous,
+            @Nullable StoredKeys storedPrevious) implements Result {
+        public DeleteRange(long deletedCount, List<MvccKeyValue> previous) {
+            this(deletedCount, previous, null);
+        }
+
         @Override
         public boolean hasStoredKeys() {
-            return previous instanceof StoredKeys;
+            return storedPrevious != null;
         }
 
         @Override
         public long sizeBytes() {
-            return Result.sizeBytes(previous);
+            return Result.sizeBytes(previous, storedPrevious);
         }
     }
 
     /**
+     * @param storedKvs in place of {@code kvs}, which is then empty, if the result is large and comes from a command or
+     *     from a view that reads in parts
      * @param hasMore whether the limit left out keys
      * @param count number of keys in the range at that revision, regardless of limit and revision bounds
      */
-    record Range(List<MvccKeyValue> kvs, boolean hasMore, long count) implements Result {
+    record Range(List<MvccKeyValue> kvs, @Nullable StoredKeys storedKvs, boolean hasMore, long count)
+            implements Result {
+        public Range(List<MvccKeyValue> kvs, boolean hasMore, long count) {
+            this(kvs, null, hasMore, count);
+        }
+
         @Override
         public boolean hasStoredKeys() {
-            return kvs instanceof StoredKeys;
+            return storedKvs != null;
         }
 
         @Override
         public long sizeBytes() {
-            return Result.sizeBytes(kvs);
+            return Result.sizeBytes(kvs, storedKvs);
         }
     }
 

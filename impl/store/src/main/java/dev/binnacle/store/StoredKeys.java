@@ -5,19 +5,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of a large result. The list holds only where their records are, so it takes little memory whatever their
- * size. Read it with {@link #open}: its other methods read each record on its own, and fail after a compaction.
+ * The keys of a large result. It holds only where their records are, so it takes little memory whatever their size.
  * Immutable and thread-safe.
  */
-public interface StoredKeys extends List<MvccKeyValue> {
+public interface StoredKeys {
+    int size();
+
     /** The size of an element as the message {@code mvccpb.KeyValue}; 0 for an event without a previous state. */
     int messageSizeBytes(int index);
 
     /** Whether an element is the tombstone of a deleted key. */
     boolean isTombstone(int index);
 
-    /** The memory that this list takes. */
+    /** The memory that the positions take. */
     long heapBytes();
+
+    /**
+     * Reads the elements from {@code from} on and before {@code to} into the heap, each on its own and without the
+     * protection of {@link #open}. None of them may have the size 0.
+     *
+     * @throws CompactedException if a compaction has removed a record
+     */
+    List<MvccKeyValue> read(int from, int to);
 
     /**
      * Protects the records from the compactions that have not begun to remove records. A result of a command is safe if

@@ -273,12 +273,14 @@ public final class RangeStreamHandler {
         }
 
         private Result.Range nextPartOf(Result.Range range) {
-            int size = range.kvs().size();
-            int end = (int) Math.min(size, sentCount + keysPerChunk);
-            if (range.kvs() instanceof StoredKeys stored) {
-                end = endOfChunk(stored, end);
-            }
-            return new Result.Range(List.copyOf(range.kvs().subList((int) sentCount, end)), end < size, range.count());
+            StoredKeys stored = range.storedKvs();
+            int size = stored == null ? range.kvs().size() : stored.size();
+            int start = (int) sentCount;
+            int endMax = (int) Math.min(size, sentCount + keysPerChunk);
+            List<MvccKeyValue> kvs = stored == null
+                    ? List.copyOf(range.kvs().subList(start, endMax))
+                    : stored.read(start, endOfChunk(stored, endMax));
+            return new Result.Range(kvs, start + kvs.size() < size, range.count());
         }
 
         /** Stored keys are read for each chunk, which has one key or at most the size of a part. */

@@ -33,7 +33,7 @@ final class LargeResults {
                     RangeResponse.newBuilder().setHeader(header).build(),
                     KVS,
                     List.of(),
-                    StoredElements.ofKeys((StoredKeys) range.kvs()),
+                    StoredElements.ofKeys(Objects.requireNonNull(range.storedKvs())),
                     RangeResponse.newBuilder()
                             .setMore(range.hasMore())
                             .setCount(range.count())
@@ -52,7 +52,7 @@ final class LargeResults {
                             .setDeleted(delete.deletedCount())
                             .build(),
                     PREV_KVS,
-                    StoredElements.ofKeys((StoredKeys) delete.previous()));
+                    StoredElements.ofKeys(Objects.requireNonNull(delete.storedPrevious())));
         }
         Result.Txn txn = (Result.Txn) result;
         return LargeMessage.of(

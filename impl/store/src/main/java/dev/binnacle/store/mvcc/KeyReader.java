@@ -73,8 +73,9 @@ record KeyReader(KeyTree<KeyHistory> tree, StorageBackend backend, long revision
         RecordList found = selection.finish();
         boolean hasAll = !selection.hasMore() && query.bounds().equals(RevisionBounds.NONE);
         long count = hasAll ? found.size() : count(query.keys(), at);
-        return new Result.Range(
-                budget.tryDefer(found) ? found : readAll(found, at, budget), selection.hasMore(), count);
+        return budget.tryDefer(found)
+                ? new Result.Range(List.of(), found, selection.hasMore(), count)
+                : new Result.Range(readAll(found, at, budget), selection.hasMore(), count);
     }
 
     /**
@@ -128,7 +129,7 @@ record KeyReader(KeyTree<KeyHistory> tree, StorageBackend backend, long revision
         for (int i = 0; i < keys.size(); i++) {
             MvccKeyValue kv = i - batchStart < batch.length ? batch[i - batchStart] : null;
             if (kv == null) {
-                kv = keys.isKeysOnly() ? keys.get(i) : read(keys.mainAt(i), keys.subAt(i), at);
+                kv = keys.isKeysOnly() ? keys.read(i) : read(keys.mainAt(i), keys.subAt(i), at);
             }
             if (!budget.add(kv)) {
                 return new ArrayList<>();

@@ -8,17 +8,16 @@ import dev.binnacle.store.storage.PinnedRecords;
 import dev.binnacle.store.storage.RecordHead;
 import dev.binnacle.store.storage.StorageBackend;
 import java.nio.ByteBuffer;
-import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.RandomAccess;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The positions and sizes of the records that a read has selected. It refers to no node of the index, so a slow client
  * keeps no outdated index in memory. It is filled by one thread, and not changed once it is part of a result.
  */
-final class RecordList extends AbstractList<MvccKeyValue> implements StoredKeys, RandomAccess {
+final class RecordList implements StoredKeys {
     static final int ROW_BYTES = 16;
     static final int KEY_ONLY_ROW_BYTES = ROW_BYTES + 28;
 
@@ -84,7 +83,7 @@ final class RecordList extends AbstractList<MvccKeyValue> implements StoredKeys,
             if (keysOnly == null) {
                 selected.addRow(mainAt(row), subAt(row), messageSizeBytes(row));
             } else {
-                selected.addRecord(subAt(row), RecordHead.of(get(row)));
+                selected.addRecord(subAt(row), RecordHead.of(read(row)));
             }
         }
         return selected;
@@ -135,7 +134,11 @@ final class RecordList extends AbstractList<MvccKeyValue> implements StoredKeys,
     }
 
     @Override
-    public MvccKeyValue get(int row) {
+    public List<MvccKeyValue> read(int from, int to) {
+        return IntStream.range(from, to).mapToObj(this::read).toList();
+    }
+
+    MvccKeyValue read(int row) {
         if (keysOnly != null) {
             return new MvccKeyValue(
                     keysOnly.keys.get(row),
@@ -212,7 +215,9 @@ final class RecordList extends AbstractList<MvccKeyValue> implements StoredKeys,
     private final class KeysOnlyReader implements Reader {
         @Override
         public @Nullable KeyValueSlice[] read(int from, int to, ByteBuffer buffer) {
-            return subList(from, to).stream().map(KeyValueSlice::of).toArray(KeyValueSlice[]::new);
+            return RecordList.this.read(from, to).stream()
+                    .map(KeyValueSlice::of)
+                    .toArray(KeyValueSlice[]::new);
         }
 
         @Override

@@ -169,11 +169,12 @@ final class WriteTxn {
                 RangeQuery.Sort.BY_KEY,
                 RangeQuery.RevisionBounds.NONE,
                 RangeQuery.Projection.FULL);
-        List<MvccKeyValue> previous =
-                delete.wantsPrevious() ? reader.range(query, budget).kvs() : List.of();
+        Result.Range previous = delete.wantsPrevious() ? reader.range(query, budget) : null;
         List<byte[]> keys = reader.presentKeys(delete.keys());
         keys.forEach(this::delete);
-        return new Result.DeleteRange(keys.size(), previous);
+        return previous == null
+                ? new Result.DeleteRange(keys.size(), List.of())
+                : new Result.DeleteRange(keys.size(), previous.kvs(), previous.storedKvs());
     }
 
     private void delete(byte[] key) {

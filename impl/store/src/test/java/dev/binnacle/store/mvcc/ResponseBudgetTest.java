@@ -3,7 +3,6 @@ package dev.binnacle.store.mvcc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.store.KeyRange;
-import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreError;
 import dev.binnacle.store.StoredKeys;
@@ -14,6 +13,7 @@ import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.store.storage.MemoryBackend;
 import java.util.List;
+import java.util.Objects;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -94,11 +94,12 @@ class ResponseBudgetTest {
                         RangeQuery.Sort.BY_KEY,
                         RangeQuery.RevisionBounds.NONE,
                         RangeQuery.Projection.FULL);
-                List<MvccKeyValue> keys =
-                        ((Result.Range) view.inParts().range(all).result()).kvs();
-                for (int i = 0; i < keys.size(); i++) {
-                    assertThat(EtcdRecordCodec.encodeKeyValue(keys.get(i)))
-                            .hasSize(((StoredKeys) keys).messageSizeBytes(i));
+                Result.Range range = (Result.Range) view.inParts().range(all).result();
+                for (int i = 0; i < range.count(); i++) {
+                    StoredKeys keys = Objects.requireNonNull(range.storedKvs());
+                    assertThat(EtcdRecordCodec.encodeKeyValue(
+                                    keys.read(i, i + 1).get(0)))
+                            .hasSize(keys.messageSizeBytes(i));
                 }
             }
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.store.ApplyResult;
 import dev.binnacle.store.KeyRange;
+import dev.binnacle.store.StoredKeys;
 import dev.binnacle.store.TestCommands;
 import dev.binnacle.store.ValueFormatter;
 import dev.binnacle.store.command.Command;
@@ -17,6 +18,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -188,7 +190,8 @@ class WatchHubTest {
         watch(0, "a", 1, NO_OPTIONS);
         hub.catchUp(view, Integer.MAX_VALUE);
 
-        assertThat(((WatchResponse.LargeEvents) responses.get(1)).changes()).hasSize(2);
+        assertThat(((WatchResponse.LargeEvents) responses.get(1)).changes().size())
+                .isEqualTo(2);
     }
 
     @Test
@@ -274,11 +277,11 @@ class WatchHubTest {
         hub.catchUp(view, 100);
 
         assertThat(responses).extracting(WatchResponse::watchId).containsExactly(2L, 1L, 3L);
-        assertThat(((WatchResponse.LargeEvents) responses.get(1)).previous())
-                .hasSize(6)
-                .allMatch(kv -> kv.value().length == 1 << 20);
+        StoredKeys stored = Objects.requireNonNull(((WatchResponse.LargeEvents) responses.get(1)).previous());
+        assertThat(stored.read(0, stored.size())).hasSize(6).allMatch(kv -> kv.value().length == 1 << 20);
         assertThat(((WatchResponse.Events) responses.get(0)).events()).hasSize(6);
-        assertThat(((WatchResponse.LargeEvents) responses.get(2)).changes()).hasSize(1);
+        assertThat(((WatchResponse.LargeEvents) responses.get(2)).changes().size())
+                .isEqualTo(1);
     }
 
     @Test

@@ -62,7 +62,9 @@ class WatchLimitsTest {
         }
         if (response instanceof WatchResponse.LargeEvents large) {
             return "positions "
-                    + large.changes().stream().map(MvccKeyValue::modRevision).toList();
+                    + large.changes().read(0, large.changes().size()).stream()
+                            .map(MvccKeyValue::modRevision)
+                            .toList();
         }
         if (response instanceof WatchResponse.Canceled canceled) {
             return (canceled.isOversized() ? "oversized " : "canceled ") + canceled.compactRevision();
