@@ -10,7 +10,7 @@ package dev.binnacle.transport;
  * @param receiveFailures connections from the peer that were closed because of an invalid frame
  * @param roundTripNs round trip time of the last ping; 0 before the first
  * @param pingWaitNs how long a ping on the connection for messages has been waiting for its answer; 0 if none is
- * @param lastFailure why the last connection has ended, or could not be opened; empty before the first failure
+ * @param lastFailure why the last connection has ended, or could not be opened
  */
 public record PeerStats(
         long connectedForMs,
@@ -20,7 +20,7 @@ public record PeerStats(
         long receiveFailures,
         long roundTripNs,
         long pingWaitNs,
-        String lastFailure) {
+        ConnectionFailure lastFailure) {
     public static final long NOT_CONNECTED = -1;
 
     /** For a peer without a waiting ping and without a failure. */
@@ -31,7 +31,15 @@ public record PeerStats(
             long sendFailures,
             long receiveFailures,
             long roundTripNs) {
-        this(connectedForMs, sentBytes, receivedBytes, sendFailures, receiveFailures, roundTripNs, 0, "");
+        this(
+                connectedForMs,
+                sentBytes,
+                receivedBytes,
+                sendFailures,
+                receiveFailures,
+                roundTripNs,
+                0,
+                ConnectionFailure.NONE);
     }
 
     public boolean isConnected() {

@@ -100,7 +100,10 @@ record ConditionMetrics(NodeContext node, Supplier<Map<Long, LinkHistory>> links
                 gauge -> links.get().forEach((id, link) -> {
                     if (!link.stats().isConnected()) {
                         gauge.call(
-                                1, Long.toHexString(id), link.stats().lastFailure(), String.valueOf(link.isRefused()));
+                                1,
+                                Long.toHexString(id),
+                                link.stats().lastFailure().reason(),
+                                String.valueOf(link.isRefused()));
                     }
                 }),
                 "peer",

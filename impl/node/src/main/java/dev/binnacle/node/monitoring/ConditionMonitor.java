@@ -117,7 +117,7 @@ public final class ConditionMonitor {
                 "cut " + peer,
                 link.disconnectedSeconds() >= Thresholds.CUT_SECONDS + pauseSeconds,
                 () -> "no connection to member " + peer + " for " + duration(link.disconnectedSeconds()) + " ("
-                        + link.stats().lastFailure()
+                        + link.stats().lastFailure().reason()
                         + "). Start that member, or check its peer URL, its certificate and the network",
                 "the connection to member " + peer + " works again");
         log.update(

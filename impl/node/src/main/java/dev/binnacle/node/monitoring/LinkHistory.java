@@ -1,9 +1,8 @@
 package dev.binnacle.node.monitoring;
 
-import dev.binnacle.transport.HandshakeRefusal;
+import dev.binnacle.transport.ConnectionFailure;
 import dev.binnacle.transport.PeerStats;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -61,10 +60,6 @@ record LinkHistory(PeerStats stats, long nowNs, List<Long> delaysNs, long lostNs
 
     /** Whether the peer was reached, and one of the two has refused the other. */
     boolean isRefused() {
-        String reason = stats.lastFailure();
-        return Arrays.stream(HandshakeRefusal.values()).anyMatch(refusal -> reason.startsWith(refusal.description()))
-                || reason.contains("certificate")
-                || reason.contains("is not a member")
-                || (reason.contains("TLS") && !reason.contains("timed out") && !reason.contains("Closed"));
+        return stats.lastFailure().kind() == ConnectionFailure.Kind.REFUSED;
     }
 }

@@ -6,6 +6,8 @@ import dev.binnacle.node.BareNode;
 import dev.binnacle.node.fake.LogLines;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.command.Command;
+import dev.binnacle.transport.ConnectionFailure;
+import dev.binnacle.transport.ConnectionFailure.Kind;
 import dev.binnacle.transport.PeerStats;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -27,7 +29,15 @@ class ConditionMonitorTest {
     }
 
     private static PeerStats stats(long connectedForMs, long pingWaitSeconds, String failure) {
-        return new PeerStats(connectedForMs, 0, 0, 0, 0, 1_000_000, pingWaitSeconds * SECOND_NS, failure);
+        return new PeerStats(
+                connectedForMs,
+                0,
+                0,
+                0,
+                0,
+                1_000_000,
+                pingWaitSeconds * SECOND_NS,
+                new ConnectionFailure(Kind.DISCONNECTED, failure));
     }
 
     @Test
@@ -74,17 +84,11 @@ class ConditionMonitorTest {
     }
 
     @Test
-    void a_failed_handshake_is_a_refusal_and_a_closed_port_is_not() {
-        assertThat(LinkHistory.first(stats(-1, 0, "cluster ID mismatch (details)"), 0)
-                        .isRefused())
-                .isTrue();
-        assertThat(LinkHistory.first(stats(-1, 0, "TLS handshake failed: the certificate has expired"), 0)
-                        .isRefused())
-                .isTrue();
-        assertThat(LinkHistory.first(stats(-1, 0, "TLS handshake failed: handshake timed out"), 0)
-                        .isRefused())
-                .isFalse();
-        assertThat(LinkHistory.first(stats(-1, 0, "Connection refused"), 0).isRefused())
-                .isFalse();
+    void the_kind_of_a_failure_makes_it_a_refusal_whatever_its_text() {
+        PeerStats refused = new PeerStats(-1, 0, 0, 0, 0, 0, 0, new ConnectionFailure(Kind.REFUSED, "any text"));
+        PeerStats unreachable = stats(-1, 0, "unknown host certificates.example");
+
+        assertThat(LinkHistory.first(refused, 0).isRefused()).isTrue();
+        assertThat(LinkHistory.first(unreachable, 0).isRefused()).isFalse();
     }
 }

@@ -1,5 +1,6 @@
 package dev.binnacle.transport.netty;
 
+import dev.binnacle.transport.ConnectionFailure;
 import dev.binnacle.transport.HandshakeRefusal;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
@@ -44,7 +45,7 @@ final class OneShotRequest implements OutboundConnection.Listener {
     }
 
     @Override
-    public void onClosed(String reason, @Nullable HandshakeRefusal refusal) {
-        request.onDropped(reason);
+    public void onClosed(ConnectionFailure failure, @Nullable HandshakeRefusal refusal) {
+        request.onDropped(failure.reason());
     }
 }

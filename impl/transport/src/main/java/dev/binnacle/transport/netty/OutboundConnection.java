@@ -1,5 +1,7 @@
 package dev.binnacle.transport.netty;
 
+import dev.binnacle.transport.ConnectionFailure;
+import dev.binnacle.transport.ConnectionFailure.Kind;
 import dev.binnacle.transport.HandshakeRefusal;
 import dev.binnacle.transport.codec.FrameDecoder;
 import dev.binnacle.transport.codec.FrameEncoder;
@@ -12,10 +14,13 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.handler.timeout.IdleStateEvent;
 import java.net.URI;
+import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
 import java.util.Optional;
+import javax.net.ssl.SSLException;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +46,7 @@ final class OutboundConnection extends FrameDecoder {
          *
          * @param refusal set if the other member refused the handshake
          */
-        void onClosed(String reason, @Nullable HandshakeRefusal refusal);
+        void onClosed(ConnectionFailure failure, @Nullable HandshakeRefusal refusal);
     }
 
     private final TransportContext transportContext;
@@ -106,10 +111,14 @@ final class OutboundConnection extends FrameDecoder {
 
     /** Closes the connection, or stops opening it. */
     void close(String reason) {
-        close(reason, null);
+        close(Kind.DISCONNECTED, reason);
     }
 
-    private void close(String reason, @Nullable HandshakeRefusal refusal) {
+    void close(Kind kind, String reason) {
+        close(kind, reason, null);
+    }
+
+    private void close(Kind kind, String reason, @Nullable HandshakeRefusal refusal) {
         if (isClosed) {
             return;
         }
@@ -122,7 +131,7 @@ final class OutboundConnection extends FrameDecoder {
             request.onDropped(reason);
         }
         pendingRequests.clear();
-        listener.onClosed(reason, refusal);
+        listener.onClosed(new ConnectionFailure(kind, reason), refusal);
     }
 
     @Override
@@ -191,7 +200,7 @@ final class OutboundConnection extends FrameDecoder {
         isDeciding = false;
         if (refusal != null) {
             transportContext.refusedHandshakes.incrementAndGet();
-            close(HandshakeCheck.describe(refusal, hello, reply), refusal);
+            close(Kind.REFUSED, HandshakeCheck.describe(refusal, hello, reply), refusal);
         } else if (isClosed || !channel().isActive()) {
             close("closed by the other side");
         } else {
@@ -207,7 +216,7 @@ final class OutboundConnection extends FrameDecoder {
             transportContext.corruptFrames.incrementAndGet();
             close("received " + reason.getMessage());
         } else {
-            close("the server at this URL is not a member: received " + reason.getMessage());
+            close(Kind.REFUSED, "the server at this URL is not a member: received " + reason.getMessage());
         }
     }
 
@@ -223,7 +232,9 @@ final class OutboundConnection extends FrameDecoder {
     public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
         if (event instanceof SslHandshakeCompletionEvent handshake && !handshake.isSuccess()) {
             transportContext.failedHandshakes.incrementAndGet();
-            close("TLS handshake failed: " + TransportContext.rootCauseMessage(handshake.cause()));
+            close(
+                    kindOfTlsFailure(handshake.cause()),
+                    "TLS handshake failed: " + TransportContext.rootCauseMessage(handshake.cause()));
         } else if (event instanceof IdleStateEvent) {
             close("nothing received for " + transportContext.config.timing().idleTimeoutMs() + " ms");
         } else {
@@ -241,6 +252,16 @@ final class OutboundConnection extends FrameDecoder {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        close(TransportContext.rootCauseMessage(cause));
+        // In TLS 1.3, a server rejects a certificate after the client has completed its part of the handshake.
+        boolean isTls = cause instanceof SSLException || cause.getCause() instanceof SSLException;
+        close(
+                isTls && !isReady ? kindOfTlsFailure(cause) : Kind.DISCONNECTED,
+                TransportContext.rootCauseMessage(cause));
+    }
+
+    private static Kind kindOfTlsFailure(Throwable failure) {
+        Throwable cause = TransportContext.rootCause(failure);
+        boolean isUnanswered = cause instanceof SslHandshakeTimeoutException || cause instanceof ClosedChannelException;
+        return isUnanswered ? Kind.DISCONNECTED : Kind.REFUSED;
     }
 }

@@ -3,6 +3,7 @@ package dev.binnacle.transport.netty;
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.UrgentMessages;
 import dev.binnacle.transport.Backlog;
+import dev.binnacle.transport.ConnectionFailure;
 import dev.binnacle.transport.HandshakeRefusal;
 import dev.binnacle.transport.TransportConfig;
 import dev.binnacle.transport.codec.FrameEncoder;
@@ -342,18 +343,19 @@ final class PeerChannel implements OutboundConnection.Listener {
     }
 
     @Override
-    public void onClosed(String reason, @Nullable HandshakeRefusal refusal) {
+    public void onClosed(ConnectionFailure failure, @Nullable HandshakeRefusal refusal) {
         OutboundConnection lost = connection;
         if (lost == null) {
             return; // closed by closeIdle
         }
         boolean wasReady = pingTask != null;
         clearConnection();
+        String reason = failure.reason();
         lastFailure = reason;
         isAccepting = false;
         if (purpose == Purpose.MESSAGES) {
             counters.setDisconnected();
-            counters.setLastFailure(reason);
+            counters.setLastFailure(failure);
         }
         dropAll(reason);
         if (isClosed) {

@@ -1,5 +1,6 @@
 package dev.binnacle.transport.netty;
 
+import dev.binnacle.transport.ConnectionFailure.Kind;
 import dev.binnacle.transport.PeerUrl;
 import dev.binnacle.transport.TransportConfig;
 import dev.binnacle.transport.codec.Hello;
@@ -72,7 +73,7 @@ final class PeerConnector {
     private void resolve(OutboundConnection connection, EventLoop loop) {
         URI url = connection.url();
         if (PeerUrl.isTls(url) && transportContext.clientSslContext() == null) {
-            connection.close("the URL is https, but this member has no TLS files for its peers");
+            connection.close(Kind.REFUSED, "the URL is https, but this member has no TLS files for its peers");
             return;
         }
         dnsResolver.resolve(PeerUrl.host(url), loop, addresses -> {

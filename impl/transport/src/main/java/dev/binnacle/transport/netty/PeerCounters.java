@@ -1,5 +1,6 @@
 package dev.binnacle.transport.netty;
 
+import dev.binnacle.transport.ConnectionFailure;
 import dev.binnacle.transport.PeerStats;
 import io.netty.util.concurrent.Ticker;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +18,7 @@ final class PeerCounters {
     private volatile long roundTripNs;
     private volatile long connectedSinceNs = NOT_CONNECTED;
     private volatile long pingSinceNs = NOT_CONNECTED;
-    private volatile String lastFailure = "";
+    private volatile ConnectionFailure lastFailure = ConnectionFailure.NONE;
 
     PeerCounters(Ticker clock) {
         this.clock = clock;
@@ -39,8 +40,8 @@ final class PeerCounters {
         }
     }
 
-    void setLastFailure(String reason) {
-        lastFailure = reason;
+    void setLastFailure(ConnectionFailure failure) {
+        lastFailure = failure;
     }
 
     void setRoundTrip(long newRoundTripNs) {

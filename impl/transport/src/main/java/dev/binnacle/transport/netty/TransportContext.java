@@ -86,15 +86,20 @@ final class TransportContext {
         return Long.toHexString(id);
     }
 
+    static Throwable rootCause(Throwable failure) {
+        Throwable innermost = failure;
+        for (int depth = 0; innermost.getCause() != null && depth < CAUSES_MAX; depth++) {
+            innermost = innermost.getCause();
+        }
+        return innermost;
+    }
+
     /**
      * Returns the message of the innermost cause in one line. Netty's outer exceptions only state that there was a
      * failure.
      */
     static String rootCauseMessage(Throwable failure) {
-        Throwable innermost = failure;
-        for (int depth = 0; innermost.getCause() != null && depth < CAUSES_MAX; depth++) {
-            innermost = innermost.getCause();
-        }
+        Throwable innermost = rootCause(failure);
         if (innermost instanceof NotSslRecordException) {
             return "the other side does not use TLS"; // the exception's message is a dump of the received bytes
         }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.Message;
+import dev.binnacle.transport.ConnectionFailure;
+import dev.binnacle.transport.ConnectionFailure.Kind;
 import dev.binnacle.transport.HandshakeRefusal;
 import dev.binnacle.transport.PeerStats;
 import dev.binnacle.transport.TransportConfig;
@@ -129,7 +131,8 @@ class PeerChannelTest {
         peers.newest().channel.close();
         peers.run();
         assertThat(stats().connectedForMs()).isEqualTo(PeerStats.NOT_CONNECTED);
-        assertThat(stats().lastFailure()).isEqualTo("closed by the other side");
+        assertThat(stats().lastFailure())
+                .isEqualTo(new ConnectionFailure(Kind.DISCONNECTED, "closed by the other side"));
         assertFailed(pending, "closed by the other side");
         peers.advanceMs(150);
 
@@ -178,7 +181,8 @@ class PeerChannelTest {
         assertThat(peers.newest().channel.isOpen()).isTrue();
         peers.advanceMs(1);
         assertThat(peers.newest().channel.isOpen()).isFalse();
-        assertThat(stats().lastFailure()).isEqualTo("no response within 200 ms");
+        assertThat(stats().lastFailure())
+                .isEqualTo(new ConnectionFailure(Kind.DISCONNECTED, "no response within 200 ms"));
     }
 
     @Test
@@ -191,6 +195,7 @@ class PeerChannelTest {
 
         assertFailed(waiting, "permanently removed from the cluster (the client is member 1). Stop it");
         assertThat(handler.calls).containsExactly("refused: REMOVED");
+        assertThat(stats().lastFailure().kind()).isEqualTo(Kind.REFUSED);
         assertThat(context.stats(0).refusedHandshakes()).isOne();
         assertThat(stats().sendFailures()).isOne();
     }
@@ -209,7 +214,8 @@ class PeerChannelTest {
         peers.connections.get(0).send(type, out -> out.writeZero(7));
         peers.run();
 
-        assertThat(stats().lastFailure()).isEqualTo(reason);
+        assertThat(stats().lastFailure())
+                .isEqualTo(new ConnectionFailure(isReady ? Kind.DISCONNECTED : Kind.REFUSED, reason));
         assertThat(context.stats(0).corruptFrames()).isEqualTo(corruptCount);
     }
 
@@ -222,7 +228,8 @@ class PeerChannelTest {
         assertThat(stats().pingWaitNs()).isEqualTo(899_000_000);
         peers.advanceMs(2);
 
-        assertThat(stats().lastFailure()).isEqualTo("nothing received for 1000 ms");
+        assertThat(stats().lastFailure())
+                .isEqualTo(new ConnectionFailure(Kind.DISCONNECTED, "nothing received for 1000 ms"));
         assertThat(stats().pingWaitNs()).isZero();
     }
 

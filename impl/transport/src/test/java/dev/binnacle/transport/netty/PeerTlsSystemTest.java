@@ -9,6 +9,7 @@ import dev.binnacle.tls.SelfSignedCertificates;
 import dev.binnacle.tls.TestCertificateAuthority;
 import dev.binnacle.tls.TlsFiles;
 import dev.binnacle.tls.TrustPolicy;
+import dev.binnacle.transport.ConnectionFailure.Kind;
 import dev.binnacle.transport.PeerTls;
 import dev.binnacle.transport.TransportConfig;
 import java.io.IOException;
@@ -73,6 +74,9 @@ class PeerTlsSystemTest {
                     .anySatisfy(line -> assertThat(line)
                             .startsWith("WARN cannot reach peer b at https://127.0.0.1:")
                             .containsIgnoringCase("alert"));
+            assertThat(alice.transport.peerStats().values())
+                    .extracting(stats -> stats.lastFailure().kind())
+                    .containsExactly(Kind.REFUSED);
             assertThat(bob.transport.stats().failedHandshakes()).isPositive();
         }
     }
@@ -88,6 +92,9 @@ class PeerTlsSystemTest {
             assertThat(TestPeer.next(log.lines) + TestPeer.next(log.lines))
                     .contains("cannot reach peer b at " + bob.url()
                             + ": TLS handshake failed: x509: certificate signed by unknown authority");
+            assertThat(alice.transport.peerStats().values())
+                    .extracting(stats -> stats.lastFailure().kind())
+                    .containsExactly(Kind.REFUSED);
         }
     }
 
