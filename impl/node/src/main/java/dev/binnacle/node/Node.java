@@ -16,7 +16,9 @@ import dev.binnacle.node.healing.PeerAdmission;
 import dev.binnacle.node.leadership.Leadership;
 import dev.binnacle.node.leases.Leases;
 import dev.binnacle.node.maintenance.Maintenance;
+import dev.binnacle.node.membership.ClusterVersionProposer;
 import dev.binnacle.node.membership.MemberList;
+import dev.binnacle.node.membership.MembershipRequests;
 import dev.binnacle.node.peer.PeerRequestHandler;
 import dev.binnacle.node.runtime.AgentRunner;
 import dev.binnacle.node.runtime.EventLoopAgentRunner;
@@ -75,34 +77,31 @@ final class Node {
                 ClientWrites.of(storage, context.store()::view, context.clock()),
                 this::onFailure);
 
+        RecoveredLog recovered = storage.recovered();
+        context.wal().metrics().resetEnd(recovered.termAt(recovered.lastIndex()), recovered.lastIndex());
+
         // Each feature registers itself. Observers of the store are called in this order.
+        this.leadership = new Leadership(context);
+        MembershipRequests requests = new MembershipRequests(context);
+
         Leases leases = new Leases(context);
         Watches watches = new Watches(context);
         RevisionCompactor compactor = new RevisionCompactor(context);
         SpaceLimits space = SpaceLimits.register(context, environment.files());
         this.maintenance = new Maintenance(context, space::quotaBytes);
-        this.leadership = new Leadership(context);
         this.corruptionChecks = new CorruptionChecks(context);
         this.backup = journal == null ? null : new MemberBackup(context, journal, admission::record);
-        this.snapshots = new SnapshotWorker(context, fileWorker, storage.recovered(), space::hasAmpleDiskSpace);
+        ClusterVersionProposer.register(context);
+        environment.addMonitors(context);
+        NodeMetrics.register(context);
+        StoreMetrics metrics = new StoreMetrics(context.metrics(), context.store());
+        this.localMember =
+                new LocalMember(context, leases, requests, maintenance, space, watches, compactor, leadership, metrics);
+
+        this.snapshots = new SnapshotWorker(context, fileWorker, recovered, space::hasAmpleDiskSpace);
         this.healing = new Healing(context, admission, storage.wal(), fileWorker);
         this.membership = new MemberList(context, healing::recordMembers, this::onRemoval);
-        environment.addMonitors(context);
-        RecoveredLog recovered = storage.recovered();
-        context.wal().metrics().resetEnd(recovered.termAt(recovered.lastIndex()), recovered.lastIndex());
-        NodeMetrics.register(context);
-
         this.consensusAgent = new ConsensusAgent(context, parts.core, parts.pendingProposals, snapshots);
-        this.localMember = new LocalMember(
-                context,
-                leases,
-                membership.requests(),
-                maintenance,
-                space,
-                watches,
-                compactor,
-                leadership,
-                new StoreMetrics(context.metrics(), context.store()));
     }
 
     /**

@@ -7,7 +7,7 @@ import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.node.leadership.Leadership;
 import dev.binnacle.node.leases.Leases;
 import dev.binnacle.node.maintenance.Maintenance;
-import dev.binnacle.node.membership.MemberList;
+import dev.binnacle.node.membership.MembershipRequests;
 import dev.binnacle.node.space.SpaceLimits;
 import dev.binnacle.node.watch.Watches;
 
@@ -19,7 +19,7 @@ public record ServingNode(BareNode node, MemberApi member) {
         LocalMember member = new LocalMember(
                 context,
                 new Leases(context),
-                new MemberList(context, members -> {}, () -> {}).requests(),
+                new MembershipRequests(context),
                 new Maintenance(context, space::quotaBytes),
                 space,
                 new Watches(context),

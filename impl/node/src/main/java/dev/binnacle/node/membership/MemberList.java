@@ -1,6 +1,5 @@
 package dev.binnacle.node.membership;
 
-import dev.binnacle.etcd.rpc.MembershipApi;
 import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.node.feature.NodeContext;
@@ -11,9 +10,8 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** Makes this member known to its cluster, follows the list of members, and serves the requests that change it. */
+/** Makes this member known to its cluster, and follows the list of members. */
 public final class MemberList {
-    private final MembershipRequests requests;
     private final MemberPublisher publisher;
 
     /**
@@ -22,7 +20,6 @@ public final class MemberList {
      */
     public MemberList(NodeContext node, Consumer<List<ClusterMember>> onChange, Runnable onRemoval) {
         StoreAgent store = node.store();
-        this.requests = new MembershipRequests(node);
 
         List<String> clientUrls = node.config().urls().advertiseClient().stream()
                 .map(Object::toString)
@@ -32,10 +29,6 @@ public final class MemberList {
         this.publisher = new MemberPublisher(command, node.consensus(), node.condition()::isHealing);
         store.addObserver(publisher);
         store.timers().repeat(MemberPublisher.RETRY, publisher::publish);
-
-        ClusterVersionProposer version = new ClusterVersionProposer(node.state(), node::proposeAsRoot);
-        store.addObserver(version);
-        store.timers().repeat(ClusterVersionProposer.RETRY, () -> version.propose(store.view()));
 
         Consumer<List<ClusterMember>> connect =
                 members -> node.peers().setMembers(members, id -> store.view().isRemovedMember(id));
@@ -47,10 +40,6 @@ public final class MemberList {
                 node.peers().forgetRemovedMembers();
             }
         });
-    }
-
-    public MembershipApi requests() {
-        return requests;
     }
 
     /** Completes when the cluster knows this member and has decided its version, and the member has all its data. */

@@ -32,7 +32,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ToLongFunction;
 
 /** Adds, removes, updates and promotes members. */
-final class MembershipRequests implements MembershipApi {
+public final class MembershipRequests implements MembershipApi {
     /** The id of a learner → the members after its promotion. */
     static final PeerRequest<Long, ClusterMembers> PROMOTE =
             new PeerRequest<>(3, PeerRpcCodec.LONG, PeerRpcCodec.CLUSTER_MEMBERS);
@@ -54,7 +54,7 @@ final class MembershipRequests implements MembershipApi {
     private final LongAdder promotions = new LongAdder();
     private final Map<RequestFailure, LongAdder> promotionFailures = new ConcurrentHashMap<>();
 
-    MembershipRequests(NodeContext node) {
+    public MembershipRequests(NodeContext node) {
         this.node = node;
         this.memberId = node.memberId();
         this.state = node.state();

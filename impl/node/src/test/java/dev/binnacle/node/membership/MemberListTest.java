@@ -29,6 +29,7 @@ class MemberListTest {
 
     @BeforeEach
     void start() {
+        ClusterVersionProposer.register(node.context);
         node.start();
     }
 
