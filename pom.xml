@@ -20,6 +20,7 @@
     <module>impl/cli</module>
     <module>impl/local-cluster</module>
     <module>impl/raft</module>
+    <module>impl/statemachine</module>
     <module>impl/store</module>
     <module>linearizability-checker</module>
     <module>impl/backend</module>
@@ -27,6 +28,7 @@
     <module>impl/wal</module>
     <module>impl/tls</module>
     <module>impl/transport</module>
+    <module>impl/replication</module>
     <module>impl/etcd</module>
     <module>impl/diagnosis</module>
     <module>impl/translation</module>
@@ -136,6 +138,16 @@
       <dependency>
         <groupId>dev.binnacle</groupId>
         <artifactId>binnacle-raft</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.binnacle</groupId>
+        <artifactId>binnacle-statemachine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.binnacle</groupId>
+        <artifactId>binnacle-replication</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

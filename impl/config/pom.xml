@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-replication</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-raft</artifactId>
     </dependency>
     <dependency>
@@ -46,42 +50,4 @@
       <artifactId>snakeyaml</artifactId>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- For the class Release. Without git, the commit is unknown unless -Dbinnacle.commit names it. -->
-            <id>release-name</id>
-            <phase>process-resources</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <!-- Names the repository, so that sources which were unpacked inside another one do not get its commit. -->
-                <exec executable="git" dir="${root.dir}" failifexecutionfails="false" outputproperty="git.commit"
-                      errorproperty="git.error">
-                  <arg line="--git-dir=.git describe --always --dirty --abbrev=8 --exclude=*"/>
-                </exec>
-                <property name="git.commit" value=""/>
-                <property name="binnacle.commit" value="${git.commit}"/>
-                <echo file="${project.build.directory}/release.properties"
-                      message="version=${project.version}&#10;commit=${binnacle.commit}&#10;"/>
-                <!-- An unchanged file keeps its time, so that the modules which use this one are not compiled again. -->
-                <copy todir="${project.build.outputDirectory}/dev/binnacle/config" overwrite="true">
-                  <fileset dir="${project.build.directory}" includes="release.properties">
-                    <different targetdir="${project.build.outputDirectory}/dev/binnacle/config"/>
-                  </fileset>
-                </copy>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -10,12 +10,12 @@
   </parent>
   <artifactId>binnacle-node</artifactId>
   <name>Binnacle :: node</name>
-  <description>A member without clock, thread, socket or file</description>
+  <description>etcd's features of a member, without clock, thread, socket or file</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-cli</artifactId>
+      <artifactId>binnacle-replication</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
@@ -58,16 +58,19 @@
       <artifactId>binnacle-diagnosis</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.agrona</groupId>
-      <artifactId>agrona</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-replication</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

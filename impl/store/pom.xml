@@ -11,4 +11,11 @@
   <artifactId>binnacle-store</artifactId>
   <name>Binnacle :: store</name>
   <description>The keyspace: revisions, leases, watches, auth</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-statemachine</artifactId>
+    </dependency>
+  </dependencies>
 </project>

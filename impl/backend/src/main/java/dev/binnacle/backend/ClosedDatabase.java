@@ -1,8 +1,10 @@
 package dev.binnacle.backend;
 
 import dev.binnacle.backend.file.AppliedPosition;
-import dev.binnacle.backend.file.DirectoryLock;
-import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.statemachine.file.DirectoryLock;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.storage.BackendException;
+import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

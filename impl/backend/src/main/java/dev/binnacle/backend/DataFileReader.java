@@ -2,13 +2,15 @@ package dev.binnacle.backend;
 
 import dev.binnacle.backend.bolt.BucketSource;
 import dev.binnacle.backend.file.AppliedPosition;
-import dev.binnacle.backend.file.DirectoryLock;
-import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backend.file.KeyValueCodec;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.backend.file.TableEntry;
 import dev.binnacle.backend.lmdb.LmdbFile;
 import dev.binnacle.backend.snapshot.TreeDecoder;
+import dev.binnacle.statemachine.file.DirectoryLock;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.storage.BackendException;
+import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.store.storage.StorageBackend.Table;

@@ -1,9 +1,11 @@
 package dev.binnacle.backend;
 
 import dev.binnacle.backend.RocksFiles.Family;
-import dev.binnacle.backend.file.DirectoryLock;
-import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backend.file.Revision;
+import dev.binnacle.statemachine.file.DirectoryLock;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.storage.BackendException;
+import dev.binnacle.statemachine.storage.SnapshotReceiver;
 import dev.binnacle.store.Invariant;
 import dev.binnacle.store.storage.StorageBackend.Size;
 import java.io.IOException;

@@ -2,8 +2,10 @@ package dev.binnacle.backend;
 
 import dev.binnacle.backend.file.AppliedPosition;
 import dev.binnacle.backend.file.DamagedFileException;
-import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backend.lmdb.LmdbFile;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.storage.BackendException;
+import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import dev.binnacle.store.Invariant;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;

@@ -5,6 +5,7 @@ import dev.binnacle.backend.file.Revision;
 import dev.binnacle.backend.file.TableEntry;
 import dev.binnacle.backend.snapshot.SnapshotReader;
 import dev.binnacle.backend.snapshot.TreeDecoder;
+import dev.binnacle.statemachine.storage.CopyStream;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
 import java.util.Arrays;

@@ -1,5 +1,6 @@
 package dev.binnacle.backend;
 
+import dev.binnacle.statemachine.storage.ReopeningNeededException;
 import org.jspecify.annotations.Nullable;
 
 /** A write did not fit on the disk. The database is unchanged, and the write can be repeated. */

@@ -1,9 +1,14 @@
 package dev.binnacle.backend;
 
+import dev.binnacle.statemachine.storage.AppliedState;
+import dev.binnacle.statemachine.storage.BackendException;
+import dev.binnacle.statemachine.storage.CopyStream;
+import dev.binnacle.statemachine.storage.DurableState;
+import dev.binnacle.statemachine.storage.ReceivedSnapshot;
+import dev.binnacle.store.cluster.ClusterMembership;
 import dev.binnacle.store.storage.StorageBackend;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
 
 /**
@@ -12,7 +17,7 @@ import java.util.function.LongConsumer;
  *
  * <p>Threads belong to the implementation. Callbacks of the futures may run on one of them, and must be short.
  */
-public interface DurableBackend extends StorageBackend, AutoCloseable {
+public interface DurableBackend extends StorageBackend, DurableState {
     /** Index of the last durable log entry. The log may discard the entries through it. Thread-safe. */
     long flushedIndex();
 
@@ -24,22 +29,26 @@ public interface DurableBackend extends StorageBackend, AutoCloseable {
      */
     void flush();
 
-    /** As {@link #flush}, without waiting. The future completes with {@link #flushedIndex}, or exceptionally. */
-    CompletableFuture<Long> flushAsync();
+    @Override
+    default AppliedState applied() {
+        return new AppliedState(appliedIndex(), appliedTerm(), ClusterMembership.tableIn(this));
+    }
 
-    /**
-     * Completes normally with the error that makes all further writes fail, in this backend or in the one that replaces
-     * it. That is a {@link DatabaseDamagedException} if a read or a check of the files has found damage.
-     */
-    CompletionStage<BackendException> failure();
+    @Override
+    default long snapshotSizeBytes() {
+        Size size = size();
+        return Math.min(size.fileBytes(), size.usedBytes());
+    }
 
-    /**
-     * Copies all applied log entries for a follower, in the format that {@link SnapshotReceiver} reads. Must be called
-     * by the applying thread; returns immediately.
-     *
-     * @param membership stored unchanged in the header of the snapshot, at most 1 MiB
-     */
-    CompletableFuture<CopyStream> openSnapshot(byte[] membership);
+    @Override
+    default boolean hasContents() {
+        return RestoredHistory.hasContents(this);
+    }
+
+    @Override
+    default long contentHash() {
+        return RestoredHistory.of(this);
+    }
 
     /**
      * Copies all applied log entries as a database file of etcd, as used by its backups. Must be called by the applying
@@ -49,9 +58,6 @@ public interface DurableBackend extends StorageBackend, AutoCloseable {
 
     /** As {@link #openSnapshot}, for a reader in this process. */
     CompletableFuture<StateCopy> openState();
-
-    /** Receives snapshots from the leader, for {@link #replaceWith}. There must be only one receiver at a time. */
-    SnapshotReceiver snapshotReceiver();
 
     /**
      * Replaces the database by {@code snapshot} and opens it. After a crash, the member has either the old or the new
@@ -79,8 +85,4 @@ public interface DurableBackend extends StorageBackend, AutoCloseable {
     default long nativeMemoryBytes() {
         return 0;
     }
-
-    /** Makes all applied log entries durable if possible, waits until all reads have ended, and closes the database. */
-    @Override
-    void close();
 }

@@ -1,6 +1,8 @@
 package dev.binnacle.backend;
 
-import dev.binnacle.backend.file.AppliedPosition;
+import dev.binnacle.statemachine.storage.BackendException;
+import dev.binnacle.statemachine.storage.CopyStream;
+import dev.binnacle.statemachine.storage.LogPosition;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -84,8 +86,8 @@ final class EncodedCopy extends CopyStream {
     }
 
     @Override
-    public AppliedPosition appliedPosition() {
-        return state.appliedPosition();
+    public LogPosition appliedPosition() {
+        return state.appliedPosition().inLog();
     }
 
     @Override

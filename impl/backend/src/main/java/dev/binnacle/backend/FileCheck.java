@@ -1,5 +1,7 @@
 package dev.binnacle.backend;
 
+import dev.binnacle.statemachine.storage.BackendException;
+import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;

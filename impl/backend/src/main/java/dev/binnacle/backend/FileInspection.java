@@ -2,8 +2,8 @@ package dev.binnacle.backend;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backend.file.NativePath;
+import dev.binnacle.statemachine.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -1,11 +1,13 @@
 package dev.binnacle.backend;
 
-import dev.binnacle.backend.file.AppliedPosition;
-import dev.binnacle.backend.file.DurableFiles;
-import dev.binnacle.backend.snapshot.SnapshotException;
 import dev.binnacle.backend.snapshot.SnapshotHeader;
 import dev.binnacle.backend.snapshot.SnapshotReader;
 import dev.binnacle.backend.snapshot.TreeDecoder;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.storage.LogPosition;
+import dev.binnacle.statemachine.storage.ReceivedSnapshot;
+import dev.binnacle.statemachine.storage.SnapshotException;
+import dev.binnacle.statemachine.storage.SnapshotReceiver;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +23,7 @@ final class FileSnapshotReceiver implements SnapshotReceiver {
 
     private record Transfer(SnapshotReader reader, TreeDecoder decoder, DatabaseBuilder builder) {}
 
-    private record Received(AppliedPosition applied) implements ReceivedSnapshot {}
+    private record Received(LogPosition applied) implements ReceivedSnapshot {}
 
     FileSnapshotReceiver(DatabaseDirectory directory, BackendConfig config) {
         this.directory = directory;
@@ -56,7 +58,12 @@ final class FileSnapshotReceiver implements SnapshotReceiver {
     }
 
     @Override
-    public @Nullable SnapshotHeader header() {
+    public byte @Nullable [] header() {
+        SnapshotHeader header = wholeHeader();
+        return header == null ? null : header.membership();
+    }
+
+    private @Nullable SnapshotHeader wholeHeader() {
         return transfer == null ? null : transfer.reader.header();
     }
 
@@ -67,7 +74,7 @@ final class FileSnapshotReceiver implements SnapshotReceiver {
 
     @Override
     public ReceivedSnapshot finish() throws IOException {
-        SnapshotHeader header = header();
+        SnapshotHeader header = wholeHeader();
         try {
             if (transfer == null || header == null || !transfer.reader.isComplete()) {
                 throw new SnapshotException("is truncated");
@@ -75,7 +82,7 @@ final class FileSnapshotReceiver implements SnapshotReceiver {
             transfer.decoder.finish();
             transfer.builder.finish(header.applied());
             close();
-            return new Received(header.applied());
+            return new Received(header.applied().inLog());
         } catch (IOException | RuntimeException e) {
             throw discardAfter(e);
         }

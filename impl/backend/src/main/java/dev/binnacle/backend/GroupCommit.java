@@ -1,5 +1,7 @@
 package dev.binnacle.backend;
 
+import dev.binnacle.statemachine.storage.BackendException;
+import dev.binnacle.statemachine.storage.ReopeningNeededException;
 import dev.binnacle.store.Invariant;
 import java.io.IOException;
 import java.io.UncheckedIOException;

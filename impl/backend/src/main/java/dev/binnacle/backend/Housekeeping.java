@@ -1,5 +1,6 @@
 package dev.binnacle.backend;
 
+import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;

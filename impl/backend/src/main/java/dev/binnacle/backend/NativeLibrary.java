@@ -1,6 +1,7 @@
 package dev.binnacle.backend;
 
-import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.storage.BackendException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

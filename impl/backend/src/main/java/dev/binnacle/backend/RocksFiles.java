@@ -2,11 +2,13 @@ package dev.binnacle.backend;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backend.file.KeyValueCodec;
 import dev.binnacle.backend.file.NativePath;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.backend.file.TableEntry;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.storage.BackendException;
+import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,6 +2,9 @@ package dev.binnacle.backend;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.binnacle.statemachine.storage.CopyStream;
+import dev.binnacle.statemachine.storage.ReceivedSnapshot;
+import dev.binnacle.statemachine.storage.SnapshotReceiver;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.StorageBackend;
 import dev.binnacle.store.storage.StorageBackend.Table;

@@ -10,9 +10,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.backend.file.AppliedPosition;
-import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backend.file.Revision;
-import dev.binnacle.backend.snapshot.SnapshotException;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.storage.BackendException;
+import dev.binnacle.statemachine.storage.CopyStream;
+import dev.binnacle.statemachine.storage.DatabaseDamagedException;
+import dev.binnacle.statemachine.storage.ReopeningNeededException;
+import dev.binnacle.statemachine.storage.SnapshotException;
+import dev.binnacle.statemachine.storage.SnapshotReceiver;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.binnacle.backend;
 
-import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.statemachine.file.DurableFiles;
 import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,9 @@ import static dev.binnacle.backend.BackendFixtures.bytes;
 import static dev.binnacle.backend.BackendFixtures.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.storage.BackendException;
+import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import dev.binnacle.store.storage.PinnedRecords;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import static dev.binnacle.backend.BackendFixtures.commitOnFlush;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.backend.file.AppliedPosition;
-import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backend.file.Revision;
+import dev.binnacle.statemachine.file.DurableFiles;
 import dev.binnacle.store.MvccKeyValue;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;

@@ -3,6 +3,8 @@ package dev.binnacle.backend;
 import static dev.binnacle.backend.BackendFixtures.commitOnFlush;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.statemachine.storage.CopyStream;
+import dev.binnacle.statemachine.storage.SnapshotReceiver;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;

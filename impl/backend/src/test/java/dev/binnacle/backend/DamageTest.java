@@ -6,7 +6,10 @@ import static dev.binnacle.backend.BackendFixtures.contentsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.storage.BackendException;
+import dev.binnacle.statemachine.storage.CopyStream;
+import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.backend.file.AppliedPosition;
-import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

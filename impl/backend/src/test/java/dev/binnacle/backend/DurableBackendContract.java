@@ -8,6 +8,9 @@ import static dev.binnacle.backend.BackendFixtures.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.statemachine.storage.CopyStream;
+import dev.binnacle.statemachine.storage.ReceivedSnapshot;
+import dev.binnacle.statemachine.storage.SnapshotReceiver;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
@@ -231,7 +234,7 @@ public abstract class DurableBackendContract {
         try (SnapshotReceiver receiver = backend.snapshotReceiver()) {
             receiver.storeChunk(0, Arrays.copyOf(whole, 1000));
 
-            assertThat(Objects.requireNonNull(receiver.header()).membership()).isEqualTo(bytes("members"));
+            assertThat(receiver.header()).isEqualTo(bytes("members"));
             assertThat(receiver.storeChunk(1001, new byte[10])).isEqualTo(1000);
             assertThat(receiver.storeChunk(0, whole)).isEqualTo(whole.length);
             assertThat(receiver.finish().applied().index()).isEqualTo(100);

@@ -3,7 +3,7 @@ package dev.binnacle.backend;
 import static dev.binnacle.backend.BackendFixtures.commitOnFlush;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.statemachine.file.DurableFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.backend.bolt.BoltReader;
 import dev.binnacle.backend.bolt.LiveBoltReader;
+import dev.binnacle.statemachine.storage.CopyStream;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.store.storage.StorageBackend.Table;

@@ -5,7 +5,12 @@ import static dev.binnacle.backend.BackendFixtures.contentsAfter;
 import static dev.binnacle.backend.BackendFixtures.contentsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.storage.BackendException;
+import dev.binnacle.statemachine.storage.CopyStream;
+import dev.binnacle.statemachine.storage.DatabaseDamagedException;
+import dev.binnacle.statemachine.storage.ReopeningNeededException;
+import dev.binnacle.statemachine.storage.SnapshotReceiver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -6,6 +6,9 @@ import static dev.binnacle.backend.BackendFixtures.contentsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.statemachine.storage.CopyStream;
+import dev.binnacle.statemachine.storage.DatabaseDamagedException;
+import dev.binnacle.statemachine.storage.SnapshotReceiver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,9 @@ import static dev.binnacle.backend.BackendFixtures.commitOnFlush;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.storage.CopyStream;
+import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import dev.binnacle.store.MvccKeyValue;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,8 +5,8 @@ import static dev.binnacle.backend.BackendFixtures.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backend.file.Revision;
+import dev.binnacle.statemachine.file.DurableFiles;
 import dev.binnacle.store.KeyValueSlice;
 import dev.binnacle.store.storage.PinnedRecords;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package dev.binnacle.backend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.statemachine.storage.ReceivedSnapshot;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.StorageBackend;
 import dev.binnacle.store.storage.StorageBackend.Table;

@@ -8,9 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.binnacle.backend.file.AppliedPosition;
-import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backend.file.KeyValueCodec;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.storage.BackendException;
+import dev.binnacle.statemachine.storage.CopyStream;
+import dev.binnacle.statemachine.storage.LogPosition;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.PinnedRecords;
 import dev.binnacle.store.storage.StorageBackend.Table;
@@ -148,7 +150,7 @@ class RocksBackendTest {
         assertThatThrownBy(() -> backend.delete(Table.META, bytes("k"))).hasMessage("the backend is closed");
         assertThatThrownBy(() -> backend.markApplied(1, 1)).hasMessage("the backend is closed");
         assertThatThrownBy(backend::flush).hasMessageContaining("the backend is closed");
-        assertThatThrownBy(() -> backend.replaceWith(() -> AppliedPosition.NONE))
+        assertThatThrownBy(() -> backend.replaceWith(() -> new LogPosition(0, 0)))
                 .hasMessage("the backend is closed");
     }
 

@@ -3,6 +3,7 @@ package dev.binnacle.backend;
 import static dev.binnacle.backend.BackendFixtures.commitOnFlush;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.statemachine.storage.BackendException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,9 +19,9 @@ class RocksFilesTest {
     @CsvSource({
         "WRITE, write to, No space left on device, dev.binnacle.backend.DiskFullException",
         "WRITE, open,     Disk quota exceeded,     dev.binnacle.backend.DiskFullException",
-        "WRITE, read,     No space left on device, dev.binnacle.backend.BackendException",
-        "READ,  open,     No space left on device, dev.binnacle.backend.BackendException",
-        "READ,  open,     Disk quota exceeded,     dev.binnacle.backend.BackendException"
+        "WRITE, read,     No space left on device, dev.binnacle.statemachine.storage.BackendException",
+        "READ,  open,     No space left on device, dev.binnacle.statemachine.storage.BackendException",
+        "READ,  open,     Disk quota exceeded,     dev.binnacle.statemachine.storage.BackendException"
     })
     void a_full_disk_is_an_ordinary_failure_for_whatever_only_reads(
             RocksFiles.Mode mode, String action, String error, Class<?> expected) {

@@ -4,7 +4,8 @@ import static dev.binnacle.backend.BackendFixtures.commitOnFlush;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.storage.BackendException;
 import dev.binnacle.store.MvccKeyValue;
 import java.nio.file.Path;
 import java.util.Random;

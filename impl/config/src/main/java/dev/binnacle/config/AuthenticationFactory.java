@@ -4,6 +4,7 @@ import dev.binnacle.config.MemberConfig.AuthSettings.SignedTokens;
 import dev.binnacle.etcd.token.AuthenticationConfig;
 import dev.binnacle.etcd.token.SigningKey;
 import dev.binnacle.etcd.token.TokenProvider;
+import dev.binnacle.replication.config.StartException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

@@ -4,6 +4,8 @@ import dev.binnacle.backup.location.BackupUrl;
 import dev.binnacle.backup.ship.RetentionPolicy;
 import dev.binnacle.etcd.MonitoringConfig;
 import dev.binnacle.etcd.ServerConfig;
+import dev.binnacle.replication.config.MemberPaths;
+import dev.binnacle.replication.config.ReplicaConfig;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,6 +36,30 @@ public record MemberConfig(
         FeatureGates featureGates,
         LogSettings logging,
         MonitoringConfig monitoring) {
+
+    /** The settings that replication reads. */
+    public ReplicaConfig replica() {
+        return new ReplicaConfig(
+                new MemberPaths(directories.dataDir, directories.walDir),
+                urls.initialAdvertisePeer,
+                urls.advertiseClient,
+                new ReplicaConfig.Cluster(
+                        cluster.memberName,
+                        cluster.initialMembers,
+                        cluster.joinsExisting,
+                        cluster.token,
+                        cluster.checksReconfiguration,
+                        cluster.learnersMax),
+                new ReplicaConfig.Timing(
+                        timing.heartbeatMs,
+                        timing.electionMs,
+                        timing.requestTimeoutMs(),
+                        timing.usesPreVote,
+                        timing.advancesFirstElection,
+                        timing.slowApplyMs),
+                new ReplicaConfig.Storage(
+                        storage.snapshotCount, storage.catchUpCount, storage.isSynced, storage.forcesNewCluster));
+    }
 
     /** This configuration with the initial members that discovery has found. */
     public MemberConfig withInitialCluster(Map<String, List<URI>> initialMembers, String token) {
@@ -69,7 +95,7 @@ public record MemberConfig(
      */
     public record Directories(Path dataDir, Path walDir) {
         public static Path defaultWalDir(Path dataDir) {
-            return dataDir.resolve("member").resolve("wal");
+            return MemberPaths.at(dataDir).wal();
         }
     }
 
@@ -110,15 +136,6 @@ public record MemberConfig(
             Optional<DiscoverySettings> discovery) {
         public InitialClusterSettings {
             initialMembers = Map.copyOf(initialMembers);
-        }
-
-        /** The peer URLs of the other initial members. */
-        public List<URI> otherUrls() {
-            return initialMembers.entrySet().stream()
-                    .filter(member -> !member.getKey().equals(memberName))
-                    .flatMap(member -> member.getValue().stream())
-                    .sorted()
-                    .toList();
         }
     }
 

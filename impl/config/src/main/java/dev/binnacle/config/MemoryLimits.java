@@ -1,6 +1,6 @@
 package dev.binnacle.config;
 
-import dev.binnacle.raft.RaftConfig;
+import dev.binnacle.replication.config.ReplicaLimits;
 
 /**
  * How many bytes the commands of clients may take in the memory of a member, in proportion to its heap. Beyond a limit
@@ -49,11 +49,14 @@ public record MemoryLimits(
                 RING_SIZE_BYTES);
     }
 
-    /**
-     * Committed entries that may wait to be applied while proposals are accepted: etcd's maxGapBetweenApplyAndCommit.
-     */
-    public int unappliedCountMax() {
-        return Math.min(5_000, queuedCountMax);
+    public ReplicaLimits replica() {
+        return new ReplicaLimits(
+                queuedCountMax,
+                pendingSizeBytesMax,
+                unappliedSizeBytesMax,
+                logSizeBytesMax,
+                inflightSizeBytesMax,
+                ringSizeBytes);
     }
 
     /** The index of the keys and the leases may take nearly half of the heap, so that deleting all of them fits. */
@@ -69,21 +72,5 @@ public record MemoryLimits(
     /** The database's cache of blocks, outside the heap. The page cache keeps the compressed files behind it. */
     public long cacheSizeBytes() {
         return writeBufferSizeBytesMax / 2;
-    }
-
-    /** Entries between two compactions of the log. A start loads those after the last one. */
-    public long compactionIntervalBytes() {
-        return logSizeBytesMax / 4;
-    }
-
-    public RaftConfig.Limits raftLimits() {
-        RaftConfig.Limits defaults = RaftConfig.Limits.DEFAULT;
-        return new RaftConfig.Limits(
-                defaults.appendSizeBytesMax(),
-                defaults.inflightCountMax(),
-                inflightSizeBytesMax,
-                defaults.snapshotChunkSizeBytesMax(),
-                unappliedSizeBytesMax,
-                logSizeBytesMax);
     }
 }

@@ -1,5 +1,7 @@
 package dev.binnacle.datadir;
 
+import dev.binnacle.replication.storage.ChecksummedText;
+import dev.binnacle.replication.storage.Label;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-/** What a member keeps on disk, and what a start does with it. This package itself touches no file. */
+/** The places of the store's files in a data dir. */
 @NullMarked
 package dev.binnacle.datadir;
 

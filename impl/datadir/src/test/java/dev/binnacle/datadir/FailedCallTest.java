@@ -3,15 +3,21 @@ package dev.binnacle.datadir;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.backend.BackendException;
+import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.backend.InMemoryTempDir;
 import dev.binnacle.backend.Strace;
-import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.config.StartException;
-import dev.binnacle.datadir.disk.DiskFiles;
+import dev.binnacle.datadir.disk.StoreFiles;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.storage.DataLostException;
+import dev.binnacle.replication.storage.InitialState;
+import dev.binnacle.replication.storage.MemberStorage;
+import dev.binnacle.replication.storage.StartRules;
+import dev.binnacle.replication.storage.StorageOpener;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.storage.BackendException;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import dev.binnacle.wal.format.WalException;
 import java.io.IOException;
@@ -45,7 +51,7 @@ class FailedCallTest {
     private long id;
 
     private interface Step {
-        void run(StorageOpener opener) throws IOException, StartException, ConfigException;
+        void run(StorageOpener<DurableBackend> opener) throws IOException, StartException, ConfigException;
     }
 
     private MemberConfig config(String name) throws ConfigException {
@@ -53,24 +59,28 @@ class FailedCallTest {
                 .config();
     }
 
-    private StorageOpener opener(String name) throws ConfigException {
-        return new StorageOpener(config(name), new DiskFiles(config(name)), random);
+    private StorageOpener<DurableBackend> opener(String name) throws ConfigException {
+        return new StorageOpener<>(config(name).replica(), new StoreFiles(config(name)), random);
     }
 
-    private MemberStorage start(StorageOpener opener) throws IOException, StartException, ConfigException {
-        Optional<MemberStorage> opened = opener.open();
-        return opened.isPresent() ? opened.get() : opener.create(InitialState.ofNewCluster(config("any")));
+    private MemberStorage<DurableBackend> start(StorageOpener<DurableBackend> opener)
+            throws IOException, StartException, ConfigException {
+        Optional<MemberStorage<DurableBackend>> opened = opener.open();
+        return opened.isPresent()
+                ? opened.get()
+                : opener.create(InitialState.ofNewCluster(config("any").replica()));
     }
 
-    private MemberStorage heal(StorageOpener opener) throws IOException, StartException, ConfigException {
-        InitialState state = InitialState.ofNewCluster(config("any"));
+    private MemberStorage<DurableBackend> heal(StorageOpener<DurableBackend> opener)
+            throws IOException, StartException, ConfigException {
+        InitialState state = InitialState.ofNewCluster(config("any").replica());
         return opener.replace(new InitialState(state.identity(), state.members(), List.of(), 0), 1);
     }
 
     @BeforeEach
     void write_a_data_dir() throws Exception {
         Files.createDirectory(folder.resolve("empty"));
-        MemberStorage storage = start(opener("used"));
+        MemberStorage<DurableBackend> storage = start(opener("used"));
         storage.backend().put(Table.META, KEY, KEY);
         storage.backend().markApplied(1, 1);
         storage.close();
@@ -81,7 +91,7 @@ class FailedCallTest {
     @MethodSource("dev.binnacle.backend.Strace#errors")
     void a_first_start(String error) throws Exception {
         failEachCall(error, "empty", opener -> start(opener).close(), opener -> {
-            MemberStorage storage = start(opener);
+            MemberStorage<DurableBackend> storage = start(opener);
             storage.close();
             assertThat(storage.recovered().lastIndex()).isOne();
         });
@@ -91,7 +101,7 @@ class FailedCallTest {
     @MethodSource("dev.binnacle.backend.Strace#errors")
     void a_later_start(String error) throws Exception {
         failEachCall(error, "used", opener -> start(opener).close(), opener -> {
-            MemberStorage storage = start(opener);
+            MemberStorage<DurableBackend> storage = start(opener);
             byte[] value = storage.backend().get(Table.META, KEY);
             storage.close();
             assertThat(value).isEqualTo(KEY);
@@ -128,7 +138,7 @@ class FailedCallTest {
         for (String call : Strace.CALLS) {
             boolean hasFailed = true;
             for (int number = 1; hasFailed; number++) {
-                StorageOpener opener = copy(original);
+                StorageOpener<DurableBackend> opener = copy(original);
                 try {
                     hasFailed = Strace.inject(call, error, String.valueOf(number), () -> attempt(failing, opener));
                     afterwards.run(opener);
@@ -141,7 +151,7 @@ class FailedCallTest {
         assertThat(failedCount).isGreaterThan(100);
     }
 
-    private static void attempt(Step step, StorageOpener opener) {
+    private static void attempt(Step step, StorageOpener<DurableBackend> opener) {
         try {
             step.run(opener);
         } catch (IOException | BackendException | WalException e) {
@@ -156,7 +166,7 @@ class FailedCallTest {
         }
     }
 
-    private StorageOpener copy(String original) throws IOException, ConfigException {
+    private StorageOpener<DurableBackend> copy(String original) throws IOException, ConfigException {
         Path from = folder.resolve(original);
         Path to = folder.resolve("copy");
         DurableFiles.deleteTree(to);

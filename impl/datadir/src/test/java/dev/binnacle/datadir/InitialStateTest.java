@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.config.StartException;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.storage.InitialState;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +21,7 @@ class InitialStateTest {
     void flags_that_disagree_about_the_urls_of_the_member_are_refused_with_both_lists() throws Exception {
         MemberConfig config = configOfFirst("m1=http://127.0.0.1:3,m1=http://127.0.0.1:2");
 
-        assertThatThrownBy(() -> InitialState.ofNewCluster(config))
+        assertThatThrownBy(() -> InitialState.ofNewCluster(config.replica()))
                 .isInstanceOf(StartException.class)
                 .hasMessageStartingWith("--initial-cluster has m1=http://127.0.0.1:2,http://127.0.0.1:3"
                         + " but --initial-advertise-peer-urls is http://127.0.0.1:1;");
@@ -30,7 +31,7 @@ class InitialStateTest {
     void two_members_with_the_same_url_are_refused() throws Exception {
         MemberConfig config = configOfFirst("m1=http://127.0.0.1:1,m2=http://127.0.0.1:1");
 
-        assertThatThrownBy(() -> InitialState.ofNewCluster(config))
+        assertThatThrownBy(() -> InitialState.ofNewCluster(config.replica()))
                 .isInstanceOf(StartException.class)
                 .hasMessageContaining("duplicate url http://127.0.0.1:1");
     }

@@ -3,15 +3,25 @@ package dev.binnacle.datadir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.backend.ForcedFiles;
 import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.config.StartException;
-import dev.binnacle.datadir.StartRules.Action;
-import dev.binnacle.datadir.disk.DiskFiles;
-import dev.binnacle.datadir.migration.DirectoryTree;
+import dev.binnacle.datadir.disk.StoreFiles;
 import dev.binnacle.datadir.migration.EtcdDataDir;
+import dev.binnacle.replication.config.MemberPaths;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.disk.DiskFiles;
+import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.replication.storage.DataLostException;
+import dev.binnacle.replication.storage.Findings;
+import dev.binnacle.replication.storage.InitialState;
+import dev.binnacle.replication.storage.MemberFiles;
+import dev.binnacle.replication.storage.MemberStorage;
+import dev.binnacle.replication.storage.StartRules.Action;
+import dev.binnacle.replication.storage.StorageOpener;
+import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.wal.format.WalException;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -51,22 +61,24 @@ class MishapTest {
                 .config();
     }
 
-    private StorageOpener opener(String name) throws ConfigException {
-        return new StorageOpener(config(name), new DiskFiles(config(name)), random);
+    private StorageOpener<DurableBackend> opener(String name) throws ConfigException {
+        return new StorageOpener<>(config(name).replica(), new StoreFiles(config(name)), random);
     }
 
     /** Starts as a member does, and returns the id of the data dir. */
-    private long start(StorageOpener opener) throws IOException, StartException, ConfigException {
-        Optional<MemberStorage> opened = opener.open();
-        MemberStorage storage =
-                opened.isPresent() ? opened.get() : opener.create(InitialState.ofNewCluster(config("any")));
+    private long start(StorageOpener<DurableBackend> opener) throws IOException, StartException, ConfigException {
+        Optional<MemberStorage<DurableBackend>> opened = opener.open();
+        MemberStorage<DurableBackend> storage = opened.isPresent()
+                ? opened.get()
+                : opener.create(InitialState.ofNewCluster(config("any").replica()));
         storage.close();
         assertThat(storage.recovered().lastIndex()).isOne();
         return storage.dataDir().id();
     }
 
-    private void heal(StorageOpener opener, int generation) throws IOException, StartException, ConfigException {
-        InitialState state = InitialState.ofNewCluster(config("any"));
+    private void heal(StorageOpener<DurableBackend> opener, int generation)
+            throws IOException, StartException, ConfigException {
+        InitialState state = InitialState.ofNewCluster(config("any").replica());
         opener.replace(new InitialState(state.identity(), state.members(), List.of(), 0), generation)
                 .close();
     }
@@ -113,7 +125,7 @@ class MishapTest {
             }
         }
         if (mishap == Mishap.DAMAGED) {
-            Files.writeString(Files.isDirectory(to) ? DataDir.label(to) : to, "damaged");
+            Files.writeString(Files.isDirectory(to) ? MemberPaths.label(to) : to, "damaged");
         }
     }
 
@@ -134,7 +146,7 @@ class MishapTest {
     @Test
     void a_second_member_on_the_same_files_is_refused_while_the_first_runs() throws Exception {
         long id = start(opener("m"));
-        MemberStorage first = opener("m").open().orElseThrow();
+        MemberStorage<DurableBackend> first = opener("m").open().orElseThrow();
 
         assertThatThrownBy(() -> opener("m").open())
                 .isInstanceOf(WalException.class)
@@ -147,7 +159,8 @@ class MishapTest {
     void a_former_log_is_not_replayed_over_a_restore() throws Exception {
         start(opener("m"));
         DiskFiles.markRestored(
-                DataDir.of(config("m")), DataDirRecord.create(random, 0, DataDirRecord.Origin.RESTORED, List.of()));
+                DataDir.of(config("m")).paths(),
+                DataDirRecord.create(random, 0, DataDirRecord.Origin.RESTORED, List.of()));
 
         assertThatThrownBy(() -> opener("m").open())
                 .isInstanceOf(StartException.class)
@@ -180,7 +193,7 @@ class MishapTest {
     void files_with_data_that_arrive_while_an_empty_member_waits_are_kept() throws Exception {
         start(opener("m"));
         heal(opener("m"), 1);
-        StorageOpener waiting = opener("m");
+        StorageOpener<DurableBackend> waiting = opener("m");
         assertThatThrownBy(waiting::open).hasMessageContaining("before it had received its data");
         receiveEntries("m");
         long newerId = opener("m").look().id();
@@ -202,12 +215,12 @@ class MishapTest {
         heal(opener("m"), 2);
 
         Path aside = folder.resolve(part.endsWith("wal") ? "m/member/wal/set-aside" : "m/member/set-aside/kv");
-        assertThat(DataDir.label(aside)).content().contains(Long.toHexString(otherId));
+        assertThat(MemberPaths.label(aside)).content().contains(Long.toHexString(otherId));
     }
 
     private void receiveEntries(String name) throws IOException, StartException, ConfigException {
-        InitialState state = InitialState.ofNewCluster(config("any"));
-        try (var log = new DiskFiles(config(name)).openLog(state.identity())) {
+        InitialState state = InitialState.ofNewCluster(config("any").replica());
+        try (var log = new StoreFiles(config(name)).openLog(state.identity())) {
             log.append(state.hardState(), state.entries());
             log.force();
         }
@@ -215,7 +228,8 @@ class MishapTest {
 
     private void assertSetAside(long id) {
         assertThat(Stream.of("wal/set-aside", "set-aside/kv").map(folder.resolve("m/member")::resolve))
-                .allSatisfy(aside -> assertThat(DataDir.label(aside)).content().contains(Long.toHexString(id)));
+                .allSatisfy(
+                        aside -> assertThat(MemberPaths.label(aside)).content().contains(Long.toHexString(id)));
     }
 
     @Test
@@ -224,7 +238,7 @@ class MishapTest {
         Path member = folder.resolve("m/member");
         Files.createDirectories(member.resolve("wal/set-aside")); // its creation would force the log's directory
 
-        assertThat(ForcedFiles.during(() -> new DiskFiles(config("m")).setAside(true)))
+        assertThat(ForcedFiles.during(() -> new StoreFiles(config("m")).setAside(true)))
                 .containsAll(Stream.of("wal", "wal/set-aside", "kv", "set-aside/kv")
                         .map(member::resolve)
                         .toList());
@@ -244,7 +258,7 @@ class MishapTest {
 
         heal(opener("m"), 1);
         heal(opener("m"), 2);
-        new DiskFiles(config("m")).setAside(false);
+        new StoreFiles(config("m")).setAside(false);
 
         assertThat(foreign).allSatisfy(file -> assertThat(file).hasContent("of the operator"));
         assertThat(folder.resolve("m/member/wal").toFile().list())
@@ -256,14 +270,14 @@ class MishapTest {
     @ValueSource(strings = {"member/wal/binnacle", "member/wal", "member/kv", "member/snap"})
     void a_member_that_was_moved_from_etcd_never_returns_to_etcds_data_after_the_loss_of(String part) throws Exception {
         EtcdDataDir.unpack("etcd-3.7", Files.createDirectory(folder.resolve("m")));
-        MemberStorage moved = opener("m").open().orElseThrow();
+        MemberStorage<DurableBackend> moved = opener("m").open().orElseThrow();
         moved.close();
         DirectoryTree.delete(folder.resolve("m").resolve(part));
 
         if (part.endsWith("snap")) {
             opener("m").open().orElseThrow().close();
         } else {
-            StorageOpener opener = opener("m");
+            StorageOpener<DurableBackend> opener = opener("m");
             assertThatThrownBy(opener::open).isInstanceOf(DataLostException.class);
             heal(opener, 1);
         }
@@ -296,7 +310,7 @@ class MishapTest {
         for (boolean hasFailed = true; hasFailed; ) {
             String name = "m" + ++number;
             long formerId = start(opener(name));
-            StorageOpener opener = failingAt(name);
+            StorageOpener<DurableBackend> opener = failingAt(name);
             hasFailed = fails(() -> heal(opener, 1));
 
             if (hasFailed) {
@@ -304,8 +318,8 @@ class MishapTest {
             }
 
             assertThat(Stream.of("wal/set-aside", "set-aside/kv").map(folder.resolve(name + "/member")::resolve))
-                    .allSatisfy(
-                            aside -> assertThat(DataDir.label(aside)).content().contains(Long.toHexString(formerId)));
+                    .allSatisfy(aside ->
+                            assertThat(MemberPaths.label(aside)).content().contains(Long.toHexString(formerId)));
             assertThat(opener(name).look().action(false)).isEqualTo(Action.OPEN);
         }
         assertThat(number).isGreaterThan(10);
@@ -326,10 +340,11 @@ class MishapTest {
     }
 
     /** The opener of the data dir {@code mN}, whose Nth call that can fail does so. */
-    private StorageOpener failingAt(String name) throws ConfigException {
-        MemberFiles disk = new DiskFiles(config(name));
+    private StorageOpener<DurableBackend> failingAt(String name) throws ConfigException {
+        MemberFiles<DurableBackend> disk = new StoreFiles(config(name));
         AtomicInteger callsLeft = new AtomicInteger(Integer.parseInt(name.substring(1)));
-        var files = (MemberFiles) Proxy.newProxyInstance(
+        @SuppressWarnings("unchecked") // it passes each call to disk
+        var files = (MemberFiles<DurableBackend>) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {MemberFiles.class}, (proxy, method, arguments) -> {
                     if (method.getExceptionTypes().length > 0 && callsLeft.decrementAndGet() == 0) {
                         throw new IOException("Too many open files");
@@ -340,6 +355,6 @@ class MishapTest {
                         throw e.getTargetException();
                     }
                 });
-        return new StorageOpener(config(name), files, random);
+        return new StorageOpener<>(config(name).replica(), files, random);
     }
 }

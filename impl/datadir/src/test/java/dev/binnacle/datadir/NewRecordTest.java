@@ -7,17 +7,25 @@ import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.config.StartException;
-import dev.binnacle.datadir.DataDirRecord.Origin;
-import dev.binnacle.datadir.DataDirRecord.Stage;
-import dev.binnacle.datadir.MemberFiles.Part;
-import dev.binnacle.datadir.disk.DiskFiles;
-import dev.binnacle.datadir.migration.DirectoryTree;
+import dev.binnacle.datadir.disk.StoreFiles;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.SnapshotMeta;
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.disk.DiskFiles;
+import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.replication.storage.DataDirRecord.Origin;
+import dev.binnacle.replication.storage.DataDirRecord.Stage;
+import dev.binnacle.replication.storage.DataLostException;
+import dev.binnacle.replication.storage.InitialState;
+import dev.binnacle.replication.storage.Label;
+import dev.binnacle.replication.storage.MemberFiles.Part;
+import dev.binnacle.replication.storage.MemberStorage;
+import dev.binnacle.replication.storage.MembershipCodec;
+import dev.binnacle.replication.storage.StorageOpener;
+import dev.binnacle.statemachine.file.DirectoryTree;
+import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
@@ -47,11 +55,11 @@ class NewRecordTest {
     @TempDir
     Path folder = Path.of("set by JUnit");
 
-    private DiskFiles files;
+    private StoreFiles files;
 
     @BeforeEach
     void prepare() throws Exception {
-        files = new DiskFiles(config(false));
+        files = new StoreFiles(config(false));
         files.prepare();
     }
 
@@ -60,8 +68,8 @@ class NewRecordTest {
         return ConfigLoader.load(flags, Map.of()).config();
     }
 
-    private StorageOpener opener(boolean forcesNewCluster) throws ConfigException {
-        return new StorageOpener(config(forcesNewCluster), files, random);
+    private StorageOpener<DurableBackend> opener(boolean forcesNewCluster) throws ConfigException {
+        return new StorageOpener<>(config(forcesNewCluster).replica(), files, random);
     }
 
     private static List<ClusterMember> members(boolean haveStarted) {
@@ -102,12 +110,12 @@ class NewRecordTest {
     }
 
     private DataDirRecord createLog(boolean forcesNewCluster) throws Exception {
-        StorageOpener opener = opener(forcesNewCluster);
+        StorageOpener<DurableBackend> opener = opener(forcesNewCluster);
         assertThat(opener.open()).isEmpty();
         return recordOf(opener.create(new InitialState(IDENTITY, members(false), List.of(), 0)));
     }
 
-    private DataDirRecord recordOf(MemberStorage storage) throws Exception {
+    private DataDirRecord recordOf(MemberStorage<DurableBackend> storage) throws Exception {
         storage.close();
         assertThat(opener(false).look().record()).isEqualTo(storage.dataDir());
         assertThat(storage.dataDir().stage()).isEqualTo(Stage.COMPLETE);
@@ -198,7 +206,7 @@ class NewRecordTest {
     void a_restored_data_dir_keeps_the_id_that_the_restore_has_given_it() throws Exception {
         writeDatabase(members(false), false);
         var restored = DataDirRecord.create(random, GENERATION, Origin.RESTORED, List.of(OTHER_URL));
-        DiskFiles.markRestored(DataDir.at(folder), restored);
+        DiskFiles.markRestored(DataDir.at(folder).paths(), restored);
 
         DataDirRecord record = createLog(false);
 

@@ -4,17 +4,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.binnacle.backend.DatabaseDamagedException;
 import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.backend.InMemoryTempDir;
-import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.datadir.disk.DiskFiles;
+import dev.binnacle.datadir.disk.StoreFiles;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.SnapshotMeta;
+import dev.binnacle.replication.storage.DataLostException;
+import dev.binnacle.replication.storage.InitialState;
+import dev.binnacle.replication.storage.MemberStorage;
+import dev.binnacle.replication.storage.StorageOpener;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.wal.format.LogDamagedException;
 import java.io.IOException;
@@ -180,7 +184,7 @@ class OverlaidCopiesTest {
     private Optional<List<String>> startOrRefuse(Path dataDir) throws Exception {
         Map<Path, Integer> before = contentsOf(dataDir);
         try {
-            MemberStorage storage = start(dataDir);
+            MemberStorage<DurableBackend> storage = start(dataDir);
             List<String> writes = replay(storage);
             storage.close();
             return Optional.of(writes);
@@ -190,17 +194,17 @@ class OverlaidCopiesTest {
         }
     }
 
-    private MemberStorage start(Path dataDir) throws Exception {
+    private MemberStorage<DurableBackend> start(Path dataDir) throws Exception {
         MemberConfig config = ConfigLoader.load(Map.of("data-dir", dataDir.toString()), Map.of())
                 .config();
-        StorageOpener opener = new StorageOpener(config, new DiskFiles(config), ids);
-        Optional<MemberStorage> opened = opener.open();
-        return opened.isPresent() ? opened.get() : opener.create(InitialState.ofNewCluster(config));
+        StorageOpener<DurableBackend> opener = new StorageOpener<>(config.replica(), new StoreFiles(config), ids);
+        Optional<MemberStorage<DurableBackend>> opened = opener.open();
+        return opened.isPresent() ? opened.get() : opener.create(InitialState.ofNewCluster(config.replica()));
     }
 
     /** One start with two writes, of which only the first reaches the database. It ends with a copy of the files. */
     private void run(Path dataDir, boolean compacts, boolean isCopiedWhileOpen) throws Exception {
-        MemberStorage storage = start(dataDir);
+        MemberStorage<DurableBackend> storage = start(dataDir);
         List<String> writes = replay(storage);
 
         Entry applied = append(storage, writes);
@@ -218,7 +222,7 @@ class OverlaidCopiesTest {
         copyMoment(dataDir, writes);
     }
 
-    private Entry append(MemberStorage storage, List<String> writes) {
+    private Entry append(MemberStorage<DurableBackend> storage, List<String> writes) {
         String write = Long.toHexString(ids.nextLong());
         writes.add(write);
         Entry entry = new Entry(writes.size(), 1, EntryKind.COMMAND, write.getBytes(UTF_8));
@@ -234,7 +238,7 @@ class OverlaidCopiesTest {
         backend.markApplied(entry.index(), entry.term());
     }
 
-    private static List<String> replay(MemberStorage storage) {
+    private static List<String> replay(MemberStorage<DurableBackend> storage) {
         for (Entry entry : storage.recovered().entries()) {
             if (entry.index() > storage.backend().appliedIndex()) {
                 apply(storage.backend(), entry);

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.raft.Membership;
+import dev.binnacle.replication.storage.ChecksummedText;
+import dev.binnacle.replication.storage.DiskSpace;
+import dev.binnacle.replication.storage.Label;
+import dev.binnacle.replication.storage.MembershipCodec;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -3,14 +3,18 @@ package dev.binnacle.datadir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.datadir.disk.DiskFiles;
+import dev.binnacle.datadir.disk.StoreFiles;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.ConfigurationChange.Kind;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.HardState;
+import dev.binnacle.replication.storage.InitialState;
+import dev.binnacle.replication.storage.MemberStorage;
+import dev.binnacle.replication.storage.StorageOpener;
 import dev.binnacle.wal.chronicle.ChronicleLog;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.WalConfig;
@@ -32,9 +36,10 @@ class StorageOpenerTest {
         Path log = Files.createDirectories(folder.resolve("member/wal"));
         ChronicleLog.open(WalConfig.of(log, new WalIdentity(7, 8))).close();
 
-        StorageOpener opener = new StorageOpener(config, new DiskFiles(config), new SplittableRandom(1));
+        StorageOpener<DurableBackend> opener =
+                new StorageOpener<>(config.replica(), new StoreFiles(config), new SplittableRandom(1));
         assertThat(opener.open()).isEmpty();
-        MemberStorage storage = opener.create(InitialState.ofNewCluster(config));
+        MemberStorage<DurableBackend> storage = opener.create(InitialState.ofNewCluster(config.replica()));
         storage.close();
 
         assertThat(storage.identity()).isEqualTo(new WalIdentity(7, 8));
@@ -52,11 +57,11 @@ class StorageOpenerTest {
         return ConfigLoader.load(flags, Map.of()).config();
     }
 
-    private static StorageOpener openerOf(MemberConfig config) throws Exception {
-        DiskFiles files = new DiskFiles(config);
+    private static StorageOpener<DurableBackend> openerOf(MemberConfig config) throws Exception {
+        StoreFiles files = new StoreFiles(config);
         files.prepare();
-        return new StorageOpener(
-                config, files, new SplittableRandom(config.storage().forcesNewCluster() ? 1 : 2));
+        return new StorageOpener<>(
+                config.replica(), files, new SplittableRandom(config.storage().forcesNewCluster() ? 1 : 2));
     }
 
     @Test
@@ -64,9 +69,9 @@ class StorageOpenerTest {
             @TempDir Path folder) throws Exception {
         MemberConfig config = firstOfTwo(folder, true);
 
-        MemberStorage first = openerOf(config).create(InitialState.ofNewCluster(config));
+        MemberStorage<DurableBackend> first = openerOf(config).create(InitialState.ofNewCluster(config.replica()));
         first.close();
-        MemberStorage second = openerOf(config).open().orElseThrow();
+        MemberStorage<DurableBackend> second = openerOf(config).open().orElseThrow();
         second.close();
 
         assertThat(first.recovered().lastIndex()).isEqualTo(2);
@@ -76,7 +81,7 @@ class StorageOpenerTest {
     @Test
     void a_removed_member_that_is_told_to_force_a_new_cluster_keeps_its_record(@TempDir Path folder) throws Exception {
         MemberConfig config = firstOfTwo(folder, false);
-        MemberStorage storage = openerOf(config).create(InitialState.ofNewCluster(config));
+        MemberStorage<DurableBackend> storage = openerOf(config).create(InitialState.ofNewCluster(config.replica()));
         var removal = new ConfigurationChange(Kind.REMOVE, storage.identity().memberId(), new byte[0]);
         storage.wal()
                 .append(new HardState(2, 0, 3), List.of(new Entry(3, 2, EntryKind.CONFIGURATION, removal.encode())));
@@ -93,7 +98,7 @@ class StorageOpenerTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void a_refused_second_opening_leaves_the_lock_of_the_process_in_place(@TempDir Path folder) throws Exception {
-        var files = new DiskFiles(ConfigLoader.load(Map.of("data-dir", folder.toString()), Map.of())
+        var files = new StoreFiles(ConfigLoader.load(Map.of("data-dir", folder.toString()), Map.of())
                 .config());
         files.prepare();
         try (var log = files.openLog(new WalIdentity(7, 8))) {

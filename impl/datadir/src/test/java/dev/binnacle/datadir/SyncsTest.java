@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.binnacle.backend.ForcedFiles;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.datadir.disk.DiskFiles;
 import dev.binnacle.datadir.disk.StoppedMember;
+import dev.binnacle.datadir.disk.StoreFiles;
 import dev.binnacle.datadir.migration.EtcdDataDir;
 import dev.binnacle.datadir.migration.EtcdGuard;
 import dev.binnacle.datadir.migration.EtcdMigration;
 import dev.binnacle.datadir.migration.EtcdReturn;
+import dev.binnacle.replication.storage.InitialState;
+import dev.binnacle.replication.storage.MemberFiles;
+import dev.binnacle.replication.storage.StorageOpener;
 import dev.binnacle.wal.log.WriteAheadLog;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -46,7 +49,7 @@ class SyncsTest {
         Files.createDirectory(directory.resolve("member"));
 
         List<String> syncs = syncsOf(() -> {
-            new DiskFiles(config()).writeRecord(new byte[1]);
+            new StoreFiles(config()).writeRecord(new byte[1]);
             EtcdGuard.install(DataDir.at(directory));
         });
 
@@ -57,7 +60,7 @@ class SyncsTest {
     void the_move_syncs_its_two_records_and_then_the_names_of_log_and_database() throws Exception {
         MemberConfig config = EtcdDataDir.unpack("etcd-3.7", directory).config();
 
-        List<String> syncs = syncsOf(() -> EtcdMigration.prepare(config, DiskFiles.backendConfig(config)));
+        List<String> syncs = syncsOf(() -> EtcdMigration.prepare(config, StoreFiles.backendConfig(config)));
 
         assertThat(syncs).endsWith("member/migrated-from-etcd", "member/data-dir", "member", "member/wal", "member");
     }
@@ -94,11 +97,11 @@ class SyncsTest {
     @Test
     void a_first_start_writes_its_record_before_each_label_and_syncs_its_first_entries() throws Exception {
         List<String> calls = new ArrayList<>();
-        MemberFiles files = noting(MemberFiles.class, new DiskFiles(config()), calls);
+        MemberFiles<?> files = noting(MemberFiles.class, new StoreFiles(config()), calls);
         files.prepare();
 
-        new StorageOpener(config(), files, new SplittableRandom(1))
-                .create(InitialState.ofNewCluster(config()))
+        new StorageOpener<>(config().replica(), files, new SplittableRandom(1))
+                .create(InitialState.ofNewCluster(config().replica()))
                 .close();
 
         assertThat(calls)
@@ -120,11 +123,11 @@ class SyncsTest {
 
     @Test
     void a_healing_announces_itself_before_it_moves_a_file_and_labels_the_new_log_before_it_exists() throws Exception {
-        InitialState state = InitialState.ofNewCluster(config());
+        InitialState state = InitialState.ofNewCluster(config().replica());
         List<String> calls = new ArrayList<>();
-        MemberFiles files = noting(MemberFiles.class, new DiskFiles(config()), calls);
+        MemberFiles<?> files = noting(MemberFiles.class, new StoreFiles(config()), calls);
         files.prepare();
-        StorageOpener opener = new StorageOpener(config(), files, new SplittableRandom(1));
+        StorageOpener<?> opener = new StorageOpener<>(config().replica(), files, new SplittableRandom(1));
         opener.create(state).close();
         calls.clear();
 

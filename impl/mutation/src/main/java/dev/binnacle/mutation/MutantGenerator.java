@@ -27,16 +27,18 @@ import org.pitest.mutationtest.engine.gregor.config.Mutator;
 /** Generates mutants of the classes on the class path with PIT's engine. */
 final class MutantGenerator {
     /** Of {@code impl/etcd} these are the services; the simulation replaces the layers of HTTP and gRPC. */
-    private static final Map<String, String> PACKAGES_BY_MODULE = new TreeMap<>(Map.of(
-            "impl/raft", "raft.*",
-            "impl/store", "store.*",
-            "impl/wal", "wal.*",
-            "impl/backend", "backend.*",
-            "impl/datadir", "datadir.*",
-            "impl/transport", "transport.*",
-            "impl/node", "node.*",
-            "impl/etcd", "etcd\\.(kv|watch|auth|concurrency|maintenance|service)",
-            "impl/backup", "backup.*"));
+    private static final Map<String, String> PACKAGES_BY_MODULE = new TreeMap<>(Map.ofEntries(
+            Map.entry("impl/raft", "raft.*"),
+            Map.entry("impl/store", "store.*"),
+            Map.entry("impl/wal", "wal.*"),
+            Map.entry("impl/backend", "backend.*"),
+            Map.entry("impl/datadir", "datadir.*"),
+            Map.entry("impl/transport", "transport.*"),
+            Map.entry("impl/statemachine", "statemachine.*"),
+            Map.entry("impl/replication", "replication(?!.system).*"),
+            Map.entry("impl/node", "node.*"),
+            Map.entry("impl/etcd", "etcd\\.(kv|watch|auth|concurrency|maintenance|service)"),
+            Map.entry("impl/backup", "backup.*")));
 
     private final Mutater engine = new GregorMutater(
             MutantGenerator::find,

@@ -20,10 +20,12 @@ final class SampleRun {
     /** The modules whose tests run mutated code within their own JVM, each before those that use it. */
     static final List<String> TESTED_MODULES = List.of(
             "impl/raft",
+            "impl/statemachine",
             "impl/store",
             "impl/wal",
             "impl/backend",
             "impl/transport",
+            "impl/replication",
             "impl/datadir",
             "impl/node",
             "impl/backup",

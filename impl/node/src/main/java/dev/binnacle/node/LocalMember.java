@@ -4,24 +4,24 @@ import dev.binnacle.etcd.rpc.LeaseApi;
 import dev.binnacle.etcd.rpc.MaintenanceApi;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.MemberApi.WatchStreamHandle;
-import dev.binnacle.etcd.rpc.MembershipApi;
-import dev.binnacle.etcd.rpc.RequestWaits;
 import dev.binnacle.node.apply.StoreMetrics;
 import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.node.compaction.RevisionCompactor;
 import dev.binnacle.node.feature.NodeContext;
-import dev.binnacle.node.leadership.Leadership;
 import dev.binnacle.node.space.SpaceLimits;
 import dev.binnacle.node.watch.Watches;
+import dev.binnacle.replication.leadership.Leadership;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.members.MembershipApi;
+import dev.binnacle.statemachine.request.RequestWaits;
+import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.Alarm;
-import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.request.CommandReplicator;
-import dev.binnacle.store.request.ResponseCallback;
 import dev.binnacle.store.watch.WatchSink;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -95,12 +95,12 @@ record LocalMember(
 
     @Override
     public CommandReplicator replicator() {
-        return node.consensus();
+        return node.consensus()::replicate;
     }
 
     @Override
     public void linearizableView(ResponseCallback<View> callback) {
-        node.consensus().read((view, failure) -> {
+        node.read((view, failure) -> {
             metrics.countReadIndex(failure);
             callback.accept(view, failure);
         });

@@ -1,34 +1,27 @@
 package dev.binnacle.node;
 
+import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.backup.ship.ShippingSetup;
 import dev.binnacle.config.MemoryLimits;
-import dev.binnacle.datadir.MemberFiles;
-import dev.binnacle.node.consensus.agent.CoreFactory;
 import dev.binnacle.node.feature.NodeContext;
-import dev.binnacle.node.runtime.Clock;
-import dev.binnacle.node.runtime.Scheduler;
+import dev.binnacle.replication.ReplicaEnvironment;
+import dev.binnacle.replication.config.ReplicaLimits;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 
 /**
  * Everything outside a member that it depends on. {@code SystemEnvironment} is that of a process; the simulation
  * passes its own to the same classes.
  */
-public interface MemberEnvironment {
-    Clock clock();
-
-    Scheduler scheduler();
-
+public interface MemberEnvironment extends ReplicaEnvironment<DurableBackend> {
+    @Override
     Network network();
-
-    MemberFiles files();
-
-    /** Thread-safe. Differs between the starts of a member. */
-    RandomGenerator random();
 
     MemoryLimits memoryLimits();
 
-    CoreFactory coreFactory();
+    @Override
+    default ReplicaLimits limits() {
+        return memoryLimits().replica();
+    }
 
     /** Empty without {@code --backup-url}. The same for all calls. */
     Optional<ShippingSetup> backup();

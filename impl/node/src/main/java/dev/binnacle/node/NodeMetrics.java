@@ -1,10 +1,12 @@
 package dev.binnacle.node;
 
 import dev.binnacle.config.FeatureGates;
-import dev.binnacle.etcd.rpc.MetricFactory;
+import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.node.monitoring.ConditionMonitor;
-import dev.binnacle.node.peer.PeerMetrics;
+import dev.binnacle.replication.membership.MembershipRequests;
+import dev.binnacle.replication.peer.PeerMetrics;
+import dev.binnacle.statemachine.metrics.MetricFactory;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.function.BooleanSupplier;
@@ -21,10 +23,17 @@ final class NodeMetrics {
         this.factory = new MetricFactory(registry);
     }
 
-    static void register(NodeContext node) {
+    static void register(NodeContext node, MembershipRequests membership) {
         NodeMetrics metrics = new NodeMetrics(node.registry());
         metrics.registerCondition(node.condition()::isHealing, node.condition()::isDiskHanging);
         metrics.registerFeatures(node.config().featureGates());
+        metrics.labelled(
+                "etcd_server_learner_promote_failures",
+                "Promotions that this member refused as the leader.",
+                gauge -> membership.forEachPromotionFailure((failure, count) -> gauge.call(
+                        count.doubleValue(),
+                        String.valueOf(EtcdErrors.of(failure).getDescription()))),
+                "Reason");
         PeerMetrics peers = new PeerMetrics(node.registry(), node.memberId(), node.peers()::stats);
         ConditionMonitor conditions = new ConditionMonitor(node);
         node.timers().nowAndEvery(PeerMetrics.INTERVAL, () -> {

@@ -1,4 +1,4 @@
-/** The life of a member, and how its parts are put together. */
+/** The store as an application of replication, and what it needs from its process. */
 @NullMarked
 package dev.binnacle.node;
 

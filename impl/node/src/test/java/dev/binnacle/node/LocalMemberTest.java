@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.node.fake.FakeEnvironment;
-import dev.binnacle.node.fake.Members;
-import dev.binnacle.node.fake.Outcome;
-import dev.binnacle.node.feature.MemberCondition;
+import dev.binnacle.replication.fake.Members;
+import dev.binnacle.replication.fake.Outcome;
+import dev.binnacle.replication.feature.MemberCondition;
+import dev.binnacle.statemachine.members.MemberCommand;
+import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreResponse;
@@ -14,7 +16,6 @@ import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
 import dev.binnacle.store.mvcc.View;
-import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.storage.StorageBackend.Size;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,7 +43,7 @@ class LocalMemberTest {
         node.addMembers(List.of(Members.learner(1), Members.voter(2)));
         assertThat(member.isLearner()).isTrue();
 
-        node.apply(new Command.PromoteMember(1));
+        node.apply(new Command.ChangeMembers(new MemberCommand.PromoteMember(1)));
         assertThat(member.isLearner()).isFalse();
     }
 
@@ -74,9 +75,9 @@ class LocalMemberTest {
 
         healing.addMembers(Members.voters(1, 2));
         assertThat(condition.isHealing()).isTrue();
-        healing.apply(new Command.ReplaceDataDir(1, 0));
+        healing.apply(new Command.ChangeMembers(new MemberCommand.ReplaceDataDir(1, 0)));
         assertThat(condition.isHealing()).isTrue();
-        healing.apply(new Command.PromoteMember(1));
+        healing.apply(new Command.ChangeMembers(new MemberCommand.PromoteMember(1)));
         assertThat(condition.isHealing()).isFalse();
     }
 

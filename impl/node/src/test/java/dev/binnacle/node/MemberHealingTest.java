@@ -2,20 +2,23 @@ package dev.binnacle.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.backend.DatabaseDamagedException;
 import dev.binnacle.node.fake.FakeEnvironment;
 import dev.binnacle.node.fake.FakeFiles;
-import dev.binnacle.node.fake.FakeTransport;
-import dev.binnacle.node.fake.FakeTransport.SentRequest;
-import dev.binnacle.node.fake.LogLines;
-import dev.binnacle.node.fake.Members;
-import dev.binnacle.node.fake.Scrape;
-import dev.binnacle.node.peer.PeerRpcCodec;
-import dev.binnacle.node.peer.PeerRpcCodec.ClusterMembers;
-import dev.binnacle.node.peer.PeerRpcCodec.NewGeneration;
+import dev.binnacle.node.fake.MemberFlags;
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.ServerIds;
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.replication.Member;
+import dev.binnacle.replication.Termination;
+import dev.binnacle.replication.fake.FakeTransport;
+import dev.binnacle.replication.fake.FakeTransport.SentRequest;
+import dev.binnacle.replication.fake.LogLines;
+import dev.binnacle.replication.fake.Members;
+import dev.binnacle.replication.fake.Scrape;
+import dev.binnacle.replication.peer.PeerRpcCodec;
+import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
+import dev.binnacle.replication.peer.PeerRpcCodec.NewGeneration;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import dev.binnacle.wal.format.WalIdentity;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -175,7 +178,7 @@ class MemberHealingTest {
 
     @Test
     void an_empty_member_whose_cluster_was_deleted_meanwhile_begins_anew() {
-        StartedMember member = new StartedMember(new FakeEnvironment(Members.initialCluster(1, 2)));
+        StartedMember member = new StartedMember(new FakeEnvironment(MemberFlags.initialCluster(1, 2)));
         FakeTransport client = member.environment.peerClient;
         client.takeRequest().answer(PeerRpcCodec.MEMBERS, CLUSTER);
         member.clock.settle();

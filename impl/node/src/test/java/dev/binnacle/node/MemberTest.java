@@ -2,23 +2,26 @@ package dev.binnacle.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.backend.BackendException;
-import dev.binnacle.backend.ReopeningNeededException;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.node.corruption.DataDiffersException;
 import dev.binnacle.node.fake.FakeDatabase;
 import dev.binnacle.node.fake.FakeEnvironment;
-import dev.binnacle.node.fake.FakeTransport.SentRequest;
-import dev.binnacle.node.fake.LogLines;
-import dev.binnacle.node.fake.Members;
-import dev.binnacle.node.fake.Outcome;
-import dev.binnacle.node.fake.Scrape;
-import dev.binnacle.node.peer.PeerRpcCodec;
-import dev.binnacle.node.peer.PeerRpcCodec.ClusterMembers;
+import dev.binnacle.node.fake.MemberFlags;
+import dev.binnacle.replication.Member;
+import dev.binnacle.replication.Termination;
+import dev.binnacle.replication.fake.FakeTransport.SentRequest;
+import dev.binnacle.replication.fake.LogLines;
+import dev.binnacle.replication.fake.Members;
+import dev.binnacle.replication.fake.Outcome;
+import dev.binnacle.replication.fake.Scrape;
+import dev.binnacle.replication.peer.PeerRpcCodec;
+import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
+import dev.binnacle.statemachine.request.RequestFailure;
+import dev.binnacle.statemachine.storage.BackendException;
+import dev.binnacle.statemachine.storage.ReopeningNeededException;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.CommandCodec;
 import dev.binnacle.store.mvcc.View;
-import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.storage.StorageBackend.Size;
 import dev.binnacle.transport.HandshakeRefusal;
 import dev.binnacle.wal.format.WalException;
@@ -34,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** How a member starts and stops. */
 class MemberTest {
-    private static final String THREE = Members.initialCluster(1, 2, 3);
+    private static final String THREE = MemberFlags.initialCluster(1, 2, 3);
 
     @RegisterExtension
     final LogLines log = new LogLines(Member.class);

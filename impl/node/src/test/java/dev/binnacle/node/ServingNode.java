@@ -4,12 +4,12 @@ import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.node.apply.StoreMetrics;
 import dev.binnacle.node.compaction.RevisionCompactor;
 import dev.binnacle.node.feature.NodeContext;
-import dev.binnacle.node.leadership.Leadership;
 import dev.binnacle.node.leases.Leases;
 import dev.binnacle.node.maintenance.Maintenance;
-import dev.binnacle.node.membership.MembershipRequests;
 import dev.binnacle.node.space.SpaceLimits;
 import dev.binnacle.node.watch.Watches;
+import dev.binnacle.replication.leadership.Leadership;
+import dev.binnacle.replication.membership.MembershipRequests;
 
 /** A {@link BareNode} with the features behind its client port. */
 public record ServingNode(BareNode node, MemberApi member) {
@@ -19,12 +19,12 @@ public record ServingNode(BareNode node, MemberApi member) {
         LocalMember member = new LocalMember(
                 context,
                 new Leases(context),
-                new MembershipRequests(context),
+                new MembershipRequests(node.replica),
                 new Maintenance(context, space::quotaBytes),
                 space,
                 new Watches(context),
                 new RevisionCompactor(context),
-                new Leadership(context),
+                new Leadership(node.replica),
                 new StoreMetrics(context.metrics(), context.store()));
         node.start();
         node.inbox.proposals.clear();

@@ -4,9 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.binnacle.node.fake.FakeEnvironment;
 import dev.binnacle.node.fake.FakeFiles;
-import dev.binnacle.node.fake.FakeTransport.SentRequest;
-import dev.binnacle.node.fake.Members;
-import dev.binnacle.node.runtime.ManualClock;
+import dev.binnacle.node.fake.MemberFlags;
+import dev.binnacle.replication.Member;
+import dev.binnacle.replication.Termination;
+import dev.binnacle.replication.fake.FakeTransport.SentRequest;
+import dev.binnacle.replication.runtime.ManualClock;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,13 +19,13 @@ final class StartedMember {
     final FakeFiles files;
     final List<String> events = new ArrayList<>();
 
-    private final Member member;
+    private final Member<?> member;
 
     StartedMember(FakeEnvironment environment) {
         this.environment = environment;
         this.clock = environment.clock;
         this.files = environment.files;
-        this.member = Member.start(environment.config, environment, new Recorder(events));
+        this.member = StoreApplication.start(environment.config, environment, new Recorder(events));
         clock.settle();
     }
 
@@ -48,7 +50,7 @@ final class StartedMember {
 
     /** Has founded a cluster, whose other members do not run. */
     static StartedMember among(long... ids) {
-        StartedMember member = new StartedMember(new FakeEnvironment(Members.initialCluster(ids)));
+        StartedMember member = new StartedMember(new FakeEnvironment(MemberFlags.initialCluster(ids)));
         member.environment.peerClient.takeRequests().forEach(SentRequest::lose);
         member.clock.settle();
         return member;

@@ -8,7 +8,7 @@ import dev.binnacle.backup.read.Replay;
 import dev.binnacle.backup.read.ReplayException;
 import dev.binnacle.backup.read.Run;
 import dev.binnacle.backup.read.StateBuilder;
-import dev.binnacle.config.StartException;
+import dev.binnacle.replication.config.StartException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;

@@ -1,18 +1,18 @@
 package dev.binnacle.recovery;
 
-import dev.binnacle.backend.BackendException;
-import dev.binnacle.backend.CopyStream;
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.FlagOptions;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.config.StartException;
 import dev.binnacle.config.log.LogSetup;
 import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.disk.DataDirOwner;
 import dev.binnacle.datadir.disk.StoppedMember;
 import dev.binnacle.datadir.migration.EtcdReturn;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.statemachine.storage.BackendException;
+import dev.binnacle.statemachine.storage.CopyStream;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;

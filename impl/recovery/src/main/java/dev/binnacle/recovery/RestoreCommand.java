@@ -1,24 +1,25 @@
 package dev.binnacle.recovery;
 
-import dev.binnacle.backend.BackendException;
-import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backup.console.OpenBackup;
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.FlagOptions;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.config.StartException;
 import dev.binnacle.config.log.LogSetup;
 import dev.binnacle.datadir.DataDir;
-import dev.binnacle.datadir.DataDirRecord;
-import dev.binnacle.datadir.InitialState;
 import dev.binnacle.datadir.disk.DataDirOwner;
-import dev.binnacle.datadir.disk.DiskFiles;
-import dev.binnacle.datadir.migration.DirectoryTree;
+import dev.binnacle.datadir.disk.StoreFiles;
 import dev.binnacle.datadir.migration.EtcdGuard;
 import dev.binnacle.recovery.SnapshotRestore.Copied;
 import dev.binnacle.recovery.SnapshotRestore.RevisionBump;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.disk.DiskFiles;
+import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.replication.storage.InitialState;
+import dev.binnacle.statemachine.file.DirectoryTree;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.storage.BackendException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -179,7 +180,7 @@ public final class RestoreCommand extends DataDirCommand {
 
     private static Copied toDataDir(SnapshotRestore.Contents contents, MemberConfig config, RevisionBump bump)
             throws IOException, StartException {
-        InitialState initialState = InitialState.ofNewCluster(config);
+        InitialState initialState = InitialState.ofNewCluster(config.replica());
         DataDir dataDir = DataDir.of(config);
         DataDir unfinished = dataDir.whileRestoring();
         requireEmpty(dataDir.root(), unfinished.root());
@@ -190,12 +191,13 @@ public final class RestoreCommand extends DataDirCommand {
         DiskFiles.createPrivateDirectory(unfinished.member());
         try {
             Copied restored = SnapshotRestore.toDatabase(
-                    contents, unfinished.database(), DiskFiles.backendConfig(config), initialState.members(), bump);
+                    contents, unfinished.database(), StoreFiles.backendConfig(config), initialState.members(), bump);
             EtcdGuard.install(unfinished);
             List<URI> peerUrls = DataDirRecord.urlsOfOthers(
                     initialState.members(), initialState.identity().memberId());
             DiskFiles.markRestored(
-                    unfinished, DataDirRecord.create(new SecureRandom(), 0, DataDirRecord.Origin.RESTORED, peerUrls));
+                    unfinished.paths(),
+                    DataDirRecord.create(new SecureRandom(), 0, DataDirRecord.Origin.RESTORED, peerUrls));
             Files.move(unfinished.member(), dataDir.member(), StandardCopyOption.ATOMIC_MOVE);
             DurableFiles.DISK.forceDirectory(dataDir.root());
             return restored;

@@ -1,9 +1,9 @@
 package dev.binnacle.recovery;
 
 import dev.binnacle.backend.BackendConfig;
-import dev.binnacle.backend.BackendException;
 import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.backup.read.Verifier;
+import dev.binnacle.statemachine.storage.BackendException;
 import java.io.IOException;
 import java.nio.file.Path;
 

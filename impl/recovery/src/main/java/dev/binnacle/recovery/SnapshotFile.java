@@ -1,13 +1,13 @@
 package dev.binnacle.recovery;
 
-import dev.binnacle.backend.CopyStream;
 import dev.binnacle.backend.DataFileReader;
 import dev.binnacle.backend.bolt.BoltReader;
 import dev.binnacle.backend.bolt.BucketSource;
 import dev.binnacle.backend.file.OutputFile;
 import dev.binnacle.backend.file.TableEntry;
-import dev.binnacle.config.StartException;
 import dev.binnacle.datadir.migration.EtcdDatabase;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.statemachine.storage.CopyStream;
 import dev.binnacle.store.storage.StorageBackend;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,11 +1,11 @@
 package dev.binnacle.recovery;
 
 import dev.binnacle.backend.BackendConfig;
-import dev.binnacle.backend.CopyStream;
 import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.backup.format.TableChange;
 import dev.binnacle.backup.read.StateBuilder;
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.storage.CopyStream;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;

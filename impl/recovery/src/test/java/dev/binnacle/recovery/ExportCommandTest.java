@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.binnacle.backend.BackendConfig;
 import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.cli.Main;
-import dev.binnacle.datadir.disk.DiskFiles;
 import dev.binnacle.datadir.disk.StoppedMember;
+import dev.binnacle.datadir.disk.StoreFiles;
 import dev.binnacle.datadir.migration.EtcdDataDir;
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
@@ -47,7 +47,7 @@ class ExportCommandTest {
         Path member = Files.createDirectory(directory.resolve("m1"));
         EtcdDataDir etcd = EtcdDataDir.unpack("etcd-3.4", member);
         if (isMoved) {
-            new DiskFiles(etcd.config()).prepare();
+            new StoreFiles(etcd.config()).prepare();
         }
         Map<String, Integer> before = etcd.files();
         Path snapshot = directory.resolve("back.db");

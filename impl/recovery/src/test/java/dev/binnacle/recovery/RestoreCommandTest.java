@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.backend.BackendConfig;
-import dev.binnacle.backend.CopyStream;
 import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.cli.Main;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.storage.CopyStream;
 import dev.binnacle.store.AuthRole;
 import dev.binnacle.store.AuthUser;
-import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.auth.AuthStore;

@@ -7,8 +7,8 @@ import dev.binnacle.diagnosis.DiagnosedMetric;
 import dev.binnacle.diagnosis.Figures;
 import dev.binnacle.diagnosis.Thresholds;
 import dev.binnacle.node.feature.NodeContext;
-import dev.binnacle.node.runtime.Clock;
-import dev.binnacle.node.runtime.ConditionLog;
+import dev.binnacle.replication.runtime.Clock;
+import dev.binnacle.replication.runtime.ConditionLog;
 import dev.binnacle.tls.PemFile;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import java.io.IOException;
@@ -54,7 +54,7 @@ final class CertificateExpiry {
                         monitor.expiries().forEach((flag, time) -> gauge.call((double) time.getEpochSecond(), flag)))
                 .register(node.registry());
         DataDir dataDir = DataDir.of(config);
-        node.timers().on(node.newWorker("certificates")).nowAndEvery(INTERVAL, () -> {
+        node.timers().on(node.replica().newWorker("certificates")).nowAndEvery(INTERVAL, () -> {
             monitor.check("", config.clientTls(), dataDir.certificates("client"));
             monitor.check("peer-", config.peerTls(), dataDir.certificates("peer"));
         });

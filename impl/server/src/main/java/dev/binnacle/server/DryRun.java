@@ -1,6 +1,5 @@
 package dev.binnacle.server;
 
-import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader.LoadedConfig;
@@ -10,6 +9,7 @@ import dev.binnacle.config.PathCheck;
 import dev.binnacle.config.TlsSettings;
 import dev.binnacle.config.log.LogSetup;
 import dev.binnacle.datadir.migration.MoveForecast;
+import dev.binnacle.statemachine.file.DurableFiles;
 import dev.binnacle.tls.OwnCertificates;
 import dev.binnacle.tls.SelfSignedCertificates;
 import dev.binnacle.tls.TlsFiles;

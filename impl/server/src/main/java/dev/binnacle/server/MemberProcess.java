@@ -9,13 +9,15 @@ import dev.binnacle.config.ConfigLoader.LoadedConfig;
 import dev.binnacle.config.EtcdVersion;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.PlainFlags;
-import dev.binnacle.config.Release;
-import dev.binnacle.config.StartException;
 import dev.binnacle.config.log.LogSetup;
 import dev.binnacle.datadir.DataDir;
 import dev.binnacle.etcd.EtcdServer;
-import dev.binnacle.node.Member;
-import dev.binnacle.node.Termination;
+import dev.binnacle.node.StoreApplication;
+import dev.binnacle.replication.Member;
+import dev.binnacle.replication.Termination;
+import dev.binnacle.replication.config.Release;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.system.SystemClock;
 import dev.binnacle.server.jvm.HeapGrowthLimit;
 import dev.binnacle.tls.HostNames;
 import dev.binnacle.tls.NativeCiphers;
@@ -111,7 +113,7 @@ public final class MemberProcess {
             return ExitCodes.FAILURE;
         }
         CompletableFuture<Void> started = new CompletableFuture<>();
-        Member member = Member.start(config, environment, new Member.Listener() {
+        Member<?> member = StoreApplication.start(config, environment, new Member.Listener() {
             @Override
             public void onStarted(boolean isRejoining) {
                 started.complete(null);
@@ -135,7 +137,7 @@ public final class MemberProcess {
         return member.termination().toCompletableFuture().join().exitCode();
     }
 
-    private static void stopOnSignal(Member member, Runnable lastStep) {
+    private static void stopOnSignal(Member<?> member, Runnable lastStep) {
         CompletableFuture<Termination> termination = member.termination().toCompletableFuture();
         if (!termination.isDone()) {
             member.stop();

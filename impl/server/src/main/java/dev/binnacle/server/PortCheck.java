@@ -2,7 +2,7 @@ package dev.binnacle.server;
 
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.MemberConfig.UrlSettings;
-import dev.binnacle.config.StartException;
+import dev.binnacle.replication.config.StartException;
 import dev.binnacle.transport.PeerUrl;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -2,14 +2,16 @@ package dev.binnacle.server;
 
 import dev.binnacle.config.AuthenticationFactory;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.config.StartException;
 import dev.binnacle.etcd.EtcdServer;
 import dev.binnacle.etcd.ServerConfig;
 import dev.binnacle.etcd.WaitingServer;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.node.Network;
-import dev.binnacle.node.peer.PeerReleases;
-import dev.binnacle.node.peer.RejectingHandler;
+import dev.binnacle.replication.ClientPort;
+import dev.binnacle.replication.config.ReplicaConfig;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.peer.PeerReleases;
+import dev.binnacle.replication.peer.RejectingHandler;
 import dev.binnacle.server.discovery.ClusterDiscovery;
 import dev.binnacle.transport.PeerHandler;
 import dev.binnacle.transport.PeerTls;
@@ -62,8 +64,8 @@ final class SocketNetwork implements Network {
     }
 
     @Override
-    public CompletionStage<MemberConfig> discoverMembers() {
-        return ClusterDiscovery.start(config);
+    public CompletionStage<ReplicaConfig> discoverMembers() {
+        return ClusterDiscovery.start(config).thenApply(MemberConfig::replica);
     }
 
     @Override

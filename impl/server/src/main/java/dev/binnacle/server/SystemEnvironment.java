@@ -1,19 +1,22 @@
 package dev.binnacle.server;
 
+import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.backup.ship.ShippingSetup;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.MemoryLimits;
-import dev.binnacle.config.StartException;
 import dev.binnacle.datadir.DataDir;
-import dev.binnacle.datadir.MemberFiles;
-import dev.binnacle.datadir.disk.DiskFiles;
+import dev.binnacle.datadir.disk.StoreFiles;
 import dev.binnacle.etcd.monitoring.MemoryMetrics;
 import dev.binnacle.node.MemberEnvironment;
 import dev.binnacle.node.Network;
-import dev.binnacle.node.consensus.agent.CoreFactory;
 import dev.binnacle.node.feature.NodeContext;
-import dev.binnacle.node.runtime.Clock;
-import dev.binnacle.node.runtime.Scheduler;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.consensus.agent.CoreFactory;
+import dev.binnacle.replication.runtime.Clock;
+import dev.binnacle.replication.runtime.Scheduler;
+import dev.binnacle.replication.storage.MemberFiles;
+import dev.binnacle.replication.system.ThreadScheduler;
+import dev.binnacle.replication.system.TraceFile;
 import dev.binnacle.server.jvm.HeapGrowthLimit;
 import dev.binnacle.server.jvm.HeapMonitor;
 import dev.binnacle.server.jvm.ManyKeysMark;
@@ -29,7 +32,7 @@ public final class SystemEnvironment implements MemberEnvironment {
     private final Clock clock;
     private final Scheduler scheduler = new ThreadScheduler();
     private final Network network;
-    private final MemberFiles files;
+    private final MemberFiles<DurableBackend> files;
     private final RandomGenerator random = new SecureRandom();
     private final CoreFactory coreFactory;
     private final Optional<ShippingSetup> backup;
@@ -40,7 +43,7 @@ public final class SystemEnvironment implements MemberEnvironment {
         this.clock = clock;
         StartChecks checks = StartChecks.ofStart(config);
         this.network = new SocketNetwork(config, checks);
-        this.files = new DiskFiles(config);
+        this.files = new StoreFiles(config);
         this.coreFactory = TraceFile.open();
         this.backup = checks.backup();
     }
@@ -66,7 +69,7 @@ public final class SystemEnvironment implements MemberEnvironment {
     }
 
     @Override
-    public MemberFiles files() {
+    public MemberFiles<DurableBackend> files() {
         return files;
     }
 
@@ -90,7 +93,7 @@ public final class SystemEnvironment implements MemberEnvironment {
         MemoryMetrics.register(
                 node.registry(),
                 () -> node.store().backend().nativeMemoryBytes(),
-                DiskFiles.backendConfig(config).nativeSizeBytesMax(),
+                StoreFiles.backendConfig(config).nativeSizeBytesMax(),
                 config.clientPort().limits().bufferedBytesMax() + node.limits().ringSizeBytes());
         node.timers().every(HeapMonitor.INTERVAL, HeapMonitor::check);
         CertificateExpiry.register(node);

@@ -21,7 +21,7 @@ import dev.binnacle.simulation.scenario.ScenarioAction;
 import dev.binnacle.simulation.scenario.ScenarioFormat;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.simulation.scenario.SimulationScenario;
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.statemachine.members.ClusterMember;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.HashSet;

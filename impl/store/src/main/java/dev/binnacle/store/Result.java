@@ -141,13 +141,6 @@ public sealed interface Result {
         }
     }
 
-    /** All members after a membership change. */
-    record Members(List<ClusterMember> members) implements Result {
-        public Members {
-            members = List.copyOf(members);
-        }
-    }
-
     /** @param token to be sent with later requests of the user */
     record Token(String user, String token) implements Result {}
 

@@ -1,8 +1,8 @@
 package dev.binnacle.fray;
 
 import dev.binnacle.backend.RocksBackend;
-import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.cli.ExitCodes;
+import dev.binnacle.statemachine.file.DurableFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

@@ -1,5 +1,7 @@
 package dev.binnacle.backend.file;
 
+import dev.binnacle.statemachine.storage.LogPosition;
+
 /**
  * The log position up to which a database or snapshot contains all changes.
  *
@@ -9,4 +11,8 @@ package dev.binnacle.backend.file;
  */
 public record AppliedPosition(long index, long term, long lastRevision) {
     public static final AppliedPosition NONE = new AppliedPosition(0, 0, 0);
+
+    public LogPosition inLog() {
+        return new LogPosition(index, term);
+    }
 }

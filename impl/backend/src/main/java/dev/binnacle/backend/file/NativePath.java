@@ -1,5 +1,6 @@
 package dev.binnacle.backend.file;
 
+import dev.binnacle.statemachine.file.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;

@@ -1,5 +1,6 @@
 package dev.binnacle.backend.file;
 
+import dev.binnacle.statemachine.file.DurableFiles;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

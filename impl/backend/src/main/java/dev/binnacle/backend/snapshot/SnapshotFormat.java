@@ -1,6 +1,7 @@
 package dev.binnacle.backend.snapshot;
 
 import dev.binnacle.backend.file.AppliedPosition;
+import dev.binnacle.statemachine.storage.SnapshotException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;

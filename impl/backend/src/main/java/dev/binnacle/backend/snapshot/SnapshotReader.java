@@ -3,6 +3,7 @@ package dev.binnacle.backend.snapshot;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.binnacle.backend.file.TableEntry;
+import dev.binnacle.statemachine.storage.SnapshotException;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

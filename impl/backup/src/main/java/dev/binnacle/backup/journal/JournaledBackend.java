@@ -1,9 +1,9 @@
 package dev.binnacle.backup.journal;
 
-import dev.binnacle.backend.DatabaseDamagedException;
 import dev.binnacle.backup.format.EffectCodec;
 import dev.binnacle.backup.format.EffectVisitor;
 import dev.binnacle.backup.format.TableChange;
+import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;

@@ -1,7 +1,7 @@
 package dev.binnacle.backup.location;
 
-import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backend.file.FileOwner;
+import dev.binnacle.statemachine.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;

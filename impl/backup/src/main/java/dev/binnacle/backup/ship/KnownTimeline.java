@@ -1,7 +1,7 @@
 package dev.binnacle.backup.ship;
 
-import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.backup.format.Timeline;
+import dev.binnacle.statemachine.file.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dev.binnacle.backup.ship;
 
-import dev.binnacle.backend.BackendException;
 import dev.binnacle.backup.format.BackupFile;
 import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.Timeline;
+import dev.binnacle.statemachine.storage.BackendException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

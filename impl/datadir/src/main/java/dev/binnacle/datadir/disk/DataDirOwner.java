@@ -2,6 +2,7 @@ package dev.binnacle.datadir.disk;
 
 import dev.binnacle.backend.file.FileOwner;
 import dev.binnacle.datadir.DataDir;
+import dev.binnacle.replication.config.MemberPaths;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -38,7 +39,7 @@ public final class DataDirOwner {
         }
         for (String name : Objects.requireNonNullElse(dataDir.wal().toFile().list(), new String[0])) {
             Path entry = dataDir.wal().resolve(name);
-            if (DataDir.isOfLog(entry) || BESIDE_LOG.matcher(name).matches()) {
+            if (MemberPaths.isOfLog(entry) || BESIDE_LOG.matcher(name).matches()) {
                 owner.give(entry);
             }
         }

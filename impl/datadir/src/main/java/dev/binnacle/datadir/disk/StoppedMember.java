@@ -1,22 +1,23 @@
 package dev.binnacle.datadir.disk;
 
-import dev.binnacle.backend.BackendException;
 import dev.binnacle.backend.ClosedDatabase;
-import dev.binnacle.backend.CopyStream;
 import dev.binnacle.backend.DurableBackend;
-import dev.binnacle.backend.file.DirectoryLock;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.config.StartException;
 import dev.binnacle.datadir.DataDir;
-import dev.binnacle.datadir.DataLostException;
-import dev.binnacle.datadir.Label;
-import dev.binnacle.datadir.MemberStorage;
-import dev.binnacle.datadir.ProposalHeader;
-import dev.binnacle.datadir.StorageOpener;
 import dev.binnacle.datadir.migration.EtcdMigration;
 import dev.binnacle.datadir.migration.EtcdReturn;
 import dev.binnacle.raft.Entry;
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.disk.WholeState;
+import dev.binnacle.replication.storage.DataLostException;
+import dev.binnacle.replication.storage.Label;
+import dev.binnacle.replication.storage.MemberStorage;
+import dev.binnacle.replication.storage.ProposalHeader;
+import dev.binnacle.replication.storage.StorageOpener;
+import dev.binnacle.statemachine.file.DirectoryLock;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.storage.BackendException;
+import dev.binnacle.statemachine.storage.CopyStream;
 import dev.binnacle.store.command.CommandCodec;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
@@ -52,7 +53,7 @@ public final class StoppedMember implements AutoCloseable {
         this.backend = backend;
         this.label = label;
         this.closeLog = closeLog;
-        this.keySpace = KeySpace.open(backend, new StoreConfig(Integer.MAX_VALUE));
+        this.keySpace = KeySpace.open(backend, StoreConfig.DEFAULT);
     }
 
     /** Uses a member that is closed afterwards. */
@@ -72,7 +73,7 @@ public final class StoppedMember implements AutoCloseable {
                 throw noData(config);
             } else if (EtcdMigration.isOfEtcd(dataDir)) {
                 DataDir converted = DataDir.at(scratch.resolve("etcd"));
-                EtcdMigration.copy(config, DiskFiles.backendConfig(config), converted);
+                EtcdMigration.copy(config, StoreFiles.backendConfig(config), converted);
                 return read(config, converted, scratch, reading);
             }
             openerOf(config).readUsable();
@@ -94,8 +95,8 @@ public final class StoppedMember implements AutoCloseable {
                 throw noData(config);
             }
             ClosedDatabase database = new ClosedDatabase(dataDir.database());
-            WholeState.require(found, database.check(), dataDir);
-            try (DurableBackend copy = database.openCopyIn(scratch.resolve("kv"), DiskFiles.backendConfig(config))) {
+            WholeState.require(found, database.check().inLog(), dataDir.paths());
+            try (DurableBackend copy = database.openCopyIn(scratch.resolve("kv"), StoreFiles.backendConfig(config))) {
                 StoppedMember member = new StoppedMember(found.content(), copy, Label.NONE, () -> {});
                 member.applyCommitted();
                 return reading.apply(member);
@@ -109,7 +110,7 @@ public final class StoppedMember implements AutoCloseable {
     }
 
     /** Takes over the open files, and closes them at the end. */
-    public static StoppedMember of(MemberStorage storage) {
+    public static StoppedMember of(MemberStorage<DurableBackend> storage) {
         StoppedMember member = new StoppedMember(
                 storage.recovered(), storage.backend(), storage.dataDir().label(), storage.wal()::close);
         try {
@@ -121,10 +122,10 @@ public final class StoppedMember implements AutoCloseable {
         }
     }
 
-    private static MemberStorage openStorage(MemberConfig config) throws StartException {
-        StorageOpener opener = openerOf(config);
+    private static MemberStorage<DurableBackend> openStorage(MemberConfig config) throws StartException {
+        StorageOpener<DurableBackend> opener = openerOf(config);
         try {
-            Optional<MemberStorage> storage =
+            Optional<MemberStorage<DurableBackend>> storage =
                     EtcdMigration.hasStarted(DataDir.of(config)) ? opener.open() : Optional.empty();
             return storage.orElseThrow(() -> noData(config));
         } catch (IOException e) {
@@ -134,8 +135,8 @@ public final class StoppedMember implements AutoCloseable {
         }
     }
 
-    private static StorageOpener openerOf(MemberConfig config) {
-        return new StorageOpener(config, new DiskFiles(config), new SecureRandom());
+    private static StorageOpener<DurableBackend> openerOf(MemberConfig config) {
+        return new StorageOpener<>(config.replica(), new StoreFiles(config), new SecureRandom());
     }
 
     private static StartException noData(MemberConfig config) {

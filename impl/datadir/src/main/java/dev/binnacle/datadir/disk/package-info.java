@@ -1,4 +1,4 @@
-/** A data dir in the file system of the machine. */
+/** The store's database in a data dir, and the data of a stopped member. */
 @NullMarked
 package dev.binnacle.datadir.disk;
 

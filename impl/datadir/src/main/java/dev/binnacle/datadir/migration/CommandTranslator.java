@@ -13,6 +13,7 @@ import dev.binnacle.etcd.api.RequestOp;
 import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.etcd.datadir.RaftRequest;
 import dev.binnacle.etcd.datadir.RequestHeader;
+import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.Principal;
 import dev.binnacle.store.auth.AuthState;
@@ -58,7 +59,8 @@ final class CommandTranslator {
 
     /** After a start, members publish themselves and agree on a version, and clients log in again. */
     private static boolean isRepeatedByEtcd(Command command) {
-        return command instanceof Command.PublishMember
+        return (command instanceof Command.ChangeMembers members
+                        && members.change() instanceof MemberCommand.PublishMember)
                 || command instanceof Command.SetClusterVersion
                 || command instanceof AuthCommand.AssignToken;
     }

@@ -1,7 +1,8 @@
 package dev.binnacle.datadir.migration;
 
-import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.datadir.DataDir;
+import dev.binnacle.statemachine.file.DirectoryTree;
+import dev.binnacle.statemachine.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.ReturnNote;
 import dev.binnacle.datadir.migration.LogTranslator.TranslatedLog;
 import dev.binnacle.raft.Entry;
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.wal.format.WalIdentity;
 import java.io.Closeable;
 import java.io.IOException;

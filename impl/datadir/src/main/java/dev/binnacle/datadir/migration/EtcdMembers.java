@@ -7,7 +7,8 @@ import com.google.protobuf.ByteString;
 import dev.binnacle.etcd.datadir.MemberChange;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.ServerIds;
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.store.command.Command;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ final class EtcdMembers {
         return copy;
     }
 
-    void publish(Command.PublishMember publish) {
+    void publish(MemberCommand.PublishMember publish) {
         members.computeIfPresent(
                 publish.memberId(), (id, member) -> member.published(publish.name(), publish.clientUrls()));
     }
@@ -119,7 +120,7 @@ final class EtcdMembers {
         return Optional.of(new AcceptedChange(
                 isLearner ? ConfigurationChange.Kind.ADD_LEARNER : ConfigurationChange.Kind.ADD_VOTER,
                 memberId,
-                new Command.AddMember(added)));
+                new Command.ChangeMembers(new MemberCommand.AddMember(added))));
     }
 
     private Optional<AcceptedChange> promote(long memberId) {
@@ -129,8 +130,10 @@ final class EtcdMembers {
         }
         members.put(
                 memberId, new ClusterMember(memberId, learner.name(), learner.peerUrls(), learner.clientUrls(), false));
-        return Optional.of(
-                new AcceptedChange(ConfigurationChange.Kind.PROMOTE, memberId, new Command.PromoteMember(memberId)));
+        return Optional.of(new AcceptedChange(
+                ConfigurationChange.Kind.PROMOTE,
+                memberId,
+                new Command.ChangeMembers(new MemberCommand.PromoteMember(memberId))));
     }
 
     private Optional<AcceptedChange> remove(long memberId) {
@@ -138,8 +141,10 @@ final class EtcdMembers {
             return Optional.empty();
         }
         removed.add(memberId);
-        return Optional.of(
-                new AcceptedChange(ConfigurationChange.Kind.REMOVE, memberId, new Command.RemoveMember(memberId)));
+        return Optional.of(new AcceptedChange(
+                ConfigurationChange.Kind.REMOVE,
+                memberId,
+                new Command.ChangeMembers(new MemberCommand.RemoveMember(memberId))));
     }
 
     private Optional<AcceptedChange> update(long memberId, List<String> peerUrls) {
@@ -151,7 +156,9 @@ final class EtcdMembers {
                 memberId,
                 new ClusterMember(memberId, member.name(), peerUrls, member.clientUrls(), member.isLearner()));
         return Optional.of(new AcceptedChange(
-                ConfigurationChange.Kind.UPDATE, memberId, new Command.UpdateMember(memberId, peerUrls)));
+                ConfigurationChange.Kind.UPDATE,
+                memberId,
+                new Command.ChangeMembers(new MemberCommand.UpdateMember(memberId, peerUrls))));
     }
 
     /** Whether another member has one of the peer URLs. */

@@ -2,12 +2,14 @@ package dev.binnacle.datadir.migration;
 
 import dev.binnacle.backend.BackendConfig;
 import dev.binnacle.backend.bolt.BoltReader;
-import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.config.StartException;
 import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.migration.EtcdDatabase.CopiedRecords;
 import dev.binnacle.raft.Invariant;
+import dev.binnacle.replication.config.MemberPaths;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.statemachine.file.DirectoryTree;
+import dev.binnacle.statemachine.file.DurableFiles;
 import dev.binnacle.wal.chronicle.ChronicleLog;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -113,7 +115,8 @@ public final class EtcdMigration {
         }
         List<Path> walFiles = EtcdWalFiles.list(dataDir.wal());
         // A log on a disk of its own outlives the data dir. Etcd's log beside it is outdated then, too.
-        boolean hasOwnLog = !DirectoryTree.list(dataDir.log(), DataDir::isOfLog).isEmpty();
+        boolean hasOwnLog =
+                !DirectoryTree.list(dataDir.log(), MemberPaths::isOfLog).isEmpty();
         if (hasEtcdDatabase && hasOwnLog && !DurableFiles.exists(dataDir.migrationRecord())) {
             throw new StartException(
                     "the log in " + dataDir.log() + " is of a former data dir, and does not belong to " + etcdDatabase

@@ -1,17 +1,19 @@
 package dev.binnacle.datadir.migration;
 
 import dev.binnacle.backend.DataFileReader;
-import dev.binnacle.backend.file.DurableFiles;
-import dev.binnacle.config.StartException;
 import dev.binnacle.datadir.DataDir;
-import dev.binnacle.datadir.Label;
-import dev.binnacle.datadir.ProposalHeader;
 import dev.binnacle.datadir.ReturnNote;
 import dev.binnacle.etcd.datadir.WalEntry;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.Invariant;
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.replication.config.MemberPaths;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.storage.Label;
+import dev.binnacle.replication.storage.ProposalHeader;
+import dev.binnacle.statemachine.file.DirectoryTree;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
 import dev.binnacle.store.mvcc.KeySpace;
@@ -208,7 +210,7 @@ public final class EtcdReturn {
     }
 
     private boolean isOfLog(Path entry) {
-        return DataDir.isOfLog(entry) || entry.equals(dataDir.walAfterMove());
+        return MemberPaths.isOfLog(entry) || entry.equals(dataDir.walAfterMove());
     }
 
     private static void setAside(Path directory, Predicate<Path> stays) throws IOException {

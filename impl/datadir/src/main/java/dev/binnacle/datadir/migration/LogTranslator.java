@@ -1,8 +1,6 @@
 package dev.binnacle.datadir.migration;
 
 import com.google.protobuf.ByteString;
-import dev.binnacle.datadir.MembershipCodec;
-import dev.binnacle.datadir.ProposalHeader;
 import dev.binnacle.etcd.datadir.MemberChange;
 import dev.binnacle.etcd.datadir.RaftRequest;
 import dev.binnacle.etcd.datadir.WalEntry;
@@ -12,7 +10,10 @@ import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Invariant;
 import dev.binnacle.raft.SnapshotMeta;
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.replication.storage.MembershipCodec;
+import dev.binnacle.replication.storage.ProposalHeader;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
 import java.io.IOException;
@@ -158,7 +159,8 @@ final class LogTranslator {
             return emptyEntry(entry);
         }
         Optional<Command> translated = source.requests.translate(entry.getIndex(), request);
-        if (translated.orElse(null) instanceof Command.PublishMember publish) {
+        if (translated.orElse(null) instanceof Command.ChangeMembers command
+                && command.change() instanceof MemberCommand.PublishMember publish) {
             members.publish(publish);
         }
         return translated

@@ -2,9 +2,9 @@ package dev.binnacle.datadir.migration;
 
 import dev.binnacle.backend.bolt.BucketSource;
 import dev.binnacle.config.MemoryLimits;
-import dev.binnacle.datadir.ProposalHeader;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
+import dev.binnacle.replication.storage.ProposalHeader;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;

@@ -1,13 +1,13 @@
 package dev.binnacle.datadir.migration;
 
-import dev.binnacle.backend.file.DurableFiles;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.config.StartException;
 import dev.binnacle.datadir.DataDir;
-import dev.binnacle.datadir.DataDirRecord;
-import dev.binnacle.datadir.DiskSpace;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.replication.storage.DiskSpace;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.Alarm;
-import dev.binnacle.store.ClusterMember;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.AccessDeniedException;
@@ -54,7 +54,7 @@ public final class MoveForecast {
         this.dataDir = DataDir.of(config);
         this.machine = machine;
         this.ownPeerUrls = config.urls().initialAdvertisePeer();
-        this.otherPeerUrls = config.cluster().otherUrls();
+        this.otherPeerUrls = config.replica().cluster().otherUrls();
         try {
             if (EtcdMigration.isOfEtcd(dataDir)) {
                 read();

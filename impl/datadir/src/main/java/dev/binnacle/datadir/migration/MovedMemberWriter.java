@@ -1,16 +1,11 @@
 package dev.binnacle.datadir.migration;
 
 import dev.binnacle.backend.BackendConfig;
+import dev.binnacle.backend.RestoredHistory;
 import dev.binnacle.backend.RocksBackend;
-import dev.binnacle.backend.file.DirectoryLock;
 import dev.binnacle.config.EtcdVersion;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.datadir.DataDir;
-import dev.binnacle.datadir.DataDirRecord;
-import dev.binnacle.datadir.DataDirRecord.Origin;
-import dev.binnacle.datadir.DataDirRecord.Stage;
-import dev.binnacle.datadir.ProposalHeader;
-import dev.binnacle.datadir.RestoredHistory;
 import dev.binnacle.datadir.ReturnNote;
 import dev.binnacle.datadir.migration.EtcdDatabase.CopiedRecords;
 import dev.binnacle.datadir.migration.LogTranslator.TranslatedLog;
@@ -18,7 +13,12 @@ import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Invariant;
 import dev.binnacle.raft.SnapshotMeta;
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.replication.storage.DataDirRecord.Origin;
+import dev.binnacle.replication.storage.DataDirRecord.Stage;
+import dev.binnacle.replication.storage.ProposalHeader;
+import dev.binnacle.statemachine.file.DirectoryLock;
+import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.command.CommandCodec;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
@@ -42,7 +42,7 @@ final class MovedMemberWriter {
     private static final int RECORDS_PER_COMPACTION_STEP = 1000;
 
     /** The translation has already refused learners, and no client waits for a response. */
-    private static final StoreConfig STORE = new StoreConfig(Integer.MAX_VALUE, 1 << 20);
+    private static final StoreConfig STORE = new StoreConfig(1 << 20);
 
     private final EtcdMemberData data;
     private final MemberConfig config;
@@ -117,8 +117,9 @@ final class MovedMemberWriter {
         }
         ClusterMember self = ClusterMember.find(members, memberId);
         // Until the log has been applied, only the flags say where the other members are.
-        List<URI> urls =
-                members.isEmpty() ? config.cluster().otherUrls() : DataDirRecord.urlsOfOthers(members, memberId);
+        List<URI> urls = members.isEmpty()
+                ? config.replica().cluster().otherUrls()
+                : DataDirRecord.urlsOfOthers(members, memberId);
         return new DataDirRecord(
                 id, self == null ? 0 : self.generation(), origin, history, Stage.LABELLING, 0, new TreeMap<>(), urls);
     }

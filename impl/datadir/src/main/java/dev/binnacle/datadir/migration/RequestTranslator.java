@@ -16,6 +16,7 @@ import dev.binnacle.etcd.datadir.RaftRequest;
 import dev.binnacle.etcd.datadir.V2Request;
 import dev.binnacle.etcd.rpc.InvalidRequestException;
 import dev.binnacle.etcd.service.RequestMapper;
+import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.AuthUser;
 import dev.binnacle.store.Permission;
@@ -154,8 +155,8 @@ final class RequestTranslator {
 
     private static Optional<Command> publish(MemberAttributesSetRequest request) {
         MemberAttributes attributes = request.getAttributes();
-        return Optional.of(
-                new Command.PublishMember(request.getMemberId(), attributes.getName(), attributes.getClientUrlsList()));
+        return Optional.of(new Command.ChangeMembers(new MemberCommand.PublishMember(
+                request.getMemberId(), attributes.getName(), attributes.getClientUrlsList())));
     }
 
     /** Keys of clients are not translated: {@link V2Keys} finds them. */
@@ -163,10 +164,10 @@ final class RequestTranslator {
         Matcher attributes = ATTRIBUTES_PATH.matcher(request.getPath());
         if (request.getMethod().equals("PUT") && attributes.matches()) {
             var json = EtcdMembers.json(request.getValue());
-            return Optional.of(new Command.PublishMember(
+            return Optional.of(new Command.ChangeMembers(new MemberCommand.PublishMember(
                     Long.parseUnsignedLong(attributes.group(1), 16),
                     EtcdMembers.text(json, "name"),
-                    EtcdMembers.texts(json, "clientURLs")));
+                    EtcdMembers.texts(json, "clientURLs"))));
         }
         return request.getMethod().equals("PUT") && request.getPath().equals(VERSION_PATH)
                 ? setClusterVersion(request.getValue().toStringUtf8())

@@ -4,6 +4,7 @@ import static dev.binnacle.store.storage.EtcdRecordCodec.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.command.AuthCommand;
@@ -82,7 +83,7 @@ class CommandTranslatorTest {
     @Test
     void what_etcd_does_again_by_itself_becomes_an_empty_entry() {
         assertThat(Stream.of(
-                        new Command.PublishMember(1, "m1", List.of()),
+                        new Command.ChangeMembers(new MemberCommand.PublishMember(1, "m1", List.of())),
                         new Command.SetClusterVersion("3.7.0"),
                         new AuthCommand.AssignToken("ann", 1, "token")))
                 .allSatisfy(command -> assertThat(forEtcd(command)).contains(ByteString.EMPTY));

@@ -2,7 +2,8 @@ package dev.binnacle.datadir.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.config.StartException;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.statemachine.file.DirectoryTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,13 +1,14 @@
 package dev.binnacle.datadir.migration;
 
+import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.config.StartException;
-import dev.binnacle.datadir.MemberStorage;
-import dev.binnacle.datadir.StorageOpener;
-import dev.binnacle.datadir.disk.DiskFiles;
 import dev.binnacle.datadir.disk.StoppedMember;
+import dev.binnacle.datadir.disk.StoreFiles;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.storage.MemberStorage;
+import dev.binnacle.replication.storage.StorageOpener;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -63,8 +64,8 @@ public final class EtcdDataDir {
     }
 
     /** Opens the files as the start of a member does. */
-    public MemberStorage open() throws ConfigException, IOException, StartException {
-        return new StorageOpener(config(), new DiskFiles(config()), new SplittableRandom(1))
+    public MemberStorage<DurableBackend> open() throws ConfigException, IOException, StartException {
+        return new StorageOpener<>(config().replica(), new StoreFiles(config()), new SplittableRandom(1))
                 .open()
                 .orElseThrow();
     }

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.binnacle.etcd.datadir.MemberChange;
 import dev.binnacle.raft.ConfigurationChange.Kind;
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.store.command.Command;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +43,9 @@ class EtcdMembersTest {
                 change(MemberChange.Type.ADD_VOTER, -2, "{\"id\":18446744073709551614,\"peerURLs\":[\"http://b\"]}"));
 
         ClusterMember member = new ClusterMember(-2, "", List.of("http://b"), List.of(), false);
-        assertThat(added).contains(new EtcdMembers.AcceptedChange(Kind.ADD_VOTER, -2, new Command.AddMember(member)));
+        assertThat(added)
+                .contains(new EtcdMembers.AcceptedChange(
+                        Kind.ADD_VOTER, -2, new Command.ChangeMembers(new MemberCommand.AddMember(member))));
         assertThat(members.list()).extracting(ClusterMember::memberId).containsExactly(1L, -2L);
     }
 

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.binnacle.backend.bolt.BoltWriter;
-import dev.binnacle.config.StartException;
 import dev.binnacle.datadir.disk.StoppedMember;
 import dev.binnacle.etcd.datadir.RaftSnapshot;
 import dev.binnacle.etcd.datadir.SnapshotFile;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -3,22 +3,22 @@ package dev.binnacle.datadir.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.backend.bolt.BoltReader;
 import dev.binnacle.datadir.DataDir;
-import dev.binnacle.datadir.DataDirRecord.Origin;
-import dev.binnacle.datadir.Label;
-import dev.binnacle.datadir.MemberStorage;
-import dev.binnacle.datadir.disk.DiskFiles;
 import dev.binnacle.datadir.disk.StoppedMember;
+import dev.binnacle.datadir.disk.StoreFiles;
 import dev.binnacle.raft.Entry;
+import dev.binnacle.replication.storage.DataDirRecord.Origin;
+import dev.binnacle.replication.storage.Label;
+import dev.binnacle.replication.storage.MemberStorage;
+import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.AuthUser;
-import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.Permission;
 import dev.binnacle.store.Principal;
 import dev.binnacle.store.StoreError;
 import dev.binnacle.store.auth.AuthState;
-import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.wal.format.WalIdentity;
@@ -105,8 +105,9 @@ class EtcdMigrationTest {
     @ParameterizedTest
     @ValueSource(strings = {"etcd-3.4", "etcd-3.5.16", "etcd-3.5", "etcd-3.6", "etcd-3.7"})
     void a_member_that_has_served_has_its_client_urls_and_does_not_count_as_restored(String name) throws Exception {
-        MemberStorage storage = EtcdDataDir.unpack(name, directory).open();
-        List<ClusterMember> members = KeySpace.membersIn(storage.backend());
+        MemberStorage<DurableBackend> storage =
+                EtcdDataDir.unpack(name, directory).open();
+        List<ClusterMember> members = storage.backend().applied().members();
         storage.close();
 
         assertThat(storage.dataDir().origin()).isEqualTo(Origin.EARLIER);
@@ -136,7 +137,7 @@ class EtcdMigrationTest {
             }
         }
 
-        MemberStorage storage = etcd.open();
+        MemberStorage<DurableBackend> storage = etcd.open();
         storage.close();
 
         assertThat(storage.dataDir().origin()).isEqualTo(hadLeader ? Origin.EARLIER : Origin.RESTORED);
@@ -148,7 +149,7 @@ class EtcdMigrationTest {
     void an_interrupted_move_begins_again_with_what_etcd_has_written_since(boolean hasRenamedLog) throws Exception {
         EtcdDataDir etcd = EtcdDataDir.unpack("etcd-3.7", directory);
         DataDir dataDir = DataDir.at(directory);
-        new DiskFiles(etcd.config()).prepare();
+        new StoreFiles(etcd.config()).prepare();
         Files.move(dataDir.database(), dataDir.member().resolve("kv.unfinished"));
         if (!hasRenamedLog) {
             Files.move(dataDir.walAfterMove(), dataDir.wal().resolve("binnacle.unfinished"));
@@ -175,7 +176,7 @@ class EtcdMigrationTest {
             wal.commit(wal.lastIndex() - 2, 9);
         }
 
-        MemberStorage storage = etcd.open();
+        MemberStorage<DurableBackend> storage = etcd.open();
 
         try (StoppedMember member = StoppedMember.of(storage)) {
             assertThat(storage.recovered().entries()).hasSize(16);
@@ -194,7 +195,7 @@ class EtcdMigrationTest {
             }
         }
 
-        MemberStorage storage = etcd.open();
+        MemberStorage<DurableBackend> storage = etcd.open();
         storage.close();
 
         assertThat(storage.recovered().entries()).map(Entry::term).endsWith(2L, 5L, 7L, 8L, 8L);

@@ -3,22 +3,24 @@ package dev.binnacle.datadir.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.backend.ForcedFiles;
 import dev.binnacle.backend.bolt.BoltReader;
 import dev.binnacle.config.EtcdVersion;
 import dev.binnacle.datadir.DataDir;
-import dev.binnacle.datadir.DataDirRecord;
-import dev.binnacle.datadir.DataDirRecord.Origin;
-import dev.binnacle.datadir.DataDirRecord.Stage;
-import dev.binnacle.datadir.Label;
-import dev.binnacle.datadir.MemberStorage;
-import dev.binnacle.datadir.ProposalHeader;
 import dev.binnacle.datadir.disk.StoppedMember;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.ServerIds;
+import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.replication.storage.DataDirRecord.Origin;
+import dev.binnacle.replication.storage.DataDirRecord.Stage;
+import dev.binnacle.replication.storage.Label;
+import dev.binnacle.replication.storage.MemberStorage;
+import dev.binnacle.replication.storage.ProposalHeader;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.store.Alarm;
-import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.Principal;
 import dev.binnacle.store.command.AuthCommand;
@@ -62,7 +64,7 @@ class EtcdReturnTest {
     @BeforeEach
     void moveAndAddVoter() throws Exception {
         etcd = EtcdDataDir.unpack("etcd-3.7", directory);
-        MemberStorage storage = etcd.open();
+        MemberStorage<DurableBackend> storage = etcd.open();
         try (StoppedMember member = StoppedMember.of(storage)) {
             var other = new ClusterMember(
                     OTHER_ID,
@@ -74,7 +76,8 @@ class EtcdReturnTest {
             lastIndex = storage.recovered().lastIndex() + 1;
             term = storage.recovered().hardState().term();
             root = new Principal("root", member.view().authState().revision());
-            KeySpace.open(storage.backend(), StoreConfig.DEFAULT).apply(lastIndex, term, new Command.AddMember(other));
+            KeySpace.open(storage.backend(), StoreConfig.DEFAULT)
+                    .apply(lastIndex, term, new Command.ChangeMembers(new MemberCommand.AddMember(other)));
             storage.backend().flush();
         }
         label = new Label(storage.dataDir().id(), HISTORY);
@@ -84,7 +87,7 @@ class EtcdReturnTest {
     }
 
     private void appendUncommitted(Command... commands) throws Exception {
-        MemberStorage storage = etcd.open();
+        MemberStorage<DurableBackend> storage = etcd.open();
         for (Command command : commands) {
             byte[] payload = ProposalHeader.prepend(ProposalHeader.NO_PROPOSER, 0, CommandCodec.encode(command));
             lastIndex++;
@@ -102,8 +105,8 @@ class EtcdReturnTest {
         new EtcdReturn(DataDir.at(directory)).withLaterWrites(state);
     }
 
-    private MemberStorage openAndClose() throws Exception {
-        MemberStorage storage = etcd.open();
+    private MemberStorage<DurableBackend> openAndClose() throws Exception {
+        MemberStorage<DurableBackend> storage = etcd.open();
         storage.close();
         return storage;
     }
@@ -120,7 +123,7 @@ class EtcdReturnTest {
     void members_that_have_not_returned_still_know_its_data_dir_and_its_servers() throws Exception {
         returnToEtcd();
 
-        MemberStorage storage = openAndClose();
+        MemberStorage<DurableBackend> storage = openAndClose();
 
         assertThat(storage.dataDir().label()).isEqualTo(label);
         assertThat(storage.recovered().snapshot().membership().voters())
@@ -131,7 +134,7 @@ class EtcdReturnTest {
     void it_still_knows_the_version_of_the_cluster_and_where_the_other_members_are() throws Exception {
         returnToEtcd();
 
-        MemberStorage storage = etcd.open();
+        MemberStorage<DurableBackend> storage = etcd.open();
 
         try (StoppedMember member = StoppedMember.of(storage)) {
             assertThat(member.view().clusterVersion()).isEqualTo(EtcdVersion.CLUSTER);

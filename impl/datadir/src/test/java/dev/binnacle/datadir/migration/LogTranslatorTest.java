@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.google.protobuf.ByteString;
-import dev.binnacle.datadir.ProposalHeader;
 import dev.binnacle.datadir.migration.LogTranslator.TranslatedLog;
 import dev.binnacle.etcd.api.AuthUserAddRequest;
 import dev.binnacle.etcd.api.PutRequest;
@@ -16,6 +15,7 @@ import dev.binnacle.etcd.datadir.WalHardState;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.HardState;
+import dev.binnacle.replication.storage.ProposalHeader;
 import dev.binnacle.store.Principal;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;

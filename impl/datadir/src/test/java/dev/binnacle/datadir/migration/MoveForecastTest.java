@@ -2,12 +2,13 @@ package dev.binnacle.datadir.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.backend.InMemoryTempDir;
 import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.datadir.DiskSpace;
-import dev.binnacle.datadir.MemberStorage;
+import dev.binnacle.replication.storage.DiskSpace;
+import dev.binnacle.replication.storage.MemberStorage;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import java.io.IOException;
@@ -145,7 +146,7 @@ class MoveForecastTest {
         MoveEstimate estimate = estimate();
 
         etcd.start().close();
-        MemberStorage storage = etcd.open();
+        MemberStorage<DurableBackend> storage = etcd.open();
         long indexBytes = KeySpace.open(storage.backend(), StoreConfig.DEFAULT).heapBytes();
         long usedBytes = storage.backend().size().usedBytes();
         storage.close();

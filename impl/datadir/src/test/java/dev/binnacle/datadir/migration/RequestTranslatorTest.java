@@ -9,6 +9,7 @@ import dev.binnacle.etcd.api.LeaseCheckpoint;
 import dev.binnacle.etcd.api.LeaseCheckpointRequest;
 import dev.binnacle.etcd.datadir.RaftRequest;
 import dev.binnacle.etcd.datadir.V2Request;
+import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.command.Command;
@@ -55,7 +56,8 @@ class RequestTranslatorTest {
     @Test
     void of_the_v2_api_only_what_members_publish_and_the_version_have_an_effect() throws IOException {
         assertThat(translateV2("PUT", "/0/members/1f/attributes", ATTRIBUTES))
-                .contains(new Command.PublishMember(0x1f, "m1", List.of("http://127.0.0.1:1")));
+                .contains(new Command.ChangeMembers(
+                        new MemberCommand.PublishMember(0x1f, "m1", List.of("http://127.0.0.1:1"))));
         assertThat(translateV2("PUT", "/0/version", "3.4.0")).contains(new Command.SetClusterVersion("3.4.0"));
         assertThat(translateV2("QGET", "/0/members/1f/attributes", ATTRIBUTES)).isEmpty();
         assertThat(translateV2("QGET", "/0/version", "3.4.0")).isEmpty();

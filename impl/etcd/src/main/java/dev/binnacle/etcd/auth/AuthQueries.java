@@ -16,6 +16,7 @@ import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.UnaryCall;
 import dev.binnacle.etcd.service.ResponseMapper;
 import dev.binnacle.etcd.service.ServiceContext;
+import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.AuthRole;
 import dev.binnacle.store.AuthUser;
 import dev.binnacle.store.KeyRange;
@@ -23,7 +24,6 @@ import dev.binnacle.store.Principal;
 import dev.binnacle.store.StoreError;
 import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.mvcc.View;
-import dev.binnacle.store.request.ResponseCallback;
 import java.util.Optional;
 
 /** Reads users and roles. Root may read all of them, other users only themselves and their own roles. */

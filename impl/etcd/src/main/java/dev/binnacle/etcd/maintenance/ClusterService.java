@@ -19,9 +19,9 @@ import dev.binnacle.etcd.rpc.MethodFactory;
 import dev.binnacle.etcd.rpc.UnaryCall;
 import dev.binnacle.etcd.service.ResponseMapper;
 import dev.binnacle.etcd.service.ServiceContext;
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.members.MemberAddResult;
 import dev.binnacle.store.mvcc.View;
-import dev.binnacle.store.request.MemberAddResult;
 import io.grpc.ServerServiceDefinition;
 import java.util.List;
 

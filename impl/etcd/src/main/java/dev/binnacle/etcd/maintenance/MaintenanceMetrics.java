@@ -1,7 +1,7 @@
 package dev.binnacle.etcd.maintenance;
 
-import dev.binnacle.etcd.rpc.MetricFactory;
-import dev.binnacle.store.request.ResponseCallback;
+import dev.binnacle.statemachine.metrics.MetricFactory;
+import dev.binnacle.statemachine.request.ResponseCallback;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import java.util.concurrent.atomic.AtomicInteger;
 

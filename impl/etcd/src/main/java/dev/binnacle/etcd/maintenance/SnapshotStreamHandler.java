@@ -11,7 +11,7 @@ import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.StreamingCall;
 import dev.binnacle.etcd.rpc.UnreadResponses;
 import dev.binnacle.etcd.service.ReadExecutor;
-import dev.binnacle.store.request.RequestFailure;
+import dev.binnacle.statemachine.request.RequestFailure;
 import io.grpc.Status;
 import java.io.IOException;
 import java.security.MessageDigest;

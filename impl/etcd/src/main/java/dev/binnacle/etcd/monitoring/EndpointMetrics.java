@@ -1,6 +1,6 @@
 package dev.binnacle.etcd.monitoring;
 
-import dev.binnacle.etcd.rpc.MetricFactory;
+import dev.binnacle.statemachine.metrics.MetricFactory;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;

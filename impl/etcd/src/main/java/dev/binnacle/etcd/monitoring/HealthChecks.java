@@ -2,6 +2,7 @@ package dev.binnacle.etcd.monitoring;
 
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.MemberApi;
+import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.Result;
@@ -10,7 +11,6 @@ import dev.binnacle.store.command.RangeQuery.Projection;
 import dev.binnacle.store.command.RangeQuery.RevisionBounds;
 import dev.binnacle.store.command.RangeQuery.Sort;
 import dev.binnacle.store.mvcc.View;
-import dev.binnacle.store.request.RequestFailure;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;

@@ -1,6 +1,6 @@
 package dev.binnacle.etcd.monitoring;
 
-import dev.binnacle.etcd.rpc.MetricFactory;
+import dev.binnacle.statemachine.metrics.MetricFactory;
 import io.netty.util.internal.PlatformDependent;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;

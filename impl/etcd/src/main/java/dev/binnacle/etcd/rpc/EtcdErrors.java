@@ -1,9 +1,9 @@
 package dev.binnacle.etcd.rpc;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.StoreError;
 import dev.binnacle.store.command.RequestValidator.RequestError;
-import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.watch.WatchResponse.InvalidWatch;
 import dev.binnacle.store.watch.WatchResponse.RefusalReason;
 import dev.binnacle.store.watch.WatchResponse.RejectedByCaller;
@@ -186,11 +186,6 @@ public final class EtcdErrors {
             case LEASE_EXISTS -> status(Status.FAILED_PRECONDITION, "etcdserver: lease already exists");
             case NO_SPACE -> NO_SPACE;
             case CORRUPT -> CORRUPT;
-            case MEMBER_NOT_FOUND -> MEMBER_NOT_FOUND;
-            case MEMBER_ID_EXISTS -> MEMBER_ID_EXISTS;
-            case PEER_URL_EXISTS -> PEER_URL_EXISTS;
-            case MEMBER_NOT_LEARNER -> MEMBER_NOT_LEARNER;
-            case TOO_MANY_LEARNERS -> TOO_MANY_LEARNERS;
             case ROOT_USER_MISSING -> status(Status.FAILED_PRECONDITION, "etcdserver: root user does not exist");
             case ROOT_ROLE_MISSING ->
                 status(Status.FAILED_PRECONDITION, "etcdserver: root user does not have root role");

@@ -1,7 +1,7 @@
 package dev.binnacle.etcd.rpc;
 
+import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.request.LeaseTimes;
-import dev.binnacle.store.request.ResponseCallback;
 import java.util.List;
 
 /** The requests about leases that are not replicated. The rules of {@link MemberApi} apply. */

@@ -1,7 +1,7 @@
 package dev.binnacle.etcd.rpc;
 
+import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.request.MemberStatus;
-import dev.binnacle.store.request.ResponseCallback;
 import java.io.InputStream;
 
 /** The database of the member as a whole. The rules of {@link MemberApi} apply. */

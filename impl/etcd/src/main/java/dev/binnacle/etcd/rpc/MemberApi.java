@@ -1,11 +1,13 @@
 package dev.binnacle.etcd.rpc;
 
+import dev.binnacle.statemachine.members.MembershipApi;
+import dev.binnacle.statemachine.request.RequestWaits;
+import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.request.CommandReplicator;
-import dev.binnacle.store.request.ResponseCallback;
 import dev.binnacle.store.watch.WatchRequest;
 import dev.binnacle.store.watch.WatchSink;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.binnacle.etcd.rpc;
 
+import dev.binnacle.statemachine.request.RequestWaits;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;

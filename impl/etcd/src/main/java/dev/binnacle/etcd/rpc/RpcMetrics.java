@@ -1,6 +1,8 @@
 package dev.binnacle.etcd.rpc;
 
 import dev.binnacle.etcd.rpc.MethodMetrics.SlowCalls;
+import dev.binnacle.statemachine.metrics.MetricFactory;
+import dev.binnacle.statemachine.request.RequestWaits;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerStreamTracer;

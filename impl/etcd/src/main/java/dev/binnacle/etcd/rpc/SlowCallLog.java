@@ -12,6 +12,7 @@ import dev.binnacle.etcd.api.RangeResponse;
 import dev.binnacle.etcd.api.RequestOp;
 import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.etcd.api.TxnResponse;
+import dev.binnacle.statemachine.request.RequestWaits;
 import io.grpc.Grpc;
 import io.grpc.ServerCall;
 import java.time.Instant;

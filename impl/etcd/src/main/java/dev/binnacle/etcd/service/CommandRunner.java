@@ -1,12 +1,12 @@
 package dev.binnacle.etcd.service;
 
 import com.google.protobuf.CodedOutputStream;
+import dev.binnacle.statemachine.request.RequestFailure;
+import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
 import dev.binnacle.store.request.CommandReplicator;
-import dev.binnacle.store.request.RequestFailure;
-import dev.binnacle.store.request.ResponseCallback;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Encodes and replicates commands. It checks their size, which no later step does, and counts them. */

@@ -1,5 +1,6 @@
 package dev.binnacle.etcd.service;
 
+import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.TxnOp;
@@ -11,7 +12,7 @@ import java.util.function.BiFunction;
 /** Measures commands under etcd's names for them. Thread-safe. */
 public final class CommandTimer {
     /** Without membership changes, which etcd does not measure. */
-    private static final Map<Class<? extends Command>, String> NAMES = Map.ofEntries(
+    private static final Map<Class<?>, String> NAMES = Map.ofEntries(
             Map.entry(TxnOp.Put.class, "Put"),
             Map.entry(TxnOp.DeleteRange.class, "DeleteRange"),
             Map.entry(TxnOp.Txn.class, "Txn"),
@@ -20,7 +21,7 @@ public final class CommandTimer {
             Map.entry(Command.LeaseRevoke.class, "LeaseRevoke"),
             Map.entry(Command.LeaseCheckpoint.class, "LeaseCheckpoint"),
             Map.entry(Command.AlarmChange.class, "Alarm"),
-            Map.entry(Command.PublishMember.class, "ClusterMemberAttrSet"),
+            Map.entry(MemberCommand.PublishMember.class, "ClusterMemberAttrSet"),
             Map.entry(Command.SetClusterVersion.class, "ClusterVersionSet"),
             Map.entry(Command.SetDowngradeTarget.class, "DowngradeInfoSet"),
             Map.entry(AuthCommand.AssignToken.class, "Authenticate"),
@@ -45,8 +46,8 @@ public final class CommandTimer {
         this.histograms = histograms;
     }
 
-    /** @param type of the unwrapped command */
-    public void record(Class<? extends Command> type, boolean isSuccessful, long durationNs) {
+    /** @param type of the unwrapped command, or of the {@link MemberCommand} in it */
+    public void record(Class<?> type, boolean isSuccessful, long durationNs) {
 
         String name = NAMES.get(type);
         if (name != null) {

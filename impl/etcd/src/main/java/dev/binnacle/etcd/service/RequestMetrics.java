@@ -1,6 +1,6 @@
 package dev.binnacle.etcd.service;
 
-import dev.binnacle.etcd.rpc.MetricFactory;
+import dev.binnacle.statemachine.metrics.MetricFactory;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.Command;

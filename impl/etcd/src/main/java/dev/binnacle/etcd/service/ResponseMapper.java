@@ -12,7 +12,7 @@ import dev.binnacle.etcd.api.ResponseHeader;
 import dev.binnacle.etcd.api.ResponseOp;
 import dev.binnacle.etcd.api.TxnResponse;
 import dev.binnacle.etcd.rpc.MemberApi;
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.watch.WatchResponse.WatchedEvent;

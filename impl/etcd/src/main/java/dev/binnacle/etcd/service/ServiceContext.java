@@ -1,7 +1,7 @@
 package dev.binnacle.etcd.service;
 
 import dev.binnacle.etcd.rpc.MemberApi;
-import dev.binnacle.etcd.rpc.MetricFactory;
+import dev.binnacle.statemachine.metrics.MetricFactory;
 
 /** The member and the helpers that every service uses. */
 public record ServiceContext(

@@ -1,6 +1,6 @@
 package dev.binnacle.etcd.watch;
 
-import dev.binnacle.etcd.rpc.MetricFactory;
+import dev.binnacle.statemachine.metrics.MetricFactory;
 import dev.binnacle.store.watch.WatchResponse;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import java.util.concurrent.atomic.LongAdder;

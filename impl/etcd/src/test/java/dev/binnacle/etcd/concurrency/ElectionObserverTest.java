@@ -9,9 +9,9 @@ import dev.binnacle.etcd.api.LeaderRequest;
 import dev.binnacle.etcd.api.LeaderResponse;
 import dev.binnacle.etcd.fixture.SteppedCall;
 import dev.binnacle.etcd.fixture.SteppedServer;
+import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.Permission;
 import dev.binnacle.store.mvcc.StoreConfig;
-import dev.binnacle.store.request.RequestFailure;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,8 +19,7 @@ class ElectionObserverTest {
     private static final LeaderRequest REQUEST =
             LeaderRequest.newBuilder().setName(utf8("e")).build();
 
-    private final SteppedServer server =
-            new SteppedServer(ServerConfig.ServerLimits.DEFAULT, new StoreConfig(1, 10_000));
+    private final SteppedServer server = new SteppedServer(ServerConfig.ServerLimits.DEFAULT, new StoreConfig(10_000));
 
     private SteppedCall<LeaderRequest, LeaderResponse> observe(int receivableCount) {
         return server.call(ElectionGrpc.getObserveMethod(), REQUEST, receivableCount);

@@ -15,7 +15,7 @@ import dev.binnacle.etcd.api.LeaseStatus;
 import dev.binnacle.etcd.api.LeaseTimeToLiveRequest;
 import dev.binnacle.etcd.api.LeaseTimeToLiveResponse;
 import dev.binnacle.etcd.fixture.TestServer;
-import dev.binnacle.store.request.RequestFailure;
+import dev.binnacle.statemachine.request.RequestFailure;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingDeque;

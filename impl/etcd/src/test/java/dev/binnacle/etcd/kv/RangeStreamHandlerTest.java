@@ -11,9 +11,9 @@ import dev.binnacle.etcd.api.RangeResponse;
 import dev.binnacle.etcd.api.RangeStreamResponse;
 import dev.binnacle.etcd.fixture.SteppedCall;
 import dev.binnacle.etcd.fixture.SteppedServer;
+import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.Permission;
 import dev.binnacle.store.mvcc.StoreConfig;
-import dev.binnacle.store.request.RequestFailure;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -181,7 +181,7 @@ class RangeStreamHandlerTest {
 
     @Test
     void a_chunk_that_is_too_large_is_read_key_by_key_and_a_large_key_alone() {
-        server = new SteppedServer(LIMITS, new StoreConfig(1, 8 * 5000));
+        server = new SteppedServer(LIMITS, new StoreConfig(8 * 5000));
         putKeys(2, 3000);
         server.put("k999", "v".repeat(6000));
         server.largeReads.isPaused = true;
@@ -196,7 +196,7 @@ class RangeStreamHandlerTest {
 
     @Test
     void a_key_above_the_limit_of_a_response_ends_the_stream() {
-        server = new SteppedServer(LIMITS, new StoreConfig(1, 1000));
+        server = new SteppedServer(LIMITS, new StoreConfig(1000));
         putKeys(1, 1000);
 
         assertThat(stream(all()).outcome()).contains("its response is too large");

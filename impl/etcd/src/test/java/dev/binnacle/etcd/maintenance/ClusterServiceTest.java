@@ -13,7 +13,7 @@ import dev.binnacle.etcd.api.MemberUpdateRequest;
 import dev.binnacle.etcd.fixture.InMemoryMember;
 import dev.binnacle.etcd.fixture.TestServer;
 import dev.binnacle.etcd.rpc.InvalidRequestException;
-import dev.binnacle.store.request.RequestFailure;
+import dev.binnacle.statemachine.request.RequestFailure;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -60,7 +60,7 @@ class LargeResponsesTest {
     private final TestServer atOnce = new TestServer(CONFIG, StoreConfig.DEFAULT);
 
     /** Refuses a response that holds more than a few of its values in memory. */
-    private final TestServer inParts = new TestServer(CONFIG, new StoreConfig(1, 100_000, 300, 0));
+    private final TestServer inParts = new TestServer(CONFIG, new StoreConfig(100_000, 300, 0));
 
     @BeforeEach
     void fill() {
@@ -262,8 +262,7 @@ class LargeResponsesTest {
 
     @Test
     void a_compaction_between_two_parts_changes_nothing() {
-        SteppedServer server =
-                new SteppedServer(ServerConfig.ServerLimits.DEFAULT, new StoreConfig(1, 100_000, 300, 0));
+        SteppedServer server = new SteppedServer(ServerConfig.ServerLimits.DEFAULT, new StoreConfig(100_000, 300, 0));
         List.of("k1", "k2", "k3").forEach(key -> server.put(key, "old".repeat(100)));
         server.reads.isPaused = true;
         var call = server.call(KVGrpc.getRangeMethod(), ALL);
@@ -281,8 +280,7 @@ class LargeResponsesTest {
 
     @Test
     void a_compaction_before_the_records_are_protected_repeats_the_read() {
-        SteppedServer server =
-                new SteppedServer(ServerConfig.ServerLimits.DEFAULT, new StoreConfig(1, 100_000, 300, 0));
+        SteppedServer server = new SteppedServer(ServerConfig.ServerLimits.DEFAULT, new StoreConfig(100_000, 300, 0));
         List.of("k1", "k2", "k3").forEach(key -> server.put(key, "old".repeat(100)));
         server.reads.isPaused = true;
         var call = server.call(KVGrpc.getRangeMethod(), ALL);

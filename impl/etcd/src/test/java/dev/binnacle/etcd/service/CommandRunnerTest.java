@@ -2,14 +2,14 @@ package dev.binnacle.etcd.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.etcd.rpc.MetricFactory;
+import dev.binnacle.statemachine.metrics.MetricFactory;
+import dev.binnacle.statemachine.request.RequestFailure;
+import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
 import dev.binnacle.store.command.TxnOp;
-import dev.binnacle.store.request.RequestFailure;
-import dev.binnacle.store.request.ResponseCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

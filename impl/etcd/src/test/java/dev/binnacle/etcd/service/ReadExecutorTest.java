@@ -22,7 +22,7 @@ class ReadExecutorTest {
     private static final RangeRequest ALL = range().build();
 
     private final SteppedServer server =
-            new SteppedServer(ServerConfig.ServerLimits.DEFAULT, new StoreConfig(1, 8 * 1000));
+            new SteppedServer(ServerConfig.ServerLimits.DEFAULT, new StoreConfig(8 * 1000));
 
     private static RangeRequest.Builder range() {
         return RangeRequest.newBuilder().setKey(utf8("a")).setRangeEnd(utf8("z"));

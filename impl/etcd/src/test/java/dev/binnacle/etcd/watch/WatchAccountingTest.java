@@ -3,7 +3,7 @@ package dev.binnacle.etcd.watch;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.etcd.rpc.MetricFactory;
+import dev.binnacle.statemachine.metrics.MetricFactory;
 import dev.binnacle.store.watch.WatchResponse;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;

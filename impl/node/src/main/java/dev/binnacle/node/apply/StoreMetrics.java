@@ -1,6 +1,7 @@
 package dev.binnacle.node.apply;
 
-import dev.binnacle.etcd.rpc.MetricFactory;
+import dev.binnacle.statemachine.metrics.MetricFactory;
+import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreResponse;
@@ -8,7 +9,6 @@ import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.mvcc.View;
-import dev.binnacle.store.request.RequestFailure;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import java.time.Duration;
 import java.util.List;

@@ -1,4 +1,4 @@
-/** The agent that owns the state machine and applies committed entries. */
+/** The key space as a state machine, and how features follow it. */
 @NullMarked
 package dev.binnacle.node.apply;
 

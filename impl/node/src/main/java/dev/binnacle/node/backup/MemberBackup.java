@@ -8,17 +8,16 @@ import dev.binnacle.backup.ship.PointRecorder;
 import dev.binnacle.backup.ship.Shipper;
 import dev.binnacle.backup.ship.ShippingClock;
 import dev.binnacle.backup.ship.ShippingSetup;
-import dev.binnacle.datadir.DataDirRecord;
-import dev.binnacle.etcd.rpc.MetricFactory;
 import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.apply.StoreObserver;
-import dev.binnacle.node.consensus.ConsensusClient;
-import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.feature.NodeContext;
-import dev.binnacle.node.peer.PeerRequest;
-import dev.binnacle.node.peer.PeerRpcCodec;
-import dev.binnacle.node.runtime.Clock;
-import dev.binnacle.node.runtime.Worker;
+import dev.binnacle.replication.consensus.ConsensusState;
+import dev.binnacle.replication.peer.PeerRequest;
+import dev.binnacle.replication.peer.PeerRpcCodec;
+import dev.binnacle.replication.runtime.Clock;
+import dev.binnacle.replication.runtime.Worker;
+import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.statemachine.metrics.MetricFactory;
 import dev.binnacle.store.mvcc.View;
 import java.io.IOException;
 import java.time.Duration;
@@ -43,7 +42,6 @@ public final class MemberBackup implements BackupSource, StoreObserver {
 
     private final ChangeJournal journal;
     private final StoreAgent store;
-    private final ConsensusClient consensus;
     private final NodeContext node;
     private final Supplier<DataDirRecord> dataDirRecord;
     private final Clock clock;
@@ -59,7 +57,6 @@ public final class MemberBackup implements BackupSource, StoreObserver {
         this.journal = journal;
         this.node = node;
         this.store = node.store();
-        this.consensus = node.consensus();
         this.dataDirRecord = dataDirRecord;
         this.clock = node.clock();
         this.shippingClock = new ShippingClock(() -> TimeUnit.NANOSECONDS.toMillis(clock.nowNs()), clock::wallTimeMs);
@@ -74,9 +71,11 @@ public final class MemberBackup implements BackupSource, StoreObserver {
 
     public void start(ShippingSetup setup, RandomGenerator random) {
         MetricFactory metrics = node.metrics();
-        Worker slowWorker = node.newWorker("backup-base");
+        Worker slowWorker = node.replica().newWorker("backup-base");
         Running started = new Running(
-                new Shipper(this, setup, shippingClock, slowWorker, random), node.newWorker("backup"), slowWorker);
+                new Shipper(this, setup, shippingClock, slowWorker, random),
+                node.replica().newWorker("backup"),
+                slowWorker);
         started.shipper.status().register(metrics::gauge, metrics::counter);
         running = started;
         started.worker.execute(() -> round(started));
@@ -178,7 +177,7 @@ public final class MemberBackup implements BackupSource, StoreObserver {
     @Override
     public CompletableFuture<Long> readIndex() {
         CompletableFuture<Long> index = new CompletableFuture<>();
-        consensus.read((view, failure) -> {
+        node.read((view, failure) -> {
             if (view != null) {
                 index.complete(view.appliedIndex());
             } else {

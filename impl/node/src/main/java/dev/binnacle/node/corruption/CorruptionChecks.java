@@ -2,16 +2,16 @@ package dev.binnacle.node.corruption;
 
 import dev.binnacle.config.MemberConfig.CorruptionCheckSettings;
 import dev.binnacle.node.feature.NodeContext;
-import dev.binnacle.node.peer.PeerRequest;
-import dev.binnacle.node.peer.PeerRpcCodec;
-import dev.binnacle.node.runtime.Worker;
+import dev.binnacle.replication.peer.PeerRequest;
+import dev.binnacle.replication.peer.PeerRpcCodec;
+import dev.binnacle.replication.runtime.Worker;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.request.RequestFailure;
+import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.Alarm;
-import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
-import dev.binnacle.store.request.RequestFailure;
-import dev.binnacle.store.request.ResponseCallback;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ public final class CorruptionChecks {
 
     public CorruptionChecks(NodeContext node) {
         this.node = node;
-        this.hasher = node.newWorker("corruption-check");
+        this.hasher = node.replica().newWorker("corruption-check");
         node.peers().serve(HASH_KV, this::serveHash);
         CorruptionCheckSettings settings = node.config().corruptionChecks();
         compareEvery(settings.intervalMs(), this::compareWithPeers);
@@ -172,7 +172,7 @@ public final class CorruptionChecks {
         MemberHash before = MemberHash.of(node.store().view(), 0);
         return hashesOfPeers(before.hashRevision()).thenCompose(hashes -> {
             CompletableFuture<Optional<View>> newest = new CompletableFuture<>();
-            node.consensus().read((view, failure) -> newest.complete(Optional.ofNullable(view)));
+            node.read((view, failure) -> newest.complete(Optional.ofNullable(view)));
             return newest.thenAcceptAsync(view -> view.ifPresent(after -> compare(before, after, hashes)), hasher);
         });
     }

@@ -1,6 +1,6 @@
 package dev.binnacle.node.corruption;
 
-import dev.binnacle.config.StartException;
+import dev.binnacle.replication.config.StartException;
 
 /** The check at the start has found that the data of this member differs from that of another one. */
 public final class DataDiffersException extends StartException {

@@ -2,91 +2,85 @@ package dev.binnacle.node.feature;
 
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.MemoryLimits;
-import dev.binnacle.etcd.rpc.MetricFactory;
 import dev.binnacle.node.apply.StoreAgent;
-import dev.binnacle.node.consensus.ConsensusClient;
-import dev.binnacle.node.consensus.ConsensusInbox;
-import dev.binnacle.node.consensus.ConsensusState;
-import dev.binnacle.node.consensus.LeaderRequests;
-import dev.binnacle.node.log.WalAgent;
-import dev.binnacle.node.peer.PeerNetwork;
-import dev.binnacle.node.peer.PeerRequest;
-import dev.binnacle.node.runtime.Clock;
-import dev.binnacle.node.runtime.Timers;
-import dev.binnacle.node.runtime.Worker;
+import dev.binnacle.replication.consensus.ConsensusClient;
+import dev.binnacle.replication.consensus.ConsensusState;
+import dev.binnacle.replication.feature.MemberCondition;
+import dev.binnacle.replication.feature.ReplicaContext;
+import dev.binnacle.replication.peer.PeerNetwork;
+import dev.binnacle.replication.runtime.Clock;
+import dev.binnacle.replication.runtime.Timers;
+import dev.binnacle.statemachine.metrics.MetricFactory;
+import dev.binnacle.statemachine.request.ResponseCallback;
+import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.Command;
-import dev.binnacle.store.request.ResponseCallback;
+import dev.binnacle.store.command.CommandCodec;
+import dev.binnacle.store.mvcc.View;
 import dev.binnacle.wal.format.WalIdentity;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 
 /**
- * The parts of a running member on which every feature builds. The constructor of a feature takes this record, and
- * registers its observers, timers, peer requests and metrics with these parts.
- *
- * @param timers whose tasks run on the timer thread; {@link StoreAgent#timers} has those for the store thread
- * @param workers creates a named thread for work that takes long; it ends when the member stops
+ * The parts of a running member on which etcd's features build: the store, and those of {@link ReplicaContext}. The
+ * constructor of a feature takes this record, and registers its observers, timers, peer requests and metrics with them.
  */
 public record NodeContext(
-        MemberConfig config,
-        MemoryLimits limits,
-        WalIdentity identity,
-        Clock clock,
-        Timers timers,
-        Function<String, Worker> workers,
-        PrometheusRegistry registry,
-        WalAgent wal,
-        StoreAgent store,
-        ConsensusInbox inbox,
-        ConsensusState state,
-        ConsensusClient consensus,
-        LeaderRequests leaderRequests,
-        PeerNetwork peers,
-        MemberCondition condition) {
-
-    public long memberId() {
-        return identity.memberId();
-    }
-
-    public MetricFactory metrics() {
-        return new MetricFactory(registry);
-    }
-
-    public Worker newWorker(String name) {
-        return workers.apply(name);
-    }
-
-    /** How long the request of a client may take. */
-    public long requestTimeoutNs() {
-        return TimeUnit.MILLISECONDS.toNanos(config.timing().requestTimeoutMs());
-    }
-
-    /** The deadline of a request that starts now. */
-    public long nextDeadlineNs() {
-        return clock.nowNs() + requestTimeoutNs();
+        MemberConfig config, MemoryLimits limits, StoreAgent store, ReplicaContext<StoreResponse> replica) {
+    /** Calls back with a view that includes every write acknowledged before this call. */
+    public void read(ResponseCallback<View> callback) {
+        consensus().read((applied, failure) -> callback.accept(failure == null ? store.view() : null, failure));
     }
 
     /** As {@link ConsensusClient#proposeOnce}, with all permissions. */
     public void proposeAsRoot(Command command) {
-        consensus.proposeOnce(store.view().authState().asRoot(command));
+        consensus().proposeOnce(encodeAsRoot(command));
     }
 
-    /**
-     * Lets the leader serve a request of a client, as {@link LeaderRequests} describes.
-     *
-     * @param asLeader serves the request if this member is the leader
-     */
-    public <Q, R> void askLeader(
-            PeerRequest<Q, R> type, Q request, PeerRequest.Handler<Q, R> asLeader, ResponseCallback<R> callback) {
-        leaderRequests.run(
-                (leadership, attempt) -> {
-                    if (leadership.leaderId() == memberId()) {
-                        asLeader.handle(request, attempt);
-                    } else {
-                        peers.request(leadership.leaderId(), type, request, attempt);
-                    }
-                },
-                callback);
+    /** As {@link ConsensusClient#proposeOnceInTerm}, with all permissions. */
+    public void proposeAsRootInTerm(long term, Command command) {
+        consensus().proposeOnceInTerm(term, encodeAsRoot(command));
+    }
+
+    private byte[] encodeAsRoot(Command command) {
+        return CommandCodec.encode(store.view().authState().asRoot(command));
+    }
+
+    public long memberId() {
+        return replica.memberId();
+    }
+
+    public WalIdentity identity() {
+        return replica.identity();
+    }
+
+    public Clock clock() {
+        return replica.clock();
+    }
+
+    public Timers timers() {
+        return replica.timers();
+    }
+
+    public PrometheusRegistry registry() {
+        return replica.registry();
+    }
+
+    public MetricFactory metrics() {
+        return replica.metrics();
+    }
+
+    public ConsensusState state() {
+        return replica.state();
+    }
+
+    public ConsensusClient<StoreResponse> consensus() {
+        return replica.consensus();
+    }
+
+    public PeerNetwork peers() {
+        return replica.peers();
+    }
+
+    public MemberCondition condition() {
+        return replica.condition();
     }
 }

@@ -1,10 +1,10 @@
 package dev.binnacle.node.leases;
 
 import dev.binnacle.node.apply.StoreObserver;
-import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
-import dev.binnacle.node.runtime.Clock;
 import dev.binnacle.raft.Invariant;
 import dev.binnacle.raft.RoleName;
+import dev.binnacle.replication.consensus.ConsensusState.LeadershipStatus;
+import dev.binnacle.replication.runtime.Clock;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreError;
 import dev.binnacle.store.StoreResponse;

@@ -3,12 +3,12 @@ package dev.binnacle.node.leases;
 import dev.binnacle.etcd.rpc.LeaseApi;
 import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.feature.NodeContext;
-import dev.binnacle.node.peer.PeerRequest;
-import dev.binnacle.node.peer.PeerRpcCodec;
-import dev.binnacle.node.peer.PeerRpcCodec.IdAndFlag;
+import dev.binnacle.replication.peer.PeerRequest;
+import dev.binnacle.replication.peer.PeerRpcCodec;
+import dev.binnacle.replication.peer.PeerRpcCodec.IdAndFlag;
+import dev.binnacle.statemachine.request.RequestFailure;
+import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.request.LeaseTimes;
-import dev.binnacle.store.request.RequestFailure;
-import dev.binnacle.store.request.ResponseCallback;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,11 +35,7 @@ public final class Leases implements LeaseApi {
         this.node = node;
         this.store = node.store();
         this.leases = new LeaderLeases(
-                node.clock(),
-                node.config().timing().electionMs(),
-                this::passRenewalPath,
-                (term, revoke) -> node.consensus()
-                        .proposeOnceInTerm(term, node.store().view().authState().asRoot(revoke)));
+                node.clock(), node.config().timing().electionMs(), this::passRenewalPath, node::proposeAsRootInTerm);
         store.addObserver(leases);
         store.timers().every(LeaderLeases.SCAN_INTERVAL, leases::scan);
         node.state().addListener((before, now) -> store.execute(agent -> leases.roleChanged(now)));
@@ -56,7 +52,7 @@ public final class Leases implements LeaseApi {
 
     @Override
     public void leaseKeepAlive(long leaseId, ResponseCallback<Long> callback) {
-        node.askLeader(RENEW, leaseId, this::renewAsLeader, callback);
+        node.replica().askLeader(RENEW, leaseId, this::renewAsLeader, callback);
     }
 
     private void renewAsLeader(long leaseId, ResponseCallback<Long> callback) {
@@ -65,7 +61,7 @@ public final class Leases implements LeaseApi {
 
     @Override
     public void leaseTimeToLive(long leaseId, boolean wantsKeys, ResponseCallback<LeaseTimes> callback) {
-        node.askLeader(TIME_TO_LIVE, new IdAndFlag(leaseId, wantsKeys), this::timeToLiveAsLeader, callback);
+        node.replica().askLeader(TIME_TO_LIVE, new IdAndFlag(leaseId, wantsKeys), this::timeToLiveAsLeader, callback);
     }
 
     private void timeToLiveAsLeader(IdAndFlag lease, ResponseCallback<LeaseTimes> callback) {
@@ -83,7 +79,7 @@ public final class Leases implements LeaseApi {
             callback.accept(false);
             return;
         }
-        node.consensus().read((view, failure) -> {
+        node.read((view, failure) -> {
             if (failure != null || !store.tryExecute(agent -> callback.accept(true))) {
                 callback.accept(false);
             }
@@ -102,7 +98,7 @@ public final class Leases implements LeaseApi {
                 callback.fail(RequestFailure.LEADER_CHANGED);
             }
         };
-        node.consensus().read((view, failure) -> {
+        node.read((view, failure) -> {
             if (failure != null) {
                 callback.fail(failure);
             } else {

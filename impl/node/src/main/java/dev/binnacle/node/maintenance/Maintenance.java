@@ -4,11 +4,11 @@ import dev.binnacle.backend.StateCopy;
 import dev.binnacle.etcd.rpc.MaintenanceApi;
 import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.feature.NodeContext;
-import dev.binnacle.node.runtime.WaitingList;
-import dev.binnacle.node.runtime.Worker;
+import dev.binnacle.replication.runtime.WaitingList;
+import dev.binnacle.replication.runtime.Worker;
+import dev.binnacle.statemachine.request.RequestFailure;
+import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.request.MemberStatus;
-import dev.binnacle.store.request.RequestFailure;
-import dev.binnacle.store.request.ResponseCallback;
 import dev.binnacle.store.storage.StorageBackend;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,7 +35,7 @@ public final class Maintenance implements MaintenanceApi {
         this.node = node;
         this.store = node.store();
         this.quotaBytes = quotaBytes;
-        this.hasher = node.newWorker("hash");
+        this.hasher = node.replica().newWorker("hash");
         this.awaitingHash = new WaitingList<>(
                 node.timers(), node.limits().queuedCountMax(), callback -> callback.fail(RequestFailure.TIMEOUT));
     }

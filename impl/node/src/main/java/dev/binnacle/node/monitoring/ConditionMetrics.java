@@ -2,9 +2,9 @@ package dev.binnacle.node.monitoring;
 
 import dev.binnacle.diagnosis.DiagnosedMetric;
 import dev.binnacle.node.feature.NodeContext;
-import dev.binnacle.node.feature.WaitHistory;
-import dev.binnacle.node.log.WalMetrics;
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.replication.feature.WaitHistory;
+import dev.binnacle.replication.log.WalMetrics;
+import dev.binnacle.statemachine.members.ClusterMember;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import java.time.Duration;
@@ -58,7 +58,7 @@ record ConditionMetrics(NodeContext node, Supplier<Map<Long, LinkHistory>> links
     }
 
     private void registerLog() {
-        WalMetrics wal = node.wal().metrics();
+        WalMetrics wal = node.replica().wal().metrics();
         gauge(DiagnosedMetric.LAST_TERM, "The term of the last entry that the disk has confirmed.", () ->
                 (double) wal.syncedEnd().term());
         gauge(DiagnosedMetric.LAST_INDEX, "The index of the last entry that the disk has confirmed.", () ->

@@ -4,9 +4,9 @@ import static dev.binnacle.diagnosis.Figures.duration;
 
 import dev.binnacle.diagnosis.Thresholds;
 import dev.binnacle.node.feature.NodeContext;
-import dev.binnacle.node.log.WalMetrics;
-import dev.binnacle.node.runtime.ConditionLog;
 import dev.binnacle.raft.RaftStatus;
+import dev.binnacle.replication.log.WalMetrics;
+import dev.binnacle.replication.runtime.ConditionLog;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.transport.PeerStats;
 import java.util.ArrayDeque;
@@ -88,7 +88,7 @@ public final class ConditionMonitor {
     }
 
     private void checkDisk(double pauseSeconds) {
-        WalMetrics wal = node.wal().metrics();
+        WalMetrics wal = node.replica().wal().metrics();
         double syncSeconds = wal.recentSyncNs() / 1e9;
         double waitSeconds = wal.waitNs() / 1e9;
         log.update(

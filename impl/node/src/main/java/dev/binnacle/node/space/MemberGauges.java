@@ -1,14 +1,15 @@
 package dev.binnacle.node.space;
 
-import dev.binnacle.datadir.DiskSpace;
-import dev.binnacle.datadir.MemberFiles;
+import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.node.apply.StoreAgent;
-import dev.binnacle.node.consensus.ConsensusState;
 import dev.binnacle.node.feature.NodeContext;
-import dev.binnacle.node.peer.PeerNetwork;
-import dev.binnacle.node.peer.PeerRequest;
-import dev.binnacle.node.peer.PeerRpcCodec;
-import dev.binnacle.node.runtime.Clock;
+import dev.binnacle.replication.consensus.ConsensusState;
+import dev.binnacle.replication.peer.PeerNetwork;
+import dev.binnacle.replication.peer.PeerRequest;
+import dev.binnacle.replication.peer.PeerRpcCodec;
+import dev.binnacle.replication.runtime.Clock;
+import dev.binnacle.replication.storage.DiskSpace;
+import dev.binnacle.replication.storage.MemberFiles;
 import dev.binnacle.store.storage.StorageBackend.Size;
 import dev.binnacle.transport.PeerStats;
 import java.util.List;
@@ -26,13 +27,13 @@ final class MemberGauges implements SpaceLimits.Gauges {
 
     private final Clock clock;
     private final StoreAgent store;
-    private final MemberFiles files;
+    private final MemberFiles<DurableBackend> files;
     private final PeerNetwork peers;
     private final ConsensusState consensus;
     private final Set<Long> peersWithLowDisk = ConcurrentHashMap.newKeySet();
     private long askedNs;
 
-    MemberGauges(NodeContext node, MemberFiles files) {
+    MemberGauges(NodeContext node, MemberFiles<DurableBackend> files) {
         this.clock = node.clock();
         this.store = node.store();
         this.files = files;

@@ -1,12 +1,14 @@
 package dev.binnacle.node.space;
 
-import dev.binnacle.datadir.DiskSpace;
-import dev.binnacle.datadir.MemberFiles;
+import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.etcd.rpc.SpaceApi;
 import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.node.feature.NodeContext;
+import dev.binnacle.replication.storage.DiskSpace;
+import dev.binnacle.replication.storage.MemberFiles;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.store.Alarm;
-import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.View;
@@ -91,7 +93,7 @@ public final class SpaceLimits implements SpaceApi, StoreObserver {
         this.diskMeasuredNs = gauges.nowNs() - BUSY_DISK_INTERVAL_NS;
     }
 
-    public static SpaceLimits register(NodeContext node, MemberFiles files) {
+    public static SpaceLimits register(NodeContext node, MemberFiles<DurableBackend> files) {
         SpaceLimits limits = new SpaceLimits(
                 node.memberId(),
                 node.config().storage().quotaBytes(),
@@ -173,10 +175,10 @@ public final class SpaceLimits implements SpaceApi, StoreObserver {
     /** A member publishes its name at each start, before it serves clients. An alarm from before that is its own. */
     @Override
     public void applied(Command command, StoreResponse response) {
-        if (command instanceof Command.PublishMember publish) {
-            hasJustStarted |= publish.memberId() == alarm.memberId();
-        } else if (command instanceof Command.RemoveMember) {
-            hasJustRemoved = true;
+        if (command instanceof Command.ChangeMembers members) {
+            hasJustStarted |= members.change() instanceof MemberCommand.PublishMember publish
+                    && publish.memberId() == alarm.memberId();
+            hasJustRemoved |= members.change() instanceof MemberCommand.RemoveMember;
         } else if (command instanceof Command.AlarmChange change
                 && change.alarm().equals(alarm)) {
             endsAlarm &= change.isRaised();

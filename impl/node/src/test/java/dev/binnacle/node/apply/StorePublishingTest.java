@@ -3,18 +3,19 @@ package dev.binnacle.node.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.node.BareNode;
-import dev.binnacle.node.consensus.ReadRequest;
-import dev.binnacle.node.fake.FakeEnvironment;
-import dev.binnacle.node.fake.Outcome;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
+import dev.binnacle.replication.consensus.ReadRequest;
+import dev.binnacle.replication.fake.Outcome;
+import dev.binnacle.statemachine.request.RequestFailure;
+import dev.binnacle.statemachine.storage.AppliedState;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
 import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.mvcc.View;
-import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.storage.MemoryBackend;
+import dev.binnacle.store.storage.StorageBackend;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,9 +44,10 @@ class StorePublishingTest {
         });
     }
 
-    private Outcome<View> read(long index) {
-        return Outcome.of(callback ->
-                store.enqueueReads(index, List.of(new ReadRequest(callback, node.context.nextDeadlineNs()))));
+    private Outcome<AppliedState> read(long index) {
+        return Outcome.of(callback -> node.replica
+                .applier()
+                .enqueueReads(index, List.of(new ReadRequest(callback, node.replica.nextDeadlineNs()))));
     }
 
     private static Entry empty(long index) {
@@ -54,11 +56,13 @@ class StorePublishingTest {
 
     @Test
     void a_batch_is_published_once_and_entries_that_the_database_has_are_skipped() {
-        store.enqueueEntries(List.of(empty(1), empty(2)));
-        store.enqueueEntries(List.of(empty(2), empty(3)));
+        node.replica.applier().enqueueEntries(List.of(empty(1), empty(2)));
+        node.replica.applier().enqueueEntries(List.of(empty(2), empty(3)));
 
-        assertThat(store.doWork()).as("two tasks, and the watches").isEqualTo(3);
-        assertThat(store.doWork()).isZero();
+        assertThat(node.replica.applier().doWork())
+                .as("two tasks, and the watches")
+                .isEqualTo(3);
+        assertThat(node.replica.applier().doWork()).isZero();
         assertThat(seen).containsExactly("published 3");
     }
 
@@ -79,35 +83,17 @@ class StorePublishingTest {
     }
 
     @Test
-    void a_read_of_an_applied_index_is_served_also_while_too_many_others_wait() {
-        for (int i = 0; i < FakeEnvironment.QUEUED_COUNT_MAX; i++) {
-            read(1);
-        }
-
-        assertThat(read(0).value().appliedIndex()).isZero();
-    }
-
-    @Test
     void a_snapshot_is_shown_to_the_observers_and_then_serves_the_waiting_reads() {
         node.start();
-        Outcome<View> waiting = read(30);
+        Outcome<AppliedState> waiting = read(30);
         MemoryBackend snapshot = new MemoryBackend();
         snapshot.markApplied(30, 1);
 
         node.install(snapshot);
 
         assertThat(seen).containsExactly("snapshot 30", "published 30");
-        assertThat(waiting.value().appliedIndex()).isEqualTo(30);
-        assertThat(node.database.isClosed).isTrue();
-    }
-
-    @Test
-    void a_store_that_stops_fails_the_waiting_reads_and_closes_its_database() {
-        Outcome<View> waiting = read(1);
-
-        store.onClose();
-
-        assertThat(waiting.failure()).isEqualTo(RequestFailure.STOPPED);
+        assertThat(waiting.value().index()).isEqualTo(30);
+        assertThat(node.view().appliedIndex()).isEqualTo(30);
         assertThat(node.database.isClosed).isTrue();
     }
 
@@ -125,5 +111,24 @@ class StorePublishingTest {
         node.put(2);
 
         assertThat(node.metric("etcd_server_slow_apply_total")).isOne();
+    }
+
+    @Test
+    void a_stalled_store_refuses_the_task_of_a_client() {
+        node.fillStoreQueue();
+        Outcome<Boolean> request = new Outcome<>();
+
+        store.executeOrRefuse(request, agent -> seen.add("served"));
+        node.start();
+
+        assertThat(request.failure()).isEqualTo(RequestFailure.TOO_MANY_REQUESTS);
+        assertThat(seen).isEmpty();
+    }
+
+    @Test
+    void a_snapshot_needs_the_smaller_of_the_two_sizes_of_the_database() {
+        node.database.statedSize = new StorageBackend.Size(700, 900);
+
+        assertThat(store.backend().snapshotSizeBytes()).isEqualTo(700);
     }
 }

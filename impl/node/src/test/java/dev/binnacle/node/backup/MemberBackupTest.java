@@ -8,15 +8,15 @@ import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.StateHash;
 import dev.binnacle.backup.location.MemoryTarget;
 import dev.binnacle.backup.ship.BackupSource;
-import dev.binnacle.datadir.DataDirRecord;
-import dev.binnacle.datadir.DataDirRecord.KnownDataDir;
-import dev.binnacle.datadir.DataDirRecord.Origin;
 import dev.binnacle.node.BareNode;
 import dev.binnacle.node.fake.FakeEnvironment;
-import dev.binnacle.node.fake.Members;
-import dev.binnacle.node.peer.PeerRequest;
-import dev.binnacle.node.peer.PeerRpcCodec;
-import dev.binnacle.store.request.RequestFailure;
+import dev.binnacle.replication.fake.Members;
+import dev.binnacle.replication.peer.PeerRequest;
+import dev.binnacle.replication.peer.PeerRpcCodec;
+import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
+import dev.binnacle.replication.storage.DataDirRecord.Origin;
+import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.storage.StorageBackend.Size;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -66,7 +66,7 @@ class MemberBackupTest {
     }
 
     private CompletableFuture<Boolean> stop(boolean isGraceful) {
-        CompletableFuture<Boolean> stopped = backup.stop(node.context.newWorker("caller"), isGraceful);
+        CompletableFuture<Boolean> stopped = backup.stop(node.replica.newWorker("caller"), isGraceful);
         node.clock.settle();
         return stopped;
     }

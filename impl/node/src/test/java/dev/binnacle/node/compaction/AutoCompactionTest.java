@@ -22,7 +22,7 @@ class AutoCompactionTest {
 
     private static List<Long> proposedWithin(long durationMs, BareNode node) {
         node.clock.advanceMs(durationMs);
-        return node.inbox.takeCommands().stream()
+        return node.takeCommands().stream()
                 .map(command -> ((Command.Compact) command).revision())
                 .toList();
     }

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.node.BareNode;
 import dev.binnacle.node.fake.FakeEnvironment;
-import dev.binnacle.node.fake.LogLines;
-import dev.binnacle.node.fake.Outcome;
+import dev.binnacle.replication.fake.LogLines;
+import dev.binnacle.replication.fake.Outcome;
+import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
-import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.storage.MemoryBackend;
 import dev.binnacle.store.storage.StorageBackend.Size;
 import java.util.List;

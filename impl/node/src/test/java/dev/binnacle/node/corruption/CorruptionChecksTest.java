@@ -6,14 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.node.BareNode;
 import dev.binnacle.node.compaction.RevisionCompactor;
-import dev.binnacle.node.fake.FakeTransport.SentRequest;
-import dev.binnacle.node.fake.LogLines;
-import dev.binnacle.node.fake.Members;
+import dev.binnacle.replication.fake.FakeTransport.SentRequest;
+import dev.binnacle.replication.fake.LogLines;
+import dev.binnacle.replication.fake.Members;
+import dev.binnacle.statemachine.members.MemberCommand;
+import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
-import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.storage.StorageBackend.Size;
 import java.util.Arrays;
 import java.util.List;
@@ -164,7 +165,7 @@ class CorruptionChecksTest {
         assertThat(checks.checkAtStart()).isCompleted();
         answer(6, own(), differs ? changed(own()) : own());
 
-        assertThat(node.inbox.takeCommands()).isEqualTo(differs ? List.of(alarmOf(1)) : List.of());
+        assertThat(node.takeCommands()).isEqualTo(differs ? List.of(alarmOf(1)) : List.of());
     }
 
     @Test
@@ -186,7 +187,7 @@ class CorruptionChecksTest {
         answer(6, own(), differs ? changed(own()) : own());
         node.serveReads();
 
-        assertThat(node.inbox.takeCommands()).isEqualTo(differs ? List.of(alarmOf(3)) : List.of());
+        assertThat(node.takeCommands()).isEqualTo(differs ? List.of(alarmOf(3)) : List.of());
         assertThat(log.take()).last().isEqualTo("INFO finished peer corruption check number-of-peers-checked=2");
     }
 
@@ -211,7 +212,7 @@ class CorruptionChecksTest {
         answer(6, own(), changed(own()));
         node.failReads(RequestFailure.LEADER_CHANGED);
 
-        assertThat(node.inbox.takeCommands()).isEmpty();
+        assertThat(node.takeCommands()).isEmpty();
         assertThat(requestsWithin(1_000)).hasSize(2);
     }
 
@@ -230,7 +231,7 @@ class CorruptionChecksTest {
         answer(3, ofCompaction(0), ofCompaction(0));
 
         assertThat(requestsWithin(5_000)).isEmpty();
-        assertThat(node.inbox.takeCommands()).isEmpty();
+        assertThat(node.takeCommands()).isEmpty();
         assertThat(log.take())
                 .containsExactly("INFO finished compaction hash check revision=3 number-of-peers-checked=2");
     }
@@ -243,7 +244,7 @@ class CorruptionChecksTest {
 
         answer(3, changed(ofCompaction(0)), ofCompaction(0));
 
-        assertThat(node.inbox.takeCommands()).containsExactly(alarmOf(2));
+        assertThat(node.takeCommands()).containsExactly(alarmOf(2));
     }
 
     @Test
@@ -254,7 +255,7 @@ class CorruptionChecksTest {
 
         answer(3, changed(ofCompaction(0)), null);
 
-        assertThat(node.inbox.takeCommands()).containsExactly(alarmOf(0));
+        assertThat(node.takeCommands()).containsExactly(alarmOf(0));
         assertThat(requestsWithin(5_000)).isEmpty();
     }
 
@@ -279,7 +280,9 @@ class CorruptionChecksTest {
     @Test
     void a_single_member_has_no_compaction_to_compare() {
         start(AFTER_COMPACTIONS);
-        node.apply(new Command.RemoveMember(2), new Command.RemoveMember(3));
+        node.apply(
+                new Command.ChangeMembers(new MemberCommand.RemoveMember(2)),
+                new Command.ChangeMembers(new MemberCommand.RemoveMember(3)));
         compact(3);
 
         node.clock.advanceMs(1_000);

@@ -1,12 +1,11 @@
 package dev.binnacle.node.fake;
 
-import dev.binnacle.backend.BackendException;
-import dev.binnacle.backend.CopyStream;
 import dev.binnacle.backend.DurableBackend;
-import dev.binnacle.backend.ReceivedSnapshot;
-import dev.binnacle.backend.SnapshotReceiver;
 import dev.binnacle.backend.StateCopy;
-import dev.binnacle.backend.file.AppliedPosition;
+import dev.binnacle.replication.fake.FakeState;
+import dev.binnacle.statemachine.storage.CopyStream;
+import dev.binnacle.statemachine.storage.LogPosition;
+import dev.binnacle.statemachine.storage.ReceivedSnapshot;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.MemoryBackend;
 import dev.binnacle.store.storage.StorageBackend.Size;
@@ -14,49 +13,28 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** A database in memory. A test decides when its work in the background ends, and whether that fails. */
-public final class FakeDatabase implements DurableBackend {
+/** The database of the store, in memory. */
+public final class FakeDatabase extends FakeState implements DurableBackend {
     public final MemoryBackend contents;
-    public final FakeReceiver receiver = new FakeReceiver();
-    public final List<FakeCopy> copies = new ArrayList<>();
     public @Nullable Size statedSize;
     public Runnable onRemove = () -> {};
-    public int flushCount;
     public int defragmentCount;
     public int stateCopyCount;
     public int closedStateCopyCount;
-    public boolean isClosed;
 
-    private final CompletableFuture<BackendException> failure = new CompletableFuture<>();
-    private CompletableFuture<Boolean> background = CompletableFuture.completedFuture(true);
+    /** A whole database from the leader. */
+    public record Received(MemoryBackend contents) implements ReceivedSnapshot {
+        @Override
+        public LogPosition applied() {
+            return new LogPosition(contents.appliedIndex(), contents.appliedTerm());
+        }
+    }
 
     public FakeDatabase(MemoryBackend contents) {
         this.contents = contents;
-    }
-
-    /** Flushes, copies and defragmentations do not end until {@link #work}. */
-    public void hold() {
-        background = new CompletableFuture<>();
-    }
-
-    /** Flushes, copies and defragmentations fail until {@link #work}. */
-    public void refuse() {
-        background = CompletableFuture.failedFuture(new IOException("No space left on device"));
-    }
-
-    public void work() {
-        CompletableFuture<Boolean> held = background;
-        background = CompletableFuture.completedFuture(true);
-        held.complete(true);
-    }
-
-    /** Reports a failure after which nothing can be written. */
-    public void breakDown(BackendException cause) {
-        failure.complete(cause);
     }
 
     @Override
@@ -131,24 +109,6 @@ public final class FakeDatabase implements DurableBackend {
     }
 
     @Override
-    public CompletableFuture<Long> flushAsync() {
-        flush();
-        return background.thenApply(done -> flushedIndex());
-    }
-
-    @Override
-    public CompletionStage<BackendException> failure() {
-        return failure;
-    }
-
-    @Override
-    public CompletableFuture<CopyStream> openSnapshot(byte[] membership) {
-        FakeCopy copy = new FakeCopy(new AppliedPosition(appliedIndex(), appliedTerm(), 0), membership);
-        copies.add(copy);
-        return background.thenApply(done -> copy);
-    }
-
-    @Override
     public CompletableFuture<CopyStream> openEtcdDatabase() {
         return openSnapshot(new byte[0]);
     }
@@ -159,7 +119,7 @@ public final class FakeDatabase implements DurableBackend {
         stateCopyCount++;
         List<MvccKeyValue> records = new ArrayList<>();
         scan(0, Long.MAX_VALUE, (main, sub, record) -> records.add(record));
-        return background.thenApply(done -> new RecordsCopy(records, () -> closedStateCopyCount++));
+        return background().thenApply(done -> new RecordsCopy(records, () -> closedStateCopyCount++));
     }
 
     private record RecordsCopy(List<MvccKeyValue> records, Runnable onClose) implements StateCopy {
@@ -178,19 +138,14 @@ public final class FakeDatabase implements DurableBackend {
     }
 
     @Override
-    public SnapshotReceiver snapshotReceiver() {
-        return receiver;
-    }
-
-    @Override
     public DurableBackend replaceWith(ReceivedSnapshot snapshot) {
-        return new FakeDatabase(((FakeReceiver.Received) snapshot).contents());
+        return new FakeDatabase(((Received) snapshot).contents());
     }
 
     @Override
     public CompletableFuture<Void> defragment() {
         defragmentCount++;
-        return background.thenAccept(done -> {});
+        return background().thenAccept(done -> {});
     }
 
     @Override
@@ -199,10 +154,5 @@ public final class FakeDatabase implements DurableBackend {
     @Override
     public int openReadCount() {
         return 0;
-    }
-
-    @Override
-    public void close() {
-        isClosed = true;
     }
 }

@@ -3,20 +3,23 @@ package dev.binnacle.node.fake;
 import static java.util.Objects.requireNonNull;
 
 import dev.binnacle.backend.DurableBackend;
-import dev.binnacle.datadir.DiskSpace;
-import dev.binnacle.datadir.MemberFiles;
+import dev.binnacle.replication.fake.FakeLog;
+import dev.binnacle.replication.storage.DiskSpace;
+import dev.binnacle.replication.storage.MemberFiles;
+import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.storage.MemoryBackend;
 import dev.binnacle.store.storage.StorageBackend.Size;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.WriteAheadLog;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A data dir in memory. */
-public final class FakeFiles implements MemberFiles {
+public final class FakeFiles implements MemberFiles<DurableBackend> {
     public DiskSpace diskSpace = new DiskSpace(1600L << 20, 1600L << 20);
 
     /** Thrown by each attempt to open the database. */
@@ -83,6 +86,13 @@ public final class FakeFiles implements MemberFiles {
         opened.statedSize = databaseSize;
         database = opened;
         return opened;
+    }
+
+    @Override
+    public List<ClusterMember> readMembers() {
+        try (DurableBackend opened = openDatabase()) {
+            return opened.applied().members();
+        }
     }
 
     @Override

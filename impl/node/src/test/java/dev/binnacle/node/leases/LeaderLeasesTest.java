@@ -2,10 +2,10 @@ package dev.binnacle.node.leases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
-import dev.binnacle.node.runtime.Clock;
-import dev.binnacle.node.runtime.ManualClock;
 import dev.binnacle.raft.RoleName;
+import dev.binnacle.replication.consensus.ConsensusState.LeadershipStatus;
+import dev.binnacle.replication.runtime.Clock;
+import dev.binnacle.replication.runtime.ManualClock;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreError;
 import dev.binnacle.store.StoreResponse;

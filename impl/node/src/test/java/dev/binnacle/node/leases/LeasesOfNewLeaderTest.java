@@ -2,29 +2,20 @@ package dev.binnacle.node.leases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.backend.BackendConfig;
-import dev.binnacle.backend.RocksBackend;
-import dev.binnacle.datadir.ProposalHeader;
-import dev.binnacle.node.apply.SlowApplyMonitor;
+import dev.binnacle.node.BareNode;
 import dev.binnacle.node.apply.StoreAgent;
-import dev.binnacle.node.consensus.ConsensusState.LeadershipStatus;
-import dev.binnacle.node.consensus.PendingProposals;
-import dev.binnacle.node.runtime.ManualClock;
-import dev.binnacle.node.runtime.TaskQueue;
-import dev.binnacle.node.runtime.WakeupSignal;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.RoleName;
+import dev.binnacle.replication.apply.ApplyAgent;
+import dev.binnacle.replication.consensus.ConsensusState.LeadershipStatus;
+import dev.binnacle.replication.runtime.ManualClock;
+import dev.binnacle.replication.storage.ProposalHeader;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
-import dev.binnacle.store.mvcc.KeySpace;
-import dev.binnacle.store.mvcc.StoreConfig;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The tasks of the store agent run on the test's thread, in the order in which the consensus agent adds them. */
 class LeasesOfNewLeaderTest {
@@ -33,17 +24,12 @@ class LeasesOfNewLeaderTest {
 
     private final LeaderLeases leases =
             new LeaderLeases(new ManualClock(), 1_000, path -> path.accept(true), (term, revoke) -> {});
-    private StoreAgent store;
+    private final BareNode node = new BareNode();
+    private final StoreAgent store = node.context.store();
+    private final ApplyAgent<?> applier = node.replica.applier();
 
     @BeforeEach
-    void open(@TempDir Path directory) {
-        store = new StoreAgent(
-                RocksBackend.open(directory, BackendConfig.DEFAULT),
-                database -> KeySpace.open(database, new StoreConfig(1)),
-                new PendingProposals(MEMBER, 0, 1 << 16, 1 << 20),
-                new TaskQueue<>(16, new WakeupSignal()),
-                new SlowApplyMonitor(new PrometheusRegistry(), 1_000),
-                new ManualClock().timers());
+    void observe() {
         store.addObserver(leases);
     }
 
@@ -64,28 +50,28 @@ class LeasesOfNewLeaderTest {
     /** After a restart, a member replays its log and is elected in the same moment. */
     @Test
     void a_new_leader_keeps_the_time_of_leases_that_it_applied_just_before_its_election() {
-        store.enqueueEntries(List.of(firstOfTerm(1, 1), grant(2, 1, 7)));
+        applier.enqueueEntries(List.of(firstOfTerm(1, 1), grant(2, 1, 7)));
         becomeLeader(2);
-        store.enqueueEntries(List.of(firstOfTerm(3, 2)));
-        store.doWork();
+        applier.enqueueEntries(List.of(firstOfTerm(3, 2)));
+        applier.doWork();
 
         assertThat(leases.renew(7)).isEqualTo(TTL_SECONDS);
-        store.onClose();
+        applier.onClose();
     }
 
     @Test
     void a_new_leader_keeps_the_time_of_leases_of_earlier_terms_that_it_applies_after_its_election() {
         becomeLeader(2);
-        store.doWork();
-        store.enqueueEntries(List.of(firstOfTerm(1, 1), grant(2, 1, 7)));
-        store.doWork();
+        applier.doWork();
+        applier.enqueueEntries(List.of(firstOfTerm(1, 1), grant(2, 1, 7)));
+        applier.doWork();
         assertThat(leases.isPrimary()).isFalse();
 
-        store.enqueueEntries(List.of(firstOfTerm(3, 2), grant(4, 2, 8)));
-        store.doWork();
+        applier.enqueueEntries(List.of(firstOfTerm(3, 2), grant(4, 2, 8)));
+        applier.doWork();
 
         assertThat(leases.renew(7)).isEqualTo(TTL_SECONDS);
         assertThat(leases.renew(8)).isEqualTo(TTL_SECONDS);
-        store.onClose();
+        applier.onClose();
     }
 }

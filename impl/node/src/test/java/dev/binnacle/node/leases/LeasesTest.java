@@ -3,13 +3,13 @@ package dev.binnacle.node.leases;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.node.BareNode;
-import dev.binnacle.node.fake.Outcome;
-import dev.binnacle.node.peer.PeerRpcCodec.IdAndFlag;
+import dev.binnacle.replication.fake.Outcome;
+import dev.binnacle.replication.peer.PeerRpcCodec.IdAndFlag;
+import dev.binnacle.statemachine.request.RequestFailure;
+import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.request.LeaseTimes;
-import dev.binnacle.store.request.RequestFailure;
-import dev.binnacle.store.request.ResponseCallback;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,7 +68,7 @@ class LeasesTest {
 
         passScans(1);
 
-        assertThat(node.inbox.takeCommands()).containsExactly(REVOKE);
+        assertThat(node.takeCommands()).containsExactly(REVOKE);
         assertThat(node.inbox.proposalTerms).containsExactly(2L);
     }
 
@@ -183,7 +183,7 @@ class LeasesTest {
         passScans(19);
         assertThat(node.inbox.proposals).isEmpty();
         passScans(1);
-        assertThat(node.inbox.takeCommands()).containsExactly(REVOKE);
+        assertThat(node.takeCommands()).containsExactly(REVOKE);
     }
 
     @Test
@@ -194,7 +194,7 @@ class LeasesTest {
 
         node.context.condition().setDiskHanging(false);
         passScans(20);
-        assertThat(node.inbox.takeCommands()).containsExactly(REVOKE);
+        assertThat(node.takeCommands()).containsExactly(REVOKE);
     }
 
     @Test
@@ -207,7 +207,7 @@ class LeasesTest {
 
         passScans(21);
 
-        assertThat(node.inbox.takeCommands()).containsExactly(REVOKE);
+        assertThat(node.takeCommands()).containsExactly(REVOKE);
     }
 
     @Test
@@ -219,6 +219,6 @@ class LeasesTest {
         node.apply(new Command.LeaseGrant(7, 10));
         passScans(20);
 
-        assertThat(node.inbox.takeCommands()).containsExactly(REVOKE);
+        assertThat(node.takeCommands()).containsExactly(REVOKE);
     }
 }

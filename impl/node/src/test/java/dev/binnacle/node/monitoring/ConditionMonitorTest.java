@@ -3,7 +3,7 @@ package dev.binnacle.node.monitoring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.node.BareNode;
-import dev.binnacle.node.fake.LogLines;
+import dev.binnacle.replication.fake.LogLines;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.transport.ConnectionFailure;

@@ -3,9 +3,10 @@ package dev.binnacle.node.space;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.datadir.DiskSpace;
+import dev.binnacle.replication.storage.DiskSpace;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.store.Alarm;
-import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.mvcc.KeySpace;
@@ -145,7 +146,7 @@ class SpaceLimitsTest {
     @Test
     void an_alarm_from_before_the_start_ends_but_one_of_an_operator_stays() {
         apply(new Command.AlarmChange(true, ALARM));
-        apply(new Command.PublishMember(ALARM.memberId(), "m", List.of()));
+        apply(new Command.ChangeMembers(new MemberCommand.PublishMember(ALARM.memberId(), "m", List.of())));
         limits.published(store.view(), 1);
         accepted();
         assertThat(store.view().alarms()).isEmpty();
@@ -161,12 +162,13 @@ class SpaceLimitsTest {
         Alarm present = new Alarm(8, Alarm.Kind.NOSPACE);
         Alarm corrupt = new Alarm(9, Alarm.Kind.CORRUPT);
         Alarm ofOperator = new Alarm(0, Alarm.Kind.NOSPACE);
-        apply(new Command.AddMember(new ClusterMember(8, "m", List.of("http://m:1"), List.of(), false)));
+        apply(new Command.ChangeMembers(
+                new MemberCommand.AddMember(new ClusterMember(8, "m", List.of("http://m:1"), List.of(), false))));
         for (Alarm alarm : List.of(new Alarm(9, Alarm.Kind.NOSPACE), present, corrupt, ofOperator)) {
             apply(new Command.AlarmChange(true, alarm));
         }
 
-        apply(new Command.PublishMember(ALARM.memberId(), "m", List.of()));
+        apply(new Command.ChangeMembers(new MemberCommand.PublishMember(ALARM.memberId(), "m", List.of())));
         limits.published(store.view(), 1);
         limits.check(store.view());
 
@@ -175,10 +177,11 @@ class SpaceLimitsTest {
 
     @Test
     void the_alarm_of_a_member_ends_with_its_removal() {
-        apply(new Command.AddMember(new ClusterMember(8, "m", List.of("http://m:1"), List.of(), false)));
+        apply(new Command.ChangeMembers(
+                new MemberCommand.AddMember(new ClusterMember(8, "m", List.of("http://m:1"), List.of(), false))));
         apply(new Command.AlarmChange(true, new Alarm(8, Alarm.Kind.NOSPACE)));
 
-        apply(new Command.RemoveMember(8));
+        apply(new Command.ChangeMembers(new MemberCommand.RemoveMember(8)));
         limits.published(store.view(), 1);
         limits.check(store.view());
 

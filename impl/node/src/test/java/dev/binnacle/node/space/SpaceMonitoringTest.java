@@ -2,14 +2,15 @@ package dev.binnacle.node.space;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.datadir.DiskSpace;
 import dev.binnacle.node.BareNode;
-import dev.binnacle.node.fake.FakeTransport.SentRequest;
-import dev.binnacle.node.fake.LogLines;
-import dev.binnacle.node.fake.Members;
+import dev.binnacle.replication.fake.FakeTransport.SentRequest;
+import dev.binnacle.replication.fake.LogLines;
+import dev.binnacle.replication.fake.Members;
+import dev.binnacle.replication.storage.DiskSpace;
+import dev.binnacle.statemachine.members.MemberCommand;
+import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.command.Command;
-import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.store.storage.StorageBackend.Size;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,24 +106,24 @@ class SpaceMonitoringTest {
     void only_its_own_start_ends_the_replicated_alarm_of_a_member(long publishedId, boolean isEnded) {
         node.start();
         node.apply(new Command.AlarmChange(true, ALARM));
-        node.apply(new Command.PublishMember(publishedId, "m", List.of()));
+        node.apply(new Command.ChangeMembers(new MemberCommand.PublishMember(publishedId, "m", List.of())));
         node.apply(new Command.AlarmChange(false, new Alarm(2, Alarm.Kind.NOSPACE)));
 
         node.clock.advanceMs(1_000);
 
-        assertThat(node.inbox.takeCommands().contains(new Command.AlarmChange(false, ALARM)))
+        assertThat(node.takeCommands().contains(new Command.AlarmChange(false, ALARM)))
                 .isEqualTo(isEnded);
     }
 
     @Test
     void an_alarm_that_an_operator_raises_after_the_start_stays() {
         node.start();
-        node.apply(new Command.PublishMember(1, "m", List.of()));
+        node.apply(new Command.ChangeMembers(new MemberCommand.PublishMember(1, "m", List.of())));
         node.apply(new Command.AlarmChange(true, ALARM));
 
         node.clock.advanceMs(1_000);
 
-        assertThat(node.inbox.takeCommands()).isEmpty();
+        assertThat(node.takeCommands()).isEmpty();
     }
 
     @Test

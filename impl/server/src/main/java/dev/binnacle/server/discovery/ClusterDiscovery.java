@@ -2,8 +2,8 @@ package dev.binnacle.server.discovery;
 
 import dev.binnacle.config.DiscoverySettings;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.config.StartException;
-import dev.binnacle.datadir.ClusterIds;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.storage.ClusterIds;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

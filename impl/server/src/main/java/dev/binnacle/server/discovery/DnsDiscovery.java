@@ -1,8 +1,8 @@
 package dev.binnacle.server.discovery;
 
 import dev.binnacle.config.DiscoverySettings;
-import dev.binnacle.config.PeerAddresses;
-import dev.binnacle.config.StartException;
+import dev.binnacle.replication.config.PeerAddresses;
+import dev.binnacle.replication.config.StartException;
 import dev.binnacle.server.discovery.SrvLookup.SrvRecord;
 import java.net.URI;
 import java.util.ArrayList;

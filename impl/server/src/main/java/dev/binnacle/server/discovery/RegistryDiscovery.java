@@ -1,6 +1,6 @@
 package dev.binnacle.server.discovery;
 
-import dev.binnacle.config.StartException;
+import dev.binnacle.replication.config.StartException;
 import dev.binnacle.server.discovery.RegistryClient.RegisteredValue;
 import java.net.URI;
 import java.util.ArrayList;

@@ -2,12 +2,12 @@ package dev.binnacle.server.threads;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.mvcc.View;
-import dev.binnacle.store.request.ResponseCallback;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;

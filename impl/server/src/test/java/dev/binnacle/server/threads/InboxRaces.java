@@ -3,22 +3,23 @@ package dev.binnacle.server.threads;
 import static dev.binnacle.server.threads.Clients.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.datadir.ProposalHeader;
-import dev.binnacle.node.consensus.ConsensusClient;
-import dev.binnacle.node.consensus.ConsensusInbox;
-import dev.binnacle.node.consensus.PendingProposals;
-import dev.binnacle.node.consensus.ReadRequest;
-import dev.binnacle.node.runtime.AgentRunner;
-import dev.binnacle.node.runtime.EventLoopAgentRunner;
-import dev.binnacle.node.runtime.WakeupSignal;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.Input;
-import dev.binnacle.server.SystemClock;
-import dev.binnacle.server.ThreadScheduler;
+import dev.binnacle.replication.consensus.ConsensusClient;
+import dev.binnacle.replication.consensus.ConsensusInbox;
+import dev.binnacle.replication.consensus.PendingProposals;
+import dev.binnacle.replication.consensus.ProposalResult;
+import dev.binnacle.replication.consensus.ReadRequest;
+import dev.binnacle.replication.runtime.AgentRunner;
+import dev.binnacle.replication.runtime.EventLoopAgentRunner;
+import dev.binnacle.replication.runtime.WakeupSignal;
+import dev.binnacle.replication.storage.ProposalHeader;
+import dev.binnacle.replication.system.SystemClock;
+import dev.binnacle.replication.system.ThreadScheduler;
+import dev.binnacle.statemachine.request.RequestFailure;
+import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreResponse;
-import dev.binnacle.store.request.RequestFailure;
-import dev.binnacle.store.request.ResponseCallback;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,8 +31,9 @@ final class InboxRaces {
 
     private final WakeupSignal signal = new WakeupSignal();
     private final ConsensusInbox inbox = new ConsensusInbox(CAPACITY, signal);
-    private final PendingProposals pending = new PendingProposals(1, 0, 2 * CAPACITY, 1 << 20);
-    private final ConsensusClient client = new ConsensusClient(pending, inbox, () -> false, new SystemClock(), 0);
+    private final PendingProposals<StoreResponse> pending = new PendingProposals<>(1, 0, 2 * CAPACITY, 1 << 20);
+    private final ConsensusClient<StoreResponse> client =
+            new ConsensusClient<>(pending, inbox, () -> false, new SystemClock(), 0);
     private final List<Integer> proposed = new ArrayList<>(); // owned by the consensus thread
 
     void each_write_is_either_proposed_once_and_answered_or_refused_and_never_proposed() {
@@ -91,9 +93,9 @@ final class InboxRaces {
         public void onProposal(byte[] payload) {
             int number = payload[ProposalHeader.SIZE_BYTES];
             proposed.add(number);
-            ResponseCallback<StoreResponse> callback = pending.remove(ProposalHeader.sequence(payload));
+            ResponseCallback<ProposalResult<StoreResponse>> callback = pending.remove(ProposalHeader.sequence(payload));
             if (callback != null) {
-                callback.succeed(new StoreResponse(number, new Result.Done()));
+                callback.succeed(new ProposalResult<>(new StoreResponse(number, new Result.Done()), List.of(), null));
             }
         }
 

@@ -1,12 +1,13 @@
 package dev.binnacle.server.threads;
 
+import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.datadir.MemberFiles;
-import dev.binnacle.datadir.disk.DiskFiles;
+import dev.binnacle.datadir.disk.StoreFiles;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.SnapshotMeta;
+import dev.binnacle.replication.storage.MemberFiles;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.EntryBatch;
 import dev.binnacle.wal.log.RecoveredLog;
@@ -28,10 +29,11 @@ final class LogInMemory implements WriteAheadLog {
     }
 
     /** The real files of a member, except for its log. */
-    static MemberFiles besideFilesOf(MemberConfig config) {
-        MemberFiles disk = new DiskFiles(config);
+    @SuppressWarnings("unchecked") // the database is that of the disk
+    static MemberFiles<DurableBackend> besideFilesOf(MemberConfig config) {
+        MemberFiles<DurableBackend> disk = new StoreFiles(config);
         List<LogInMemory> created = new ArrayList<>();
-        return (MemberFiles) Proxy.newProxyInstance(
+        return (MemberFiles<DurableBackend>) Proxy.newProxyInstance(
                 MemberFiles.class.getClassLoader(), new Class<?>[] {MemberFiles.class}, (proxy, method, arguments) -> {
                     if (method.getName().equals("openLog") && created.isEmpty()) {
                         created.add(new LogInMemory((WalIdentity) arguments[0]));

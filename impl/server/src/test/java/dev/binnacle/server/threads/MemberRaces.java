@@ -4,12 +4,14 @@ import static dev.binnacle.server.threads.Clients.await;
 import static dev.binnacle.server.threads.Clients.callbackOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.datadir.MemberFiles;
 import dev.binnacle.etcd.rpc.MemberApi;
-import dev.binnacle.node.Member;
+import dev.binnacle.node.StoreApplication;
+import dev.binnacle.replication.Member;
+import dev.binnacle.replication.storage.MemberFiles;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.CommandCodec;
@@ -28,9 +30,9 @@ final class MemberRaces {
             throws ConfigException {
         MemberConfig config = ConfigLoader.load(Map.of("data-dir", folder.toString()), Map.of())
                 .config();
-        MemberFiles files = LogInMemory.besideFilesOf(config);
+        MemberFiles<DurableBackend> files = LogInMemory.besideFilesOf(config);
         SocketlessEnvironment first = new SocketlessEnvironment(config, files);
-        Member member = Member.start(config, first, new Member.Listener() {});
+        Member<?> member = StoreApplication.start(config, first, new Member.Listener() {});
         MemberApi api = await("the start", first.api);
         List<Long> watched = new CopyOnWriteArrayList<>();
 
@@ -46,7 +48,7 @@ final class MemberRaces {
         assertThat(watched).isIn(List.of(2L, 3L), List.of(2L, 3L, 4L));
         long acknowledged = duringStop.isCompletedExceptionally() ? 3 : 4;
         SocketlessEnvironment second = new SocketlessEnvironment(config, files);
-        Member restarted = Member.start(config, second, new Member.Listener() {});
+        Member<?> restarted = StoreApplication.start(config, second, new Member.Listener() {});
         View view = read(await("the restart", second.api));
         assertThat(view.revision()).isBetween(Math.max(acknowledged, watched.get(watched.size() - 1)), 4L);
         stop(restarted);
@@ -85,7 +87,7 @@ final class MemberRaces {
         return await("the answer to the read", view);
     }
 
-    private static void stop(Member member) {
+    private static void stop(Member<?> member) {
         member.stop();
         assertThat(await("the end of the member", member.termination()).reason())
                 .isEqualTo("asked to stop");

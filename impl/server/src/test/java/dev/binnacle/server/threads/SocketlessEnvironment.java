@@ -1,20 +1,23 @@
 package dev.binnacle.server.threads;
 
+import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.backup.ship.ShippingSetup;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.MemoryLimits;
-import dev.binnacle.datadir.MemberFiles;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.node.MemberEnvironment;
 import dev.binnacle.node.Network;
-import dev.binnacle.node.consensus.agent.CoreFactory;
 import dev.binnacle.node.feature.NodeContext;
-import dev.binnacle.node.runtime.Clock;
-import dev.binnacle.node.runtime.Scheduler;
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.core.RaftCore;
-import dev.binnacle.server.SystemClock;
-import dev.binnacle.server.ThreadScheduler;
+import dev.binnacle.replication.ClientPort;
+import dev.binnacle.replication.config.ReplicaConfig;
+import dev.binnacle.replication.consensus.agent.CoreFactory;
+import dev.binnacle.replication.runtime.Clock;
+import dev.binnacle.replication.runtime.Scheduler;
+import dev.binnacle.replication.storage.MemberFiles;
+import dev.binnacle.replication.system.SystemClock;
+import dev.binnacle.replication.system.ThreadScheduler;
 import dev.binnacle.transport.PeerHandler;
 import dev.binnacle.transport.PeerStats;
 import dev.binnacle.transport.Transport;
@@ -38,12 +41,12 @@ final class SocketlessEnvironment implements MemberEnvironment, Network {
     final CompletableFuture<MemberApi> api = new CompletableFuture<>();
 
     private final MemberConfig config;
-    private final MemberFiles files;
+    private final MemberFiles<DurableBackend> files;
     private final Clock clock = new SystemClock();
     private final Scheduler scheduler = new ThreadScheduler();
     private final RandomGenerator random = new Random(1);
 
-    SocketlessEnvironment(MemberConfig config, MemberFiles files) {
+    SocketlessEnvironment(MemberConfig config, MemberFiles<DurableBackend> files) {
         this.config = config;
         this.files = files;
     }
@@ -64,7 +67,7 @@ final class SocketlessEnvironment implements MemberEnvironment, Network {
     }
 
     @Override
-    public MemberFiles files() {
+    public MemberFiles<DurableBackend> files() {
         return files;
     }
 
@@ -95,8 +98,8 @@ final class SocketlessEnvironment implements MemberEnvironment, Network {
     public void addMonitors(NodeContext node) {}
 
     @Override
-    public CompletionStage<MemberConfig> discoverMembers() {
-        return CompletableFuture.completedFuture(config);
+    public CompletionStage<ReplicaConfig> discoverMembers() {
+        return CompletableFuture.completedFuture(config.replica());
     }
 
     @Override

@@ -9,35 +9,42 @@ import static dev.binnacle.server.threads.Clients.valueIn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.backend.BackendConfig;
-import dev.binnacle.backend.CopyStream;
-import dev.binnacle.backend.ReceivedSnapshot;
 import dev.binnacle.backend.RocksBackend;
-import dev.binnacle.backend.SnapshotReceiver;
-import dev.binnacle.datadir.ProposalHeader;
-import dev.binnacle.node.apply.SlowApplyMonitor;
 import dev.binnacle.node.apply.StoreAgent;
-import dev.binnacle.node.consensus.PendingProposals;
-import dev.binnacle.node.consensus.ReadRequest;
-import dev.binnacle.node.runtime.AgentRunner;
-import dev.binnacle.node.runtime.TaskQueue;
-import dev.binnacle.node.runtime.Timers;
-import dev.binnacle.node.runtime.WakeupSignal;
+import dev.binnacle.node.apply.StoreStateMachine;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
-import dev.binnacle.server.SystemClock;
-import dev.binnacle.server.ThreadScheduler;
+import dev.binnacle.raft.Membership;
+import dev.binnacle.raft.SnapshotMeta;
+import dev.binnacle.replication.apply.ApplyAgent;
+import dev.binnacle.replication.apply.SlowApplyMonitor;
+import dev.binnacle.replication.consensus.PendingProposals;
+import dev.binnacle.replication.consensus.ProposalResult;
+import dev.binnacle.replication.consensus.ReadRequest;
+import dev.binnacle.replication.runtime.AgentRunner;
+import dev.binnacle.replication.runtime.TaskQueue;
+import dev.binnacle.replication.runtime.Timers;
+import dev.binnacle.replication.runtime.WakeupSignal;
+import dev.binnacle.replication.storage.ProposalHeader;
+import dev.binnacle.replication.system.SystemClock;
+import dev.binnacle.replication.system.ThreadScheduler;
+import dev.binnacle.statemachine.metrics.MetricFactory;
+import dev.binnacle.statemachine.request.ResponseCallback;
+import dev.binnacle.statemachine.storage.CopyStream;
+import dev.binnacle.statemachine.storage.ReceivedSnapshot;
+import dev.binnacle.statemachine.storage.SnapshotReceiver;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
-import dev.binnacle.store.request.ResponseCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -101,7 +108,8 @@ final class StoreRaces {
             View old = store.agent.view();
             var reader = onNewThread(() -> readWhileHistoryIsRemoved(old));
 
-            store.onItsThread(agent -> agent.installSnapshot(snapshot));
+            store.onItsThread(
+                    agent -> store.applier.installSnapshot(snapshot, new SnapshotMeta(4, 1, Membership.EMPTY)));
 
             await("the read", reader);
             assertThat(valueIn(get(old)))
@@ -139,37 +147,48 @@ final class StoreRaces {
     private static final class RunningStore implements AutoCloseable {
         private static final long MEMBER_ID = 1;
 
-        private final PendingProposals pending = new PendingProposals(MEMBER_ID, 0, 8, 1 << 20);
+        private final PendingProposals<StoreResponse> pending = new PendingProposals<>(MEMBER_ID, 0, 8, 1 << 20);
         private final CompletableFuture<Void> failure = new CompletableFuture<>();
+        private final ApplyAgent<StoreResponse> applier;
         private final StoreAgent agent;
         private final AgentRunner thread;
         private long commitIndex;
 
         RunningStore(Path folder) {
             WakeupSignal signal = new WakeupSignal();
-            agent = new StoreAgent(
-                    RocksBackend.open(folder, COMMITS_AT_ONCE),
+            RocksBackend database = RocksBackend.open(folder, COMMITS_AT_ONCE);
+            StoreStateMachine machine = new StoreStateMachine(
+                    database,
                     backend -> KeySpace.open(backend, StoreConfig.DEFAULT),
+                    new SystemClock(),
+                    new MetricFactory(new PrometheusRegistry()));
+            applier = new ApplyAgent<>(
+                    database,
+                    machine,
                     pending,
                     new TaskQueue<>(8, signal),
                     new SlowApplyMonitor(new PrometheusRegistry(), 60_000),
                     new Timers(new SystemClock(), (delay, task) -> {}));
-            thread = new ThreadScheduler().newRunner("store", signal, failure::completeExceptionally, agent);
+            agent = new StoreAgent(applier, machine);
+            thread = new ThreadScheduler().newRunner("store", signal, failure::completeExceptionally, applier);
             thread.start();
         }
 
         CompletableFuture<StoreResponse> commit(Command command) {
-            CompletableFuture<StoreResponse> response = new CompletableFuture<>();
+            CompletableFuture<ProposalResult<StoreResponse>> response = new CompletableFuture<>();
             long sequence = pending.register(callbackOf(response), 0, 1);
             byte[] payload = ProposalHeader.prepend(MEMBER_ID, sequence, CommandCodec.encode(command));
-            agent.enqueueEntries(List.of(new Entry(++commitIndex, 1, EntryKind.COMMAND, payload)));
-            return response;
+            applier.enqueueEntries(List.of(new Entry(++commitIndex, 1, EntryKind.COMMAND, payload)));
+            return response.thenApply(result -> Objects.requireNonNull(result.value()));
         }
 
         CompletableFuture<View> readAtCommitIndex() {
             CompletableFuture<View> view = new CompletableFuture<>();
             ResponseCallback<View> callback = callbackOf(view);
-            agent.enqueueReads(commitIndex, List.of(new ReadRequest(callback, 0)));
+            applier.enqueueReads(
+                    commitIndex,
+                    List.of(new ReadRequest(
+                            (applied, refusal) -> callback.accept(applied == null ? null : agent.view(), refusal), 0)));
             return view;
         }
 

@@ -1,7 +1,7 @@
 package dev.binnacle.simulation.client;
 
 import dev.binnacle.simulation.machine.Machine;
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.statemachine.members.ClusterMember;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -18,7 +18,7 @@ import dev.binnacle.etcd.api.SnapshotRequest;
 import dev.binnacle.etcd.api.StatusRequest;
 import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.machine.ReplicatedState;
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.statemachine.members.ClusterMember;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;

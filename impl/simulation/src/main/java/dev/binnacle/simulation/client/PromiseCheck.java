@@ -7,7 +7,7 @@ import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.machine.SimulationContext;
 import dev.binnacle.simulation.scenario.ActionType;
 import dev.binnacle.simulation.scenario.PhysicalConditions;
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.statemachine.members.ClusterMember;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

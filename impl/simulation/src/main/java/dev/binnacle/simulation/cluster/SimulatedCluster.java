@@ -14,7 +14,7 @@ import dev.binnacle.simulation.scenario.SimulationConfig;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.simulation.scenario.SimulationScenario;
 import dev.binnacle.simulation.tcp.LinkSpeed;
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.statemachine.members.ClusterMember;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -2,9 +2,9 @@ package dev.binnacle.simulation.machine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.binnacle.config.StartException;
-import dev.binnacle.datadir.DataDirRecord;
-import dev.binnacle.datadir.InitialState;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.simulation.scenario.ClusterAge;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.store.MvccKeyValue;
@@ -29,7 +29,8 @@ public final class AgedData {
     public static void write(Machine machine, List<Integer> founders, ClusterAge age, SimulationRandom random) {
         InitialState state;
         try {
-            state = InitialState.ofNewCluster(machine.flags().config(founders, false));
+            state = InitialState.ofNewCluster(
+                    machine.flags().config(founders, false).replica());
         } catch (StartException e) {
             throw new IllegalStateException("the flags of the founders are invalid", e);
         }

@@ -2,8 +2,8 @@ package dev.binnacle.simulation.machine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.binnacle.config.StartException;
 import dev.binnacle.datadir.disk.StoppedMember;
+import dev.binnacle.replication.config.StartException;
 import dev.binnacle.simulation.invariant.InvariantViolation;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.mvcc.View;

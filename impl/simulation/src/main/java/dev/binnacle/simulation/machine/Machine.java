@@ -1,14 +1,15 @@
 package dev.binnacle.simulation.machine;
 
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.config.StartException;
-import dev.binnacle.datadir.StorageOpener;
 import dev.binnacle.datadir.disk.StoppedMember;
-import dev.binnacle.node.Member;
-import dev.binnacle.node.Termination;
+import dev.binnacle.node.StoreApplication;
 import dev.binnacle.node.corruption.DataDiffersException;
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.RaftStatus;
+import dev.binnacle.replication.Member;
+import dev.binnacle.replication.Termination;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.storage.StorageOpener;
 import dev.binnacle.simulation.invariant.InvariantViolation;
 import dev.binnacle.simulation.invariant.LogContents;
 import dev.binnacle.simulation.scenario.SimulationConfig;
@@ -59,7 +60,7 @@ public final class Machine {
 
     // of the running process
     private @Nullable SimulatedProcess process;
-    private @Nullable Member member;
+    private @Nullable Member<?> member;
     private @Nullable View view;
     private long outputsUntilCrash;
     private long forcesUntilCrash;
@@ -102,7 +103,7 @@ public final class Machine {
         MemberConfig config = flags.config(cluster.get(), !isFounder);
         SimulatedProcess started = new SimulatedProcess(this, config, random.split());
         process = started;
-        member = Member.start(config, started, new Member.Listener() {});
+        member = StoreApplication.start(config, started, new Member.Listener() {});
         var unused =
                 member.termination().thenAccept(reason -> context.events().schedule(0, () -> onExit(started, reason)));
     }
@@ -381,8 +382,9 @@ public final class Machine {
         dataDir.leaveCluster();
         MemberConfig config = flags.config(List.of(number), false);
         SimulatedProcess tool = new SimulatedProcess(this, config, random.split());
-        return StoppedMember.of(
-                new StorageOpener(config, tool.files(), tool.random()).open().orElseThrow());
+        return StoppedMember.of(new StorageOpener<>(config.replica(), tool.files(), tool.random())
+                .open()
+                .orElseThrow());
     }
 
     /** Starts the member with {@code --force-new-cluster}. Only after {@link #switchOff}. */

@@ -10,7 +10,7 @@ import dev.binnacle.simulation.invariant.CheckedInvariants;
 import dev.binnacle.simulation.invariant.InvariantChecker;
 import dev.binnacle.simulation.invariant.StateSummary;
 import dev.binnacle.simulation.scenario.ClusterAge;
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreResponse;

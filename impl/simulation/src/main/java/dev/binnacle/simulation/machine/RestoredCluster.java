@@ -2,11 +2,11 @@ package dev.binnacle.simulation.machine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.binnacle.config.StartException;
-import dev.binnacle.datadir.DataDirRecord;
-import dev.binnacle.datadir.InitialState;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.simulation.scenario.SimulationRandom;
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.command.RangeQuery;
@@ -107,7 +107,8 @@ public final class RestoredCluster {
     private InitialState stateOf(Machine machine) {
         try {
             return InitialState.ofNewCluster(machine.flags()
-                    .config(machines.stream().map(Machine::number).toList(), false));
+                    .config(machines.stream().map(Machine::number).toList(), false)
+                    .replica());
         } catch (StartException e) {
             throw new IllegalStateException("the founders have started with these flags before", e);
         }

@@ -1,13 +1,13 @@
 package dev.binnacle.simulation.machine;
 
-import dev.binnacle.backend.BackendException;
-import dev.binnacle.backend.CopyStream;
 import dev.binnacle.backend.DecodedSnapshot;
 import dev.binnacle.backend.DurableBackend;
-import dev.binnacle.backend.ReceivedSnapshot;
-import dev.binnacle.backend.SnapshotReceiver;
 import dev.binnacle.backend.StateCopy;
 import dev.binnacle.backup.format.TableChange;
+import dev.binnacle.statemachine.storage.BackendException;
+import dev.binnacle.statemachine.storage.CopyStream;
+import dev.binnacle.statemachine.storage.ReceivedSnapshot;
+import dev.binnacle.statemachine.storage.SnapshotReceiver;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.MemoryBackend;
 import dev.binnacle.store.storage.StorageBackend.Size;

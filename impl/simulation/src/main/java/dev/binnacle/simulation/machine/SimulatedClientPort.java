@@ -2,14 +2,14 @@ package dev.binnacle.simulation.machine;
 
 import dev.binnacle.config.AuthenticationFactory;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.config.StartException;
 import dev.binnacle.etcd.EtcdServices;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.ReceivedMessage;
 import dev.binnacle.etcd.rpc.RpcMetrics;
 import dev.binnacle.etcd.service.ServiceEnvironment;
 import dev.binnacle.etcd.token.AuthenticationConfig;
-import dev.binnacle.node.Network;
+import dev.binnacle.replication.ClientPort;
+import dev.binnacle.replication.config.StartException;
 import dev.binnacle.store.mvcc.View;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
@@ -27,7 +27,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /** Stands in for the client port: calls go to the production services as etcd's messages, without HTTP/2. */
-final class SimulatedClientPort implements Network.ClientPort {
+final class SimulatedClientPort implements ClientPort {
     private final SimulatedProcess process;
     private final MemberApi member;
     private final PrometheusRegistry registry;

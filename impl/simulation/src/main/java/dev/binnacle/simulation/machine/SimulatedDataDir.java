@@ -3,16 +3,18 @@ package dev.binnacle.simulation.machine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.binnacle.backend.DurableBackend;
-import dev.binnacle.datadir.DataDirRecord;
-import dev.binnacle.datadir.DiskSpace;
-import dev.binnacle.datadir.MemberFiles;
+import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.replication.storage.DiskSpace;
+import dev.binnacle.replication.storage.MemberFiles;
 import dev.binnacle.simulation.invariant.InvariantViolation;
 import dev.binnacle.simulation.scenario.SimulationRandom;
+import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.storage.MemoryBackend;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.WriteAheadLog;
 import java.io.IOException;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -220,7 +222,7 @@ final class SimulatedDataDir {
     }
 
     /** The data dir as one process sees it. */
-    final class Handle implements MemberFiles {
+    final class Handle implements MemberFiles<DurableBackend> {
         private final SimulatedProcess process;
 
         private Handle(SimulatedProcess process) {
@@ -348,6 +350,13 @@ final class SimulatedDataDir {
             wipeDatabase();
             hasLostData = false;
             hasLostRecord = false;
+        }
+
+        @Override
+        public List<ClusterMember> readMembers() {
+            try (DurableBackend backend = openDatabase()) {
+                return backend.applied().members();
+            }
         }
 
         @Override

@@ -1,7 +1,7 @@
 package dev.binnacle.simulation.machine;
 
-import dev.binnacle.backend.DatabaseDamagedException;
 import dev.binnacle.simulation.scenario.SimulationRandom;
+import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import dev.binnacle.store.storage.MemoryBackend;
 
 /** The files of a database, which outlive a process. */

@@ -1,23 +1,26 @@
 package dev.binnacle.simulation.machine;
 
+import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.backup.ship.ShippingSetup;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.MemoryLimits;
-import dev.binnacle.config.StartException;
-import dev.binnacle.datadir.MemberFiles;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.node.MemberEnvironment;
 import dev.binnacle.node.Network;
-import dev.binnacle.node.consensus.agent.CoreFactory;
 import dev.binnacle.node.feature.NodeContext;
-import dev.binnacle.node.log.WalAgent;
-import dev.binnacle.node.peer.RejectingHandler;
-import dev.binnacle.node.runtime.Agent;
-import dev.binnacle.node.runtime.AgentRunner;
-import dev.binnacle.node.runtime.Clock;
-import dev.binnacle.node.runtime.EventLoopAgentRunner;
-import dev.binnacle.node.runtime.Scheduler;
-import dev.binnacle.node.runtime.WakeupSignal;
+import dev.binnacle.replication.ClientPort;
+import dev.binnacle.replication.config.ReplicaConfig;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.consensus.agent.CoreFactory;
+import dev.binnacle.replication.log.WalAgent;
+import dev.binnacle.replication.peer.RejectingHandler;
+import dev.binnacle.replication.runtime.Agent;
+import dev.binnacle.replication.runtime.AgentRunner;
+import dev.binnacle.replication.runtime.Clock;
+import dev.binnacle.replication.runtime.EventLoopAgentRunner;
+import dev.binnacle.replication.runtime.Scheduler;
+import dev.binnacle.replication.runtime.WakeupSignal;
+import dev.binnacle.replication.storage.MemberFiles;
 import dev.binnacle.simulation.scenario.SimulationConfig;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.transport.PeerHandler;
@@ -38,8 +41,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The environment of one {@link dev.binnacle.node.Member}, from its start to its end. After that, nothing of it runs or
- * has an effect.
+ * The environment of one {@link dev.binnacle.replication.Member}, from its start to its end. After that, nothing of it
+ * runs or has an effect.
  */
 final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Network {
     private static final Set<String> DISK_THREADS = Set.of("wal", "snapshot", "backend", "hash");
@@ -241,8 +244,8 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
     }
 
     @Override
-    public CompletionStage<MemberConfig> discoverMembers() {
-        return CompletableFuture.completedFuture(config);
+    public CompletionStage<ReplicaConfig> discoverMembers() {
+        return CompletableFuture.completedFuture(config.replica());
     }
 
     @Override
@@ -275,7 +278,7 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
     }
 
     @Override
-    public MemberFiles files() {
+    public MemberFiles<DurableBackend> files() {
         return files;
     }
 

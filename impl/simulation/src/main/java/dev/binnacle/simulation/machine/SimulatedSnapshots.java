@@ -1,18 +1,19 @@
 package dev.binnacle.simulation.machine;
 
-import dev.binnacle.backend.CopyStream;
-import dev.binnacle.backend.ReceivedSnapshot;
-import dev.binnacle.backend.SnapshotReceiver;
 import dev.binnacle.backend.file.AppliedPosition;
 import dev.binnacle.backend.file.KeyValueCodec;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.backend.file.TableEntry;
-import dev.binnacle.backend.snapshot.SnapshotException;
 import dev.binnacle.backend.snapshot.SnapshotHeader;
 import dev.binnacle.backend.snapshot.SnapshotReader;
 import dev.binnacle.backend.snapshot.SnapshotWriter;
 import dev.binnacle.backend.snapshot.TreeDecoder;
 import dev.binnacle.backend.snapshot.Trees;
+import dev.binnacle.statemachine.storage.CopyStream;
+import dev.binnacle.statemachine.storage.LogPosition;
+import dev.binnacle.statemachine.storage.ReceivedSnapshot;
+import dev.binnacle.statemachine.storage.SnapshotException;
+import dev.binnacle.statemachine.storage.SnapshotReceiver;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.MemoryBackend;
 import dev.binnacle.store.storage.StorageBackend.Table;
@@ -76,8 +77,8 @@ final class SimulatedSnapshots {
         }
 
         @Override
-        public AppliedPosition appliedPosition() {
-            return applied;
+        public LogPosition appliedPosition() {
+            return applied.inLog();
         }
 
         @Override
@@ -112,7 +113,7 @@ final class SimulatedSnapshots {
         }
     }
 
-    record Received(MemoryBackend contents, AppliedPosition applied) implements ReceivedSnapshot {}
+    record Received(MemoryBackend contents, LogPosition applied) implements ReceivedSnapshot {}
 
     /** Fills a database in memory. */
     private record Builder(MemoryBackend contents) implements TreeDecoder.Target {
@@ -159,13 +160,14 @@ final class SimulatedSnapshots {
         }
 
         @Override
-        public @Nullable SnapshotHeader header() {
-            return reader.header();
+        public byte @Nullable [] header() {
+            SnapshotHeader header = reader.header();
+            return header == null ? null : header.membership();
         }
 
         @Override
         public ReceivedSnapshot finish() throws IOException {
-            SnapshotHeader header = reader.isComplete() ? header() : null;
+            SnapshotHeader header = reader.isComplete() ? reader.header() : null;
             MemoryBackend received = contents;
             discard();
             if (header == null) {
@@ -173,7 +175,7 @@ final class SimulatedSnapshots {
             }
             received.markApplied(header.applied().index(), header.applied().term());
             received.flush();
-            return new Received(received, header.applied());
+            return new Received(received, header.applied().inLog());
         }
 
         @Override

@@ -1,7 +1,7 @@
 package dev.binnacle.simulation.machine;
 
-import dev.binnacle.node.log.WalAgent;
-import dev.binnacle.node.runtime.Agent;
+import dev.binnacle.replication.log.WalAgent;
+import dev.binnacle.replication.runtime.Agent;
 
 /**
  * Runs the agent of the log on a slow disk. The time of a sync passes between the two halves of its round, so a write

@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.backend.BackendConfig;
-import dev.binnacle.backend.BackendException;
 import dev.binnacle.backend.BackendFixtures;
 import dev.binnacle.backend.CommitControl;
-import dev.binnacle.backend.CopyStream;
 import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.backend.InMemoryTempDir;
-import dev.binnacle.backend.SnapshotReceiver;
-import dev.binnacle.backend.file.DurableFiles;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.storage.BackendException;
+import dev.binnacle.statemachine.storage.CopyStream;
+import dev.binnacle.statemachine.storage.SnapshotReceiver;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;

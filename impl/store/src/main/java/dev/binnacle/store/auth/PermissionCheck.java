@@ -110,37 +110,12 @@ public record PermissionCheck(AuthState authState, Principal principal, LongFunc
     }
 
     @Override
-    public Optional<StoreError> onPublishMember(Command.PublishMember publish) {
-        return ALLOWED;
-    }
-
-    @Override
     public Optional<StoreError> onSetClusterVersion(Command.SetClusterVersion set) {
         return ALLOWED;
     }
 
     @Override
-    public Optional<StoreError> onAddMember(Command.AddMember add) {
-        return ALLOWED;
-    }
-
-    @Override
-    public Optional<StoreError> onRemoveMember(Command.RemoveMember remove) {
-        return ALLOWED;
-    }
-
-    @Override
-    public Optional<StoreError> onPromoteMember(Command.PromoteMember promote) {
-        return ALLOWED;
-    }
-
-    @Override
-    public Optional<StoreError> onReplaceDataDir(Command.ReplaceDataDir replace) {
-        return ALLOWED;
-    }
-
-    @Override
-    public Optional<StoreError> onUpdateMember(Command.UpdateMember update) {
+    public Optional<StoreError> onChangeMembers(Command.ChangeMembers command) {
         return ALLOWED;
     }
 }

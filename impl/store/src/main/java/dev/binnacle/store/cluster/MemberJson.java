@@ -1,6 +1,6 @@
 package dev.binnacle.store.cluster;
 
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.statemachine.members.ClusterMember;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,5 +1,8 @@
 package dev.binnacle.store.command;
 
+import dev.binnacle.statemachine.codec.CommandReader;
+import dev.binnacle.statemachine.codec.CommandWriter;
+import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.Permission;
 
 /** Encodes {@link AuthCommand}s for {@link CommandCodec}: one byte for the type, then the fields in order. */
@@ -33,8 +36,9 @@ record AuthCommandCodec(CommandWriter out) implements AuthCommand.Handler<Comman
             case DELETE_ROLE -> new AuthCommand.DeleteRole(in.text());
             case GRANT_PERMISSION ->
                 new AuthCommand.GrantPermission(
-                        in.text(), new Permission(in.enumValue(Permission.Kind.values()), in.keys()));
-            case REVOKE_PERMISSION -> new AuthCommand.RevokePermission(in.text(), in.keys());
+                        in.text(),
+                        new Permission(in.enumValue(Permission.Kind.values()), new KeyRange(in.bytes(), in.bytes())));
+            case REVOKE_PERMISSION -> new AuthCommand.RevokePermission(in.text(), new KeyRange(in.bytes(), in.bytes()));
             case ASSIGN_TOKEN -> new AuthCommand.AssignToken(in.text(), in.number(), in.text());
         };
     }
@@ -93,12 +97,16 @@ record AuthCommandCodec(CommandWriter out) implements AuthCommand.Handler<Comman
         return kind(Kind.GRANT_PERMISSION)
                 .text(grant.role())
                 .rawByte(grant.permission().kind().ordinal())
-                .keys(grant.permission().keys());
+                .bytes(grant.permission().keys().key())
+                .bytes(grant.permission().keys().end());
     }
 
     @Override
     public CommandWriter onRevokePermission(AuthCommand.RevokePermission revoke) {
-        return kind(Kind.REVOKE_PERMISSION).text(revoke.role()).keys(revoke.keys());
+        return kind(Kind.REVOKE_PERMISSION)
+                .text(revoke.role())
+                .bytes(revoke.keys().key())
+                .bytes(revoke.keys().end());
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.binnacle.store.command;
 
+import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.store.Alarm;
-import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.Principal;
 import java.util.List;
 
@@ -15,14 +15,9 @@ public sealed interface Command
                 Command.LeaseRevoke,
                 Command.LeaseCheckpoint,
                 Command.AlarmChange,
-                Command.PublishMember,
                 Command.SetClusterVersion,
                 Command.SetDowngradeTarget,
-                Command.AddMember,
-                Command.RemoveMember,
-                Command.PromoteMember,
-                Command.UpdateMember,
-                Command.ReplaceDataDir,
+                Command.ChangeMembers,
                 Command.Authenticated,
                 AuthCommand {
 
@@ -47,21 +42,11 @@ public sealed interface Command
 
         R onAlarmChange(AlarmChange change);
 
-        R onPublishMember(PublishMember publish);
-
         R onSetClusterVersion(SetClusterVersion set);
 
         R onSetDowngradeTarget(SetDowngradeTarget set);
 
-        R onAddMember(AddMember add);
-
-        R onRemoveMember(RemoveMember remove);
-
-        R onPromoteMember(PromoteMember promote);
-
-        R onUpdateMember(UpdateMember update);
-
-        R onReplaceDataDir(ReplaceDataDir replace);
+        R onChangeMembers(ChangeMembers command);
 
         R onAuthenticated(Authenticated authenticated);
 
@@ -120,18 +105,6 @@ public sealed interface Command
         }
     }
 
-    /** Publishes the name and client addresses of a started member. */
-    record PublishMember(long memberId, String name, List<String> clientUrls) implements Command {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.onPublishMember(this);
-        }
-
-        public PublishMember {
-            clientUrls = List.copyOf(clientUrls);
-        }
-    }
-
     /** @param version as in {@code 3.7.0} */
     record SetClusterVersion(String version) implements Command {
         @Override
@@ -148,48 +121,11 @@ public sealed interface Command
         }
     }
 
-    /** This command and the next three are configuration entries of the Raft log. */
-    record AddMember(ClusterMember member) implements Command {
+    /** A command of replication. The key space only stores the members. */
+    record ChangeMembers(MemberCommand change) implements Command {
         @Override
         public <R> R accept(Handler<R> handler) {
-            return handler.onAddMember(this);
-        }
-    }
-
-    record RemoveMember(long memberId) implements Command {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.onRemoveMember(this);
-        }
-    }
-
-    record PromoteMember(long memberId) implements Command {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.onPromoteMember(this);
-        }
-    }
-
-    /**
-     * A member has lost its data, and becomes a learner of the next generation.
-     *
-     * @param generation the one that ends
-     */
-    record ReplaceDataDir(long memberId, int generation) implements Command {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.onReplaceDataDir(this);
-        }
-    }
-
-    record UpdateMember(long memberId, List<String> peerUrls) implements Command {
-        @Override
-        public <R> R accept(Handler<R> handler) {
-            return handler.onUpdateMember(this);
-        }
-
-        public UpdateMember {
-            peerUrls = List.copyOf(peerUrls);
+            return handler.onChangeMembers(this);
         }
     }
 

@@ -1,7 +1,9 @@
 package dev.binnacle.store.command;
 
+import dev.binnacle.statemachine.codec.CommandReader;
+import dev.binnacle.statemachine.codec.CommandWriter;
+import dev.binnacle.statemachine.members.MemberCodec;
 import dev.binnacle.store.Alarm;
-import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.Principal;
 import java.util.List;
@@ -81,7 +83,10 @@ public final class CommandCodec {
         @Override
         public CommandWriter onRange(RangeQuery range) {
             out.rawByte(Kind.RANGE.ordinal());
-            out.keys(range.keys()).number(range.revision()).number(range.limit());
+            out.bytes(range.keys().key())
+                    .bytes(range.keys().end())
+                    .number(range.revision())
+                    .number(range.limit());
             out.rawByte(range.sort().target().ordinal()).flags(range.sort().isDescending());
             RangeQuery.RevisionBounds bounds = range.bounds();
             out.number(bounds.modMin()).number(bounds.modMax());
@@ -97,7 +102,10 @@ public final class CommandCodec {
 
         @Override
         public CommandWriter onDeleteRange(TxnOp.DeleteRange delete) {
-            return out.rawByte(Kind.DELETE_RANGE.ordinal()).keys(delete.keys()).flags(delete.wantsPrevious());
+            return out.rawByte(Kind.DELETE_RANGE.ordinal())
+                    .bytes(delete.keys().key())
+                    .bytes(delete.keys().end())
+                    .flags(delete.wantsPrevious());
         }
 
         @Override
@@ -148,14 +156,6 @@ public final class CommandCodec {
         }
 
         @Override
-        public CommandWriter onPublishMember(Command.PublishMember publish) {
-            out.rawByte(Kind.PUBLISH_MEMBER.ordinal())
-                    .number(publish.memberId())
-                    .text(publish.name());
-            return out.list(publish.clientUrls(), CommandWriter::text);
-        }
-
-        @Override
         public CommandWriter onSetClusterVersion(Command.SetClusterVersion set) {
             return out.rawByte(Kind.SET_CLUSTER_VERSION.ordinal()).text(set.version());
         }
@@ -166,35 +166,8 @@ public final class CommandCodec {
         }
 
         @Override
-        public CommandWriter onAddMember(Command.AddMember add) {
-            ClusterMember member = add.member();
-            out.rawByte(Kind.ADD_MEMBER.ordinal()).number(member.memberId()).text(member.name());
-            out.list(member.peerUrls(), CommandWriter::text).list(member.clientUrls(), CommandWriter::text);
-            return out.flags(member.isLearner());
-        }
-
-        @Override
-        public CommandWriter onRemoveMember(Command.RemoveMember remove) {
-            return out.rawByte(Kind.REMOVE_MEMBER.ordinal()).number(remove.memberId());
-        }
-
-        @Override
-        public CommandWriter onPromoteMember(Command.PromoteMember promote) {
-            return out.rawByte(Kind.PROMOTE_MEMBER.ordinal()).number(promote.memberId());
-        }
-
-        @Override
-        public CommandWriter onReplaceDataDir(Command.ReplaceDataDir replace) {
-            return out.rawByte(Kind.REPLACE_DATA_DIR.ordinal())
-                    .number(replace.memberId())
-                    .number(replace.generation());
-        }
-
-        @Override
-        public CommandWriter onUpdateMember(Command.UpdateMember update) {
-            return out.rawByte(Kind.UPDATE_MEMBER.ordinal())
-                    .number(update.memberId())
-                    .list(update.peerUrls(), CommandWriter::text);
+        public CommandWriter onChangeMembers(Command.ChangeMembers command) {
+            return MemberCodec.write(out, command.change());
         }
 
         @Override
@@ -212,7 +185,8 @@ public final class CommandCodec {
     }
 
     private static void compare(CommandWriter out, Compare compare) {
-        out.keys(compare.keys())
+        out.bytes(compare.keys().key())
+                .bytes(compare.keys().end())
                 .rawByte(compare.target().ordinal())
                 .rawByte(compare.relation().ordinal());
         out.number(compare.number()).bytes(compare.value());
@@ -246,16 +220,10 @@ public final class CommandCodec {
                             in.list(() -> new Command.LeaseCheckpoint.Remaining(in.number(), in.number())));
                 case ALARM_CHANGE ->
                     new Command.AlarmChange(in.flags(1)[0], new Alarm(in.number(), in.enumValue(Alarm.Kind.values())));
-                case PUBLISH_MEMBER -> new Command.PublishMember(in.number(), in.text(), in.list(in::text));
                 case SET_CLUSTER_VERSION -> new Command.SetClusterVersion(in.text());
                 case SET_DOWNGRADE_TARGET -> new Command.SetDowngradeTarget(in.text());
-                case ADD_MEMBER ->
-                    new Command.AddMember(new ClusterMember(
-                            in.number(), in.text(), in.list(in::text), in.list(in::text), in.flags(1)[0]));
-                case REMOVE_MEMBER -> new Command.RemoveMember(in.number());
-                case PROMOTE_MEMBER -> new Command.PromoteMember(in.number());
-                case REPLACE_DATA_DIR -> new Command.ReplaceDataDir(in.number(), (int) in.number());
-                case UPDATE_MEMBER -> new Command.UpdateMember(in.number(), in.list(in::text));
+                case PUBLISH_MEMBER, ADD_MEMBER, REMOVE_MEMBER, PROMOTE_MEMBER, UPDATE_MEMBER, REPLACE_DATA_DIR ->
+                    new Command.ChangeMembers(MemberCodec.read(kind.ordinal(), in));
                 case AUTHENTICATED -> throw new IllegalArgumentException("a command has at most one principal");
                 case AUTH -> AuthCommandCodec.decode(in);
             };
@@ -281,11 +249,11 @@ public final class CommandCodec {
         }
 
         private TxnOp.DeleteRange deleteRange() {
-            return new TxnOp.DeleteRange(in.keys(), in.flags(1)[0]);
+            return new TxnOp.DeleteRange(new KeyRange(in.bytes(), in.bytes()), in.flags(1)[0]);
         }
 
         private RangeQuery range() {
-            KeyRange keys = in.keys();
+            KeyRange keys = new KeyRange(in.bytes(), in.bytes());
             long revision = in.number();
             long limit = in.number();
             RangeQuery.Sort sort = new RangeQuery.Sort(in.enumValue(SORT_TARGETS), in.flags(1)[0]);
@@ -304,7 +272,7 @@ public final class CommandCodec {
         }
 
         private Compare compare() {
-            KeyRange keys = in.keys();
+            KeyRange keys = new KeyRange(in.bytes(), in.bytes());
             Compare.Target target = in.enumValue(COMPARE_TARGETS);
             Compare.Relation relation = in.enumValue(RELATIONS);
             return new Compare(keys, target, relation, in.number(), in.bytes());

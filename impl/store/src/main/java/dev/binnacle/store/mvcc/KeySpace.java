@@ -1,8 +1,8 @@
 package dev.binnacle.store.mvcc;
 
+import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.ApplyResult;
-import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.Invariant;
 import dev.binnacle.store.Principal;
 import dev.binnacle.store.Result;
@@ -52,7 +52,7 @@ public final class KeySpace {
     private KeySpace(StorageBackend backend, StoreConfig config) {
         this.backend = backend;
         this.state = new KeySpaceState(backend);
-        this.membership = new ClusterMembership(backend, config.learnersMax());
+        this.membership = new ClusterMembership(backend);
         this.alarms = new Alarms(backend);
         this.responseLimits =
                 new StoreView.ResponseLimits(config.responseSizeBytesMax(), config.partSizeBytes(), false);
@@ -274,11 +274,6 @@ public final class KeySpace {
         }
 
         @Override
-        public Result onPublishMember(Command.PublishMember publish) {
-            return membership.publish(publish);
-        }
-
-        @Override
         public Result onSetClusterVersion(Command.SetClusterVersion set) {
             return membership.setClusterVersion(set.version());
         }
@@ -289,28 +284,8 @@ public final class KeySpace {
         }
 
         @Override
-        public Result onAddMember(Command.AddMember add) {
-            return membership.add(add.member());
-        }
-
-        @Override
-        public Result onRemoveMember(Command.RemoveMember remove) {
-            return membership.remove(remove.memberId());
-        }
-
-        @Override
-        public Result onPromoteMember(Command.PromoteMember promote) {
-            return membership.promote(promote.memberId());
-        }
-
-        @Override
-        public Result onReplaceDataDir(Command.ReplaceDataDir replace) {
-            return membership.replaceDataDir(replace.memberId());
-        }
-
-        @Override
-        public Result onUpdateMember(Command.UpdateMember update) {
-            return membership.update(update);
+        public Result onChangeMembers(Command.ChangeMembers command) {
+            return membership.apply(command.change());
         }
 
         @Override
@@ -322,10 +297,5 @@ public final class KeySpace {
         public Result onAuth(AuthCommand command) {
             return auth.apply(index, command);
         }
-    }
-
-    /** The members in a database, without reading its keys. */
-    public static List<ClusterMember> membersIn(StorageBackend backend) {
-        return new ClusterMembership(backend, 0).members();
     }
 }

@@ -1,7 +1,7 @@
 package dev.binnacle.store.mvcc;
 
+import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.Alarm;
-import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.CompactedException;
 import dev.binnacle.store.Principal;
 import dev.binnacle.store.Result;

@@ -1,5 +1,6 @@
 package dev.binnacle.store.request;
 
+import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.StoreResponse;
 
 /** Replicates commands to all members of a cluster. */

@@ -1,4 +1,4 @@
-/** Callbacks, results and failures of requests to a running member. The gRPC server and the node share them. */
+/** Requests to a running store and their results. The gRPC server and the node share them. */
 @NullMarked
 package dev.binnacle.store.request;
 

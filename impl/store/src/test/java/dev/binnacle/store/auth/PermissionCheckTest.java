@@ -4,8 +4,9 @@ import static dev.binnacle.store.TestCommands.bytes;
 import static dev.binnacle.store.TestCommands.delete;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.store.Alarm;
-import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.Permission;
 import dev.binnacle.store.Permission.Kind;
@@ -111,13 +112,14 @@ class PermissionCheckTest {
     void what_members_propose_needs_no_user() {
         assertThat(List.<Command>of(
                         new Command.LeaseCheckpoint(List.of()),
-                        new Command.PublishMember(1, "", List.of()),
+                        new Command.ChangeMembers(new MemberCommand.PublishMember(1, "", List.of())),
                         new Command.SetClusterVersion(""),
-                        new Command.AddMember(new ClusterMember(1, "", List.of(), List.of(), false)),
-                        new Command.RemoveMember(1),
-                        new Command.PromoteMember(1),
-                        new Command.ReplaceDataDir(1, 0),
-                        new Command.UpdateMember(1, List.of()),
+                        new Command.ChangeMembers(
+                                new MemberCommand.AddMember(new ClusterMember(1, "", List.of(), List.of(), false))),
+                        new Command.ChangeMembers(new MemberCommand.RemoveMember(1)),
+                        new Command.ChangeMembers(new MemberCommand.PromoteMember(1)),
+                        new Command.ChangeMembers(new MemberCommand.ReplaceDataDir(1, 0)),
+                        new Command.ChangeMembers(new MemberCommand.UpdateMember(1, List.of())),
                         new AuthCommand.AssignToken("ann", 1, "")))
                 .allSatisfy(command -> assertThat(allowedTo(command)).containsExactly("", "ann", "root"));
     }

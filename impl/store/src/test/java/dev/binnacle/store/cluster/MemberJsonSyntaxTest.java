@@ -3,7 +3,7 @@ package dev.binnacle.store.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.statemachine.members.ClusterMember;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,9 +3,11 @@ package dev.binnacle.store.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.binnacle.store.ClusterMember;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.members.MemberCommand;
+import dev.binnacle.statemachine.members.MemberTable;
+import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.Result;
-import dev.binnacle.store.StoreError;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
@@ -15,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Each command on members reports the members after it, and is in the backend when it returns. */
+/** Each command on members follows the rules of the table, and is in the backend when it returns. */
 class MembershipCommandTest {
     private static final ClusterMember FIRST = member(5, "five", false);
     private static final ClusterMember LEARNER = member(-1, "last", true);
@@ -40,15 +42,21 @@ class MembershipCommandTest {
         return KeySpace.open(backend, StoreConfig.DEFAULT).view();
     }
 
-    private void assertMembersAfter(Command command, ClusterMember... expected) {
-        assertThat(apply(command)).isEqualTo(new Result.Members(List.of(expected)));
+    private void assertMembersAfter(MemberCommand command, ClusterMember... expected) {
+        apply(new Command.ChangeMembers(command));
         assertThat(store.view().members()).containsExactly(expected);
-        assertThat(KeySpace.membersIn(backend)).containsExactly(expected);
+        assertThat(ClusterMembership.tableIn(backend).members()).containsExactly(expected);
     }
 
-    private void assertRefused(Command command, StoreError error) {
-        assertThat(apply(command)).isEqualTo(new Result.Refused(error));
-        assertThat(store.view().members()).containsExactly(FIRST, LEARNER);
+    private void assertRefused(MemberCommand command, RequestFailure refusal) {
+        MemberTable before = ClusterMembership.tableIn(backend);
+
+        apply(new Command.ChangeMembers(command));
+
+        assertThat(before.refusalOf(command)).contains(refusal);
+        assertThat(before.after(command)).isEqualTo(before);
+        assertThat(ClusterMembership.tableIn(backend)).isEqualTo(before);
+        assertThat(store.view().members()).isEqualTo(before.members());
     }
 
     @Test
@@ -63,26 +71,24 @@ class MembershipCommandTest {
     void members_are_in_the_unsigned_order_of_their_ids() {
         ClusterMember added = member(7, "seven", false);
 
-        assertMembersAfter(new Command.AddMember(added), FIRST, added, LEARNER);
+        assertMembersAfter(new MemberCommand.AddMember(added), FIRST, added, LEARNER);
     }
 
     @Test
-    void a_promotion_makes_room_for_another_learner() {
+    void the_limit_of_learners_is_left_to_the_leader() {
         ClusterMember added = member(7, "seven", true);
-        assertRefused(new Command.AddMember(added), StoreError.TOO_MANY_LEARNERS);
 
-        assertMembersAfter(new Command.PromoteMember(-1), FIRST, LEARNER.promoted());
-
-        assertMembersAfter(new Command.AddMember(added), FIRST, added, LEARNER.promoted());
+        assertMembersAfter(new MemberCommand.AddMember(added), FIRST, added, LEARNER);
+        assertMembersAfter(new MemberCommand.PromoteMember(-1), FIRST, added, LEARNER.promoted());
     }
 
     @Test
     void a_removed_member_is_remembered() {
-        assertMembersAfter(new Command.RemoveMember(-1), FIRST);
+        assertMembersAfter(new MemberCommand.RemoveMember(-1), FIRST);
 
         assertThat(List.of(store.view(), restarted()))
                 .allMatch(view -> view.isRemovedMember(-1) && !view.isRemovedMember(5));
-        assertThat(apply(new Command.AddMember(LEARNER))).isEqualTo(new Result.Refused(StoreError.MEMBER_NOT_FOUND));
+        assertRefused(new MemberCommand.AddMember(LEARNER), RequestFailure.MEMBER_NOT_FOUND);
     }
 
     @Test
@@ -90,27 +96,29 @@ class MembershipCommandTest {
         ClusterMember published = FIRST.published("one", List.of("client"));
         List<String> urls = List.of("five", "more");
 
-        assertMembersAfter(new Command.PublishMember(5, "one", List.of("client")), published, LEARNER);
-        assertMembersAfter(new Command.ReplaceDataDir(5, 0), published.withNewDataDir(), LEARNER);
+        assertMembersAfter(new MemberCommand.PublishMember(5, "one", List.of("client")), published, LEARNER);
+        assertMembersAfter(new MemberCommand.ReplaceDataDir(5, 0), published.withNewDataDir(), LEARNER);
         assertMembersAfter(
-                new Command.UpdateMember(5, urls), published.withNewDataDir().withPeerUrls(urls), LEARNER);
+                new MemberCommand.UpdateMember(5, urls),
+                published.withNewDataDir().withPeerUrls(urls),
+                LEARNER);
     }
 
     @Test
     void ids_and_peer_urls_are_unique() {
-        assertRefused(new Command.AddMember(member(5, "other", false)), StoreError.MEMBER_ID_EXISTS);
-        assertRefused(new Command.AddMember(member(7, "last", false)), StoreError.PEER_URL_EXISTS);
-        assertRefused(new Command.UpdateMember(5, List.of("five", "last")), StoreError.PEER_URL_EXISTS);
+        assertRefused(new MemberCommand.AddMember(member(5, "other", false)), RequestFailure.MEMBER_ID_EXISTS);
+        assertRefused(new MemberCommand.AddMember(member(7, "last", false)), RequestFailure.PEER_URL_EXISTS);
+        assertRefused(new MemberCommand.UpdateMember(5, List.of("five", "last")), RequestFailure.PEER_URL_EXISTS);
     }
 
     @Test
     void a_change_needs_its_member_and_a_promotion_a_learner() {
-        assertRefused(new Command.RemoveMember(7), StoreError.MEMBER_NOT_FOUND);
-        assertRefused(new Command.PromoteMember(7), StoreError.MEMBER_NOT_FOUND);
-        assertRefused(new Command.UpdateMember(7, List.of()), StoreError.MEMBER_NOT_FOUND);
-        assertRefused(new Command.PublishMember(7, "", List.of()), StoreError.MEMBER_NOT_FOUND);
-        assertRefused(new Command.ReplaceDataDir(7, 0), StoreError.MEMBER_NOT_FOUND);
-        assertRefused(new Command.PromoteMember(5), StoreError.MEMBER_NOT_LEARNER);
+        assertRefused(new MemberCommand.RemoveMember(7), RequestFailure.MEMBER_NOT_FOUND);
+        assertRefused(new MemberCommand.PromoteMember(7), RequestFailure.MEMBER_NOT_FOUND);
+        assertRefused(new MemberCommand.UpdateMember(7, List.of()), RequestFailure.MEMBER_NOT_FOUND);
+        assertRefused(new MemberCommand.PublishMember(7, "", List.of()), RequestFailure.MEMBER_NOT_FOUND);
+        assertRefused(new MemberCommand.ReplaceDataDir(7, 0), RequestFailure.MEMBER_NOT_FOUND);
+        assertRefused(new MemberCommand.PromoteMember(5), RequestFailure.MEMBER_NOT_LEARNER);
     }
 
     @Test

@@ -3,8 +3,9 @@ package dev.binnacle.store.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.store.Alarm;
-import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.Permission;
 import dev.binnacle.store.Principal;
 import dev.binnacle.store.TestCommands;
@@ -92,17 +93,22 @@ class CommandCodecProperties {
                                 new Command.Authenticated(new Principal(user, revision), command)),
                 Combinators.combine(coins, ids, Arbitraries.of(Alarm.Kind.class))
                         .as((isRaised, id, kind) -> new Command.AlarmChange(isRaised, new Alarm(id, kind))),
-                Combinators.combine(ids, names, urls).as(Command.PublishMember::new),
+                Combinators.combine(ids, names, urls)
+                        .as(MemberCommand.PublishMember::new)
+                        .map(Command.ChangeMembers::new),
                 names.map(Command.SetClusterVersion::new),
                 names.map(Command.SetDowngradeTarget::new),
                 Combinators.combine(ids, names, urls, urls, coins)
-                        .as((id, name, peer, client, isLearner) ->
-                                new Command.AddMember(new ClusterMember(id, name, peer, client, isLearner))),
-                ids.map(Command.RemoveMember::new),
-                ids.map(Command.PromoteMember::new),
+                        .as((id, name, peer, client, isLearner) -> new Command.ChangeMembers(
+                                new MemberCommand.AddMember(new ClusterMember(id, name, peer, client, isLearner)))),
+                ids.map(MemberCommand.RemoveMember::new).map(Command.ChangeMembers::new),
+                ids.map(MemberCommand.PromoteMember::new).map(Command.ChangeMembers::new),
                 Combinators.combine(ids, Arbitraries.integers().between(0, 0xFFFF))
-                        .as(Command.ReplaceDataDir::new),
-                Combinators.combine(ids, urls).as(Command.UpdateMember::new));
+                        .as(MemberCommand.ReplaceDataDir::new)
+                        .map(Command.ChangeMembers::new),
+                Combinators.combine(ids, urls)
+                        .as(MemberCommand.UpdateMember::new)
+                        .map(Command.ChangeMembers::new));
     }
 
     private static Arbitrary<AuthCommand> authCommands(Arbitrary<String> names) {

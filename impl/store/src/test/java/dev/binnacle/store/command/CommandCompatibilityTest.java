@@ -2,6 +2,8 @@ package dev.binnacle.store.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.statemachine.members.MemberCodec;
+import dev.binnacle.statemachine.members.MemberCommand;
 import java.util.HexFormat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,7 +34,10 @@ class CommandCompatibilityTest {
     void commands_of_earlier_releases_are_decoded(String kind, String hex) {
         Command command = CommandCodec.decode(HexFormat.of().parseHex(hex), 0);
 
-        assertThat(command.getClass().getSimpleName()).isEqualTo(kind);
+        Object decoded = command instanceof Command.ChangeMembers members ? members.change() : command;
+        assertThat(MemberCodec.isMemberCommand(HexFormat.of().parseHex(hex), 0))
+                .isEqualTo(decoded instanceof MemberCommand);
+        assertThat(decoded.getClass().getSimpleName()).isEqualTo(kind);
         assertThat(HexFormat.of().formatHex(CommandCodec.encode(command))).isEqualTo(hex);
     }
 }

@@ -94,7 +94,7 @@ class CompactionStepTest {
     @ParameterizedTest
     @CsvSource({"330, 1", "329, 0"})
     void only_a_small_store_is_hashed_by_its_compaction(long hashedSizeBytesMax, int hashCount) {
-        store = KeySpace.open(backend, new StoreConfig(1, Long.MAX_VALUE, hashedSizeBytesMax));
+        store = KeySpace.open(backend, new StoreConfig(Long.MAX_VALUE, hashedSizeBytesMax));
 
         compact(4);
 
@@ -104,7 +104,7 @@ class CompactionStepTest {
     @ParameterizedTest
     @ValueSource(longs = {0, Long.MAX_VALUE})
     void each_superseded_record_is_removed_once(long hashedSizeBytesMax) {
-        store = KeySpace.open(backend, new StoreConfig(1, Long.MAX_VALUE, hashedSizeBytesMax));
+        store = KeySpace.open(backend, new StoreConfig(Long.MAX_VALUE, hashedSizeBytesMax));
         compact(6);
         apply(put("other", ""));
         compact(7);

@@ -19,7 +19,7 @@ class CostTest {
     private static final int KEY_COUNT = 10_000;
 
     private final MemoryBackend backend = new MemoryBackend();
-    private final KeySpace store = KeySpace.open(backend, new StoreConfig(1, Long.MAX_VALUE, 0));
+    private final KeySpace store = KeySpace.open(backend, new StoreConfig(Long.MAX_VALUE, 0));
     private int inspectedCount;
 
     private ApplyResult apply(Command command) {

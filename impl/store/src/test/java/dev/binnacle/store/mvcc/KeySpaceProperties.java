@@ -96,7 +96,7 @@ class KeySpaceProperties {
     @Property(tries = 600)
     void the_key_space_matches_its_model(@ForAll("steps") List<Step> steps, @ForAll boolean isHashed) {
         // A compaction without a hash visits only the records since the previous one.
-        StoreUnderTest subject = new StoreUnderTest(new StoreConfig(1, Long.MAX_VALUE, isHashed ? Long.MAX_VALUE : -1));
+        StoreUnderTest subject = new StoreUnderTest(new StoreConfig(Long.MAX_VALUE, isHashed ? Long.MAX_VALUE : -1));
         steps.forEach(step -> step.run(subject));
         subject.checkEverything();
     }

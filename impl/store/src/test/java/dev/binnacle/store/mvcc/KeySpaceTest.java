@@ -3,9 +3,10 @@ package dev.binnacle.store.mvcc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.ApplyResult;
-import dev.binnacle.store.ClusterMember;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.Result;
@@ -197,19 +198,14 @@ class KeySpaceTest {
         store.bootstrap(List.of(member(2, "http://b", false), member(1, "http://a", false)));
         assertThat(store.view().members()).extracting(ClusterMember::memberId).containsExactly(1L, 2L);
 
-        assertRefused(StoreError.MEMBER_ID_EXISTS, new Command.AddMember(member(1, "http://c", false)));
-        assertRefused(StoreError.PEER_URL_EXISTS, new Command.AddMember(member(3, "http://a", false)));
-        assertThat(apply(new Command.AddMember(member(-1, "http://c", true)))).isInstanceOf(Result.Members.class);
-        assertRefused(StoreError.TOO_MANY_LEARNERS, new Command.AddMember(member(4, "http://d", true)));
-        assertRefused(StoreError.MEMBER_NOT_LEARNER, new Command.PromoteMember(1));
-        apply(new Command.PromoteMember(-1));
-        apply(new Command.PublishMember(-1, "third", List.of("http://client")));
-        apply(new Command.UpdateMember(1, List.of("http://e")));
-        assertRefused(StoreError.PEER_URL_EXISTS, new Command.UpdateMember(1, List.of("http://b")));
-        apply(new Command.RemoveMember(2));
-        assertRefused(StoreError.MEMBER_NOT_FOUND, new Command.AddMember(member(2, "http://b", false)));
-        assertRefused(StoreError.MEMBER_NOT_FOUND, new Command.RemoveMember(2));
-        assertRefused(StoreError.MEMBER_NOT_FOUND, new Command.UpdateMember(9, List.of()));
+        apply(new Command.ChangeMembers(new MemberCommand.AddMember(member(-1, "http://c", true))));
+        apply(new Command.ChangeMembers(new MemberCommand.PromoteMember(-1)));
+        apply(new Command.ChangeMembers(new MemberCommand.PublishMember(-1, "third", List.of("http://client"))));
+        apply(new Command.ChangeMembers(new MemberCommand.UpdateMember(1, List.of("http://e"))));
+        apply(new Command.ChangeMembers(new MemberCommand.RemoveMember(2)));
+        apply(new Command.ChangeMembers(new MemberCommand.AddMember(member(2, "http://b", false))));
+        apply(new Command.ChangeMembers(new MemberCommand.RemoveMember(2)));
+        apply(new Command.ChangeMembers(new MemberCommand.UpdateMember(9, List.of())));
 
         View view = KeySpace.open(backend, StoreConfig.DEFAULT).view();
         assertThat(view.members())

@@ -100,10 +100,10 @@ class RangeReadTest {
     @Test
     void a_response_may_take_exactly_its_limit() {
         putKeys(3);
-        store = KeySpace.open(backend, new StoreConfig(1, 3 * 205));
+        store = KeySpace.open(backend, new StoreConfig(3 * 205));
         assertThat(keysOf(read(0, Projection.KEYS_ONLY))).hasSize(3);
 
-        store = KeySpace.open(backend, new StoreConfig(1, 3 * 205 - 1));
+        store = KeySpace.open(backend, new StoreConfig(3 * 205 - 1));
 
         assertThat(read(0, Projection.KEYS_ONLY)).isEqualTo(new Result.Refused(StoreError.RESPONSE_TOO_LARGE));
     }
@@ -111,7 +111,7 @@ class RangeReadTest {
     @Test
     void no_value_is_read_after_the_one_that_exceeds_the_limit() {
         putKeys(10);
-        store = KeySpace.open(backend, new StoreConfig(1, 500));
+        store = KeySpace.open(backend, new StoreConfig(500));
 
         assertThat(read(0, Projection.FULL)).isEqualTo(new Result.Refused(StoreError.RESPONSE_TOO_LARGE));
         assertThat(backend.readCount).isEqualTo(3);
@@ -120,7 +120,7 @@ class RangeReadTest {
 
     @Test
     void concurrent_reads_have_an_eighth_of_the_limit() {
-        View view = KeySpace.open(backend, new StoreConfig(1, 800)).view();
+        View view = KeySpace.open(backend, new StoreConfig(800)).view();
 
         assertThat(view.forConcurrentReads().responseSizeBytesMax()).isEqualTo(100);
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class ResponseBudgetTest {
     private static final Result TOO_LARGE = new Result.Refused(StoreError.RESPONSE_TOO_LARGE);
 
-    private final KeySpace store = KeySpace.open(new MemoryBackend(), new StoreConfig(1, 2500));
+    private final KeySpace store = KeySpace.open(new MemoryBackend(), new StoreConfig(2500));
 
     private Result apply(Command command) {
         return store.apply(store.appliedIndex() + 1, 1, command).response().result();
@@ -67,7 +67,7 @@ class ResponseBudgetTest {
 
     @Property(tries = 100)
     void members_with_different_limits_have_the_same_state_and_events(@ForAll("commands") List<Command> commands) {
-        KeySpace limited = KeySpace.open(new MemoryBackend(), new StoreConfig(1, 0));
+        KeySpace limited = KeySpace.open(new MemoryBackend(), new StoreConfig(0));
         KeySpace unlimited = KeySpace.open(new MemoryBackend(), StoreConfig.DEFAULT);
 
         for (Command command : commands) {
@@ -81,7 +81,7 @@ class ResponseBudgetTest {
     @Property(tries = 100)
     void the_index_has_the_size_of_every_record_also_after_a_restart(@ForAll("commands") List<Command> commands) {
         MemoryBackend backend = new MemoryBackend();
-        StoreConfig inParts = new StoreConfig(1, Long.MAX_VALUE, 1, 0);
+        StoreConfig inParts = new StoreConfig(Long.MAX_VALUE, 1, 0);
         KeySpace written = KeySpace.open(backend, inParts);
         commands.forEach(command -> written.apply(written.appliedIndex() + 1, 1, command));
 

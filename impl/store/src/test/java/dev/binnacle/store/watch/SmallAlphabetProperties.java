@@ -58,7 +58,7 @@ class SmallAlphabetProperties {
 
     @Property(tries = 1_000)
     void every_walk_shows_what_the_model_shows(@ForAll("walks") List<Step> steps, @ForAll boolean isHashed) {
-        Walk walk = new Walk(new StoreConfig(1, Long.MAX_VALUE, isHashed ? Long.MAX_VALUE : -1));
+        Walk walk = new Walk(new StoreConfig(Long.MAX_VALUE, isHashed ? Long.MAX_VALUE : -1));
         for (Step step : steps) {
             walk.take(step).run();
             walk.compareAt(walk.model.revision());

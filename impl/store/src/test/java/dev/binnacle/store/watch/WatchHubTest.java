@@ -28,7 +28,7 @@ class WatchHubTest {
     private static final WatchRequest.Options NO_OPTIONS = new WatchRequest.Options(false, false, false, false);
     private static final WatchRequest.Options PROGRESS = new WatchRequest.Options(false, true, false, false);
 
-    private final KeySpace store = KeySpace.open(new MemoryBackend(), new StoreConfig(1, 4 << 20));
+    private final KeySpace store = KeySpace.open(new MemoryBackend(), new StoreConfig(4 << 20));
     private View view = store.view();
     private final WatchHub hub = new WatchHub(view, () -> 0);
     private final List<WatchResponse> responses = new ArrayList<>();

@@ -115,7 +115,7 @@ class WatchLimitsTest {
     })
     void a_watch_gets_positions_when_its_batch_exceeds_a_slice_and_all_batches_an_eighth_of_a_response(
             int eventBytes, long responseSizeBytesMax, String expected) {
-        store = KeySpace.open(new MemoryBackend(), new StoreConfig(1, responseSizeBytesMax));
+        store = KeySpace.open(new MemoryBackend(), new StoreConfig(responseSizeBytesMax));
         Client live = watch(0);
 
         apply(new TxnOp.Txn(List.of(), List.of(putWithEventOf(eventBytes), put("b", "")), List.of()));
@@ -129,7 +129,7 @@ class WatchLimitsTest {
     @ParameterizedTest
     @CsvSource({"601018,  '[3, 3]'", "601017,  'positions [3, 3]'"})
     void a_previous_value_counts_once_for_all_its_watchers(long responseSizeBytesMax, String expected) {
-        store = KeySpace.open(new MemoryBackend(), new StoreConfig(1, 8 * (responseSizeBytesMax + 8)));
+        store = KeySpace.open(new MemoryBackend(), new StoreConfig(8 * (responseSizeBytesMax + 8)));
         apply(putWithEventOf(600_000));
         WatchRequest.Options withPrevious = new WatchRequest.Options(true, false, false, false);
         Client first = watch(0, withPrevious);

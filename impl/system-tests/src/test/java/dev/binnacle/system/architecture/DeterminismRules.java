@@ -28,6 +28,11 @@ final class DeterminismRules {
         "org.jspecify.annotations"
     };
 
+    /** What the key space shares with replication. The same rule applies to these packages. */
+    private static final String[] PURE_PACKAGES = {
+        "dev.binnacle.statemachine.codec", "dev.binnacle.statemachine.members", "dev.binnacle.statemachine.request"
+    };
+
     /** These classes of java.io only use memory. */
     private static final String MEMORY_STREAMS = "java\\.io\\.ByteArray(In|Out)putStream";
 
@@ -48,11 +53,14 @@ final class DeterminismRules {
     static ArchRule usesOnlyPureJdk(Layer core) {
         DescribedPredicate<JavaClass> pure = resideInAnyPackage(PURE_JDK)
                 .or(resideInAPackage(core.packages()))
+                .or(resideInAnyPackage(PURE_PACKAGES))
                 .or(nameMatching(MEMORY_STREAMS).forSubtype())
                 .as("deterministic classes");
         return classes()
                 .that()
                 .resideInAPackage(core.packages())
+                .or()
+                .resideInAnyPackage(PURE_PACKAGES)
                 .should()
                 .onlyDependOnClassesThat(pure)
                 .allowEmptyShould(true);

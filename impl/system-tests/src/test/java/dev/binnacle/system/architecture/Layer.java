@@ -13,6 +13,7 @@ enum Layer {
     CLI,
     LOCAL,
     RAFT,
+    STATEMACHINE,
     STORE,
     HISTORY,
     CHECKER,
@@ -26,6 +27,7 @@ enum Layer {
     BACKUP,
     TLS,
     TRANSPORT,
+    REPLICATION,
     ETCD,
     DIAGNOSIS,
     TRANSLATION,
@@ -42,17 +44,19 @@ enum Layer {
 
     private List<Layer> dependencies() {
         return switch (this) {
-            case CLI, LOCAL, RAFT, STORE, HISTORY, TLS, DIAGNOSIS -> List.of();
+            case STORE -> List.of(STATEMACHINE);
+            case REPLICATION -> List.of(CLI, RAFT, STATEMACHINE, WAL_FORMAT, WAL_LOG, WAL_CHRONICLE, TRANSPORT);
+            case CLI, LOCAL, RAFT, STATEMACHINE, HISTORY, TLS, DIAGNOSIS -> List.of();
             case SPEC, REPORTS -> List.of(CLI);
             case CHECKER -> List.of(HISTORY);
             case WAL_FORMAT -> List.of(RAFT);
             case WAL_LOG -> List.of(RAFT, WAL_FORMAT);
-            case BACKEND -> List.of(STORE);
-            case BACKUP -> List.of(STORE, BACKEND);
-            case RECOVERY -> List.of(CLI, STORE, WAL_FORMAT, BACKEND, BACKUP, ETCD, INSPECT, CONFIG, DATADIR);
-            case ETCD -> List.of(STORE, TLS);
+            case BACKEND -> List.of(STATEMACHINE, STORE);
+            case BACKUP -> List.of(STATEMACHINE, STORE, BACKEND);
+            case RECOVERY -> replicationAnd(CLI, STORE, WAL_FORMAT, BACKEND, BACKUP, ETCD, INSPECT, CONFIG, DATADIR);
+            case ETCD -> List.of(STATEMACHINE, STORE, TLS);
             case TRANSLATION -> List.of(ETCD, CHECKER);
-            case INSPECT -> List.of(CLI, STORE, BACKEND, BACKUP, TLS, ETCD, DIAGNOSIS);
+            case INSPECT -> List.of(STATEMACHINE, CLI, STORE, BACKEND, BACKUP, TLS, ETCD, DIAGNOSIS);
             case WAL_DISK -> List.of(WAL_FORMAT);
             case WAL_CHRONICLE -> List.of(RAFT, WAL_FORMAT, WAL_LOG, WAL_DISK);
             case TRANSPORT -> List.of(RAFT, TLS);
@@ -60,7 +64,7 @@ enum Layer {
             case MUTATION -> List.of(CLI, SIMULATION, SPEC);
             case FAULTS -> List.of(CLI, LOCAL, STORE, BACKUP, SIMULATION, HISTORY, CHECKER, ETCD, TRANSLATION, REPORTS);
             case TESTING ->
-                List.of(
+                replicationAnd(
                         CLI,
                         HISTORY,
                         CHECKER,
@@ -74,10 +78,10 @@ enum Layer {
                         NODE,
                         SERVER,
                         RECOVERY);
-            case CONFIG -> List.of(TLS, RAFT, BACKUP, TRANSPORT, ETCD);
-            case DATADIR -> List.of(RAFT, STORE, WAL_FORMAT, WAL_LOG, WAL_CHRONICLE, BACKEND, ETCD, CONFIG);
+            case CONFIG -> List.of(REPLICATION, TLS, RAFT, BACKUP, TRANSPORT, ETCD);
+            case DATADIR -> replicationAnd(RAFT, STORE, WAL_FORMAT, WAL_LOG, WAL_CHRONICLE, BACKEND, ETCD, CONFIG);
             case NODE ->
-                List.of(
+                replicationAnd(
                         CLI,
                         RAFT,
                         STORE,
@@ -92,6 +96,11 @@ enum Layer {
                         DATADIR);
             case SERVER -> ofNodeAnd(NODE, TLS);
         };
+    }
+
+    private static List<Layer> replicationAnd(Layer... others) {
+        return Stream.concat(Stream.of(STATEMACHINE, REPLICATION), Stream.of(others))
+                .toList();
     }
 
     /** Returns the layers that a member may use, and others. */

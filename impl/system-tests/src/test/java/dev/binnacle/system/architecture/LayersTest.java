@@ -35,6 +35,8 @@ class LayersTest {
         Layer.STORE,
         Layer.WAL_FORMAT,
         Layer.WAL_LOG,
+        Layer.STATEMACHINE,
+        Layer.REPLICATION,
         Layer.DATADIR,
         Layer.BACKUP,
         Layer.ETCD,
@@ -55,15 +57,21 @@ class LayersTest {
             "etcd.Listeners",
             "etcd.http.*",
             "etcd.service.ServiceEnvironment",
-            "etcd.token.TokenProvider");
+            "etcd.token.TokenProvider",
+            "replication.system.*");
 
     /** These read the clock only for metrics and the log. */
     private static final DescribedPredicate<HasName> MEASURING = named(
             "etcd.kv.KvService",
             "etcd.maintenance.(MaintenanceMetrics|MaintenanceService|SnapshotStreamHandler)",
-            "etcd.rpc.(MetricFactory|SlowCallLog|StreamingCall|UnaryCall)",
+            "etcd.rpc.(SlowCallLog|StreamingCall|UnaryCall)",
             "etcd.service.(CommandRunner|RequestMetrics)",
-            "etcd.watch.WatchResponseQueue");
+            "etcd.watch.WatchResponseQueue",
+            "statemachine.metrics.MetricFactory");
+
+    /** The real threads and files that a process passes to a member, and the names of these files. */
+    private static final DescribedPredicate<HasName> ENVIRONMENT =
+            named("replication.(system|disk).*", "replication.config.MemberPaths", "replication.storage.DiskSpace");
 
     private static final JavaClasses MAIN = SourceTree.mainClasses();
     private static final JavaClasses TESTS = SourceTree.testClasses();
@@ -154,8 +162,9 @@ class LayersTest {
     /** Its queues refuse work or take it at once, so that a stalled disk or store stops no other thread. */
     @Test
     void no_thread_of_a_member_waits() {
-        DeterminismRules.mustNotAccess(DeterminismRules.sleeps().or(DeterminismRules.blocks()), Layer.NODE)
-                .check(MAIN);
+        DeterminismRules.mustNotAccess(
+                        DeterminismRules.sleeps().or(DeterminismRules.blocks()), Layer.REPLICATION, Layer.NODE)
+                .check(MAIN.that(DescribedPredicate.not(ENVIRONMENT)));
     }
 
     /** A recording finds such a lock only in the rare run in which two threads meet at it. */
@@ -163,14 +172,16 @@ class LayersTest {
     void the_agents_of_a_member_call_no_synchronized_method_of_the_member() {
         DescribedPredicate<JavaMethodCall> isSynchronized = DescribedPredicate.describe(
                 "the target is a synchronized method of the member",
-                call -> call.getTargetOwner().getPackageName().startsWith("dev.binnacle.node")
+                call -> call.getTargetOwner().getPackageName().matches("dev.binnacle.(node|replication).*")
                         && call.getTarget()
                                 .resolveMember()
                                 .filter(method -> method.getModifiers().contains(JavaModifier.SYNCHRONIZED))
                                 .isPresent());
         noClasses()
                 .that()
-                .implement("dev.binnacle.node.runtime.Agent")
+                .implement("dev.binnacle.replication.runtime.Agent")
+                .or()
+                .implement("dev.binnacle.replication.apply.StateMachine")
                 .should()
                 .callMethodWhere(isSynchronized)
                 .check(MAIN);
@@ -179,8 +190,10 @@ class LayersTest {
     @Test
     void a_member_gets_its_threads_and_files_from_its_environment() {
         DeterminismRules.mustNotAccess(
-                        DeterminismRules.createsThreads().or(DeterminismRules.accessesFiles()), Layer.NODE)
-                .check(MAIN);
+                        DeterminismRules.createsThreads().or(DeterminismRules.accessesFiles()),
+                        Layer.REPLICATION,
+                        Layer.NODE)
+                .check(MAIN.that(DescribedPredicate.not(ENVIRONMENT)));
     }
 
     @Test
@@ -201,6 +214,8 @@ class LayersTest {
                 .resideOutsideOfPackage("dev.binnacle.backup.location") // the connections to S3
                 .and()
                 .resideOutsideOfPackage("dev.binnacle.simulation.tcp") // simulated sockets, which only name addresses
+                .and()
+                .haveSimpleNameNotEndingWith("PeerAddresses") // looks up names
                 .should()
                 .dependOnClassesThat(DeterminismRules.sockets())
                 .check(MAIN);

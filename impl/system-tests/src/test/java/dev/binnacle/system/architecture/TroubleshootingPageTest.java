@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.binnacle.diagnosis.DiagnosedMetric;
 import dev.binnacle.diagnosis.FindingKind;
 import dev.binnacle.etcd.rpc.EtcdErrors;
+import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.StoreError;
 import dev.binnacle.store.command.RequestValidator.RequestError;
-import dev.binnacle.store.request.RequestFailure;
 import dev.binnacle.transport.HandshakeRefusal;
 import io.grpc.Status;
 import java.lang.reflect.Field;
@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** An operator who searches the manual for the words of a refusal, a warning or a finding finds them. */
 class TroubleshootingPageTest {
+    private static final String HEALING = "impl/replication/src/main/java/dev/binnacle/replication/healing/";
     private static final String NODE = "impl/node/src/main/java/dev/binnacle/node/";
 
     private final String page = read("docs/operating/troubleshooting.md");
@@ -65,7 +66,7 @@ class TroubleshootingPageTest {
     @Test
     void every_refusal_between_members_is_on_the_page() {
         List<String> ofHistories =
-                matchesIn(NODE + "healing/PeerAdmission.java", "reportRefusal\\(\\s*peerId,\\s*\"([^\":]+)");
+                matchesIn(HEALING + "PeerAdmission.java", "reportRefusal\\(\\s*peerId,\\s*\"([^\":]+)");
 
         assertThat(missingOf(Stream.concat(
                         Arrays.stream(HandshakeRefusal.values()).map(HandshakeRefusal::description),
@@ -76,7 +77,7 @@ class TroubleshootingPageTest {
     @Test
     void every_reason_why_a_member_cannot_heal_is_on_the_page() {
         List<String> obstacles =
-                matchesIn(NODE + "healing/ReplacementRequest.java", "(?:obstacle|NO_MAJORITY) = (\"(?s:.*?)\");");
+                matchesIn(HEALING + "ReplacementRequest.java", "(?:obstacle|NO_MAJORITY) = (\"(?s:.*?)\");");
 
         assertThat(obstacles)
                 .allSatisfy(obstacle -> assertThat(obstacle.split("[\",]"))

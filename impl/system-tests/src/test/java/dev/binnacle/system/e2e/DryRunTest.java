@@ -7,11 +7,12 @@ import dev.binnacle.cli.Main;
 import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.config.StartException;
 import dev.binnacle.config.log.LogSetup;
 import dev.binnacle.datadir.DataDir;
-import dev.binnacle.node.Member;
-import dev.binnacle.server.SystemClock;
+import dev.binnacle.node.StoreApplication;
+import dev.binnacle.replication.Member;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.system.SystemClock;
 import dev.binnacle.server.SystemEnvironment;
 import dev.binnacle.testing.server.MemberLogAppender;
 import java.io.ByteArrayOutputStream;
@@ -125,8 +126,8 @@ class DryRunTest {
         try {
             MemberConfig config = ConfigLoader.load(flags, Map.of()).config();
             LogSetup.createFiles(config.logging());
-            Member member =
-                    Member.start(config, new SystemEnvironment(config, new SystemClock()), new Member.Listener() {
+            Member<?> member = StoreApplication.start(
+                    config, new SystemEnvironment(config, new SystemClock()), new Member.Listener() {
                         @Override
                         public void onStarted(boolean isRejoining) {
                             boolean hasMoved = Files.exists(DataDir.of(config).migrationRecord());

@@ -5,15 +5,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.cli.Main;
 import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.datadir.DataLostException;
-import dev.binnacle.datadir.InitialState;
-import dev.binnacle.datadir.StorageOpener;
-import dev.binnacle.datadir.disk.DiskFiles;
+import dev.binnacle.datadir.disk.StoreFiles;
 import dev.binnacle.history.HistoryReader;
+import dev.binnacle.replication.storage.DataLostException;
+import dev.binnacle.replication.storage.InitialState;
+import dev.binnacle.replication.storage.StorageOpener;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -62,13 +63,13 @@ class FutureFormatTest {
                 .config();
     }
 
-    private StorageOpener opener() throws ConfigException {
-        return new StorageOpener(config(), new DiskFiles(config()), new SplittableRandom(1));
+    private StorageOpener<DurableBackend> opener() throws ConfigException {
+        return new StorageOpener<>(config().replica(), new StoreFiles(config()), new SplittableRandom(1));
     }
 
     private void createDataDir() throws Exception {
         assertThat(opener().open()).isEmpty();
-        opener().create(InitialState.ofNewCluster(config())).close();
+        opener().create(InitialState.ofNewCluster(config().replica())).close();
     }
 
     private List<Path> files() throws IOException {

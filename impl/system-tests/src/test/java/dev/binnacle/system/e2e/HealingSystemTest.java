@@ -2,11 +2,11 @@ package dev.binnacle.system.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.datadir.migration.DirectoryTree;
 import dev.binnacle.etcd.api.MemberAddRequest;
 import dev.binnacle.etcd.api.MemberListRequest;
 import dev.binnacle.etcd.api.MemberPromoteRequest;
 import dev.binnacle.etcd.api.MoveLeaderRequest;
+import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.testing.server.Poll;
 import dev.binnacle.testing.server.RunningServer;
 import java.io.IOException;

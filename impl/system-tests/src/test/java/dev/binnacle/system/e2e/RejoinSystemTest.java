@@ -3,13 +3,13 @@ package dev.binnacle.system.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.binnacle.datadir.migration.DirectoryTree;
 import dev.binnacle.etcd.api.HashKVResponse;
 import dev.binnacle.etcd.api.Member;
 import dev.binnacle.etcd.api.MemberAddRequest;
 import dev.binnacle.etcd.api.MemberPromoteRequest;
 import dev.binnacle.etcd.api.MemberRemoveRequest;
 import dev.binnacle.etcd.api.MoveLeaderRequest;
+import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.testing.server.Poll;
 import dev.binnacle.testing.server.RunningServer;
 import io.grpc.StatusRuntimeException;

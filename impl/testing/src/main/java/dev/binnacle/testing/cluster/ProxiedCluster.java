@@ -1,6 +1,5 @@
 package dev.binnacle.testing.cluster;
 
-import dev.binnacle.datadir.migration.DirectoryTree;
 import dev.binnacle.etcd.api.AlarmRequest;
 import dev.binnacle.etcd.api.AlarmType;
 import dev.binnacle.etcd.api.LeaseGrpc;
@@ -9,6 +8,7 @@ import dev.binnacle.etcd.api.LeaseRevokeRequest;
 import dev.binnacle.etcd.api.LeaseTimeToLiveRequest;
 import dev.binnacle.etcd.api.LeaseTimeToLiveResponse;
 import dev.binnacle.etcd.api.RangeResponse;
+import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.testing.recording.CallRecorder;
 import dev.binnacle.testing.recording.ChangeLog;
 import dev.binnacle.testing.recording.HistoryVerifier;

@@ -2,10 +2,11 @@ package dev.binnacle.testing.server;
 
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.config.StartException;
-import dev.binnacle.node.Member;
-import dev.binnacle.node.Termination;
-import dev.binnacle.server.SystemClock;
+import dev.binnacle.node.StoreApplication;
+import dev.binnacle.replication.Member;
+import dev.binnacle.replication.Termination;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.system.SystemClock;
 import dev.binnacle.server.SystemEnvironment;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -43,9 +44,9 @@ final class EmbeddedServer extends RunningServer {
 
     private int run(MemberConfig config, LongSupplier leaseClockNs) {
         MemberLogAppender.setOwner(this);
-        Member member;
+        Member<?> member;
         try {
-            member = Member.start(
+            member = StoreApplication.start(
                     config, new SystemEnvironment(config, new SystemClock(leaseClockNs)), new Member.Listener() {});
         } catch (StartException e) {
             LOG.error("cannot start: {}", e.getMessage());

@@ -1,5 +1,0 @@
-/** How a member that has lost data is kept from taking part as its former self, and gets its data back. */
-@NullMarked
-package dev.binnacle.node.healing;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The members of a cluster: how a new member gets its identity, and which changes are accepted. */
-@NullMarked
-package dev.binnacle.node.membership;
-
-import org.jspecify.annotations.NullMarked;

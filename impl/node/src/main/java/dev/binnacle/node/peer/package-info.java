@@ -1,5 +1,0 @@
-/** Requests between members beside Raft's messages, and the connections to the other members. */
-@NullMarked
-package dev.binnacle.node.peer;
-
-import org.jspecify.annotations.NullMarked;

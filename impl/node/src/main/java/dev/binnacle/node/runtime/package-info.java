@@ -1,5 +1,0 @@
-/** What all parts of a member run on: agents with their queues, workers, timers and the waiting list. */
-@NullMarked
-package dev.binnacle.node.runtime;
-
-import org.jspecify.annotations.NullMarked;

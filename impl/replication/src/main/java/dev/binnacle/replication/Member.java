@@ -1,0 +1,423 @@
+package dev.binnacle.replication;
+
+import dev.binnacle.cli.ExitCodes;
+import dev.binnacle.raft.Invariant;
+import dev.binnacle.replication.config.ReplicaConfig;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.healing.ReplacementRequest;
+import dev.binnacle.replication.membership.Bootstrap;
+import dev.binnacle.replication.peer.PeerClient;
+import dev.binnacle.replication.runtime.Worker;
+import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.replication.storage.DataLostException;
+import dev.binnacle.replication.storage.Findings;
+import dev.binnacle.replication.storage.MemberStorage;
+import dev.binnacle.replication.storage.StartRules;
+import dev.binnacle.replication.storage.StorageOpener;
+import dev.binnacle.statemachine.storage.BackendException;
+import dev.binnacle.statemachine.storage.DurableState;
+import dev.binnacle.statemachine.storage.ReopeningNeededException;
+import dev.binnacle.wal.format.WalException;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The life of a member: it opens its files or finds its cluster, runs a {@link Node}, and stops it. If it has lost
+ * data, at its start or later, it gets a new generation from the leader and runs a new node on empty files. All of that
+ * happens on one worker, which never waits for another thread; the public methods may be called on any thread.
+ */
+public final class Member<D extends DurableState> {
+    private static final Logger LOG = LoggerFactory.getLogger(Member.class);
+    private static final Duration PUBLISH_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration LOOK_INTERVAL = Duration.ofSeconds(1);
+
+    /** An error of the disk that lasts longer ends the process, so that its supervisor shows it. */
+    private static final Duration FAILING_MAX = Duration.ofSeconds(15);
+
+    /** Only opening the files shows whether damage inside them has passed. Each time, the delay doubles. */
+    private static final Duration REOPEN_DELAY_MIN = Duration.ofSeconds(10);
+
+    private static final Duration REOPEN_DELAY_MAX = Duration.ofHours(1);
+
+    private final ReplicaConfig config;
+    private final ReplicaEnvironment<D> environment;
+    private final Application<D> application;
+    private final Listener listener;
+    private final Worker worker;
+    private final PeerClient peerClient;
+    private final StorageOpener<D> opener;
+    private final CompletableFuture<Termination> termination = new CompletableFuture<>();
+
+    // owned by the worker
+    private Phase phase = new Phase(State.OPENING);
+    private CompletionStage<?> closed = CompletableFuture.completedFuture(null); // all earlier phases
+    private long runningId; // of the data dir of the newest node; 0 if none has run
+    private Duration reopenDelay = REOPEN_DELAY_MIN;
+    private boolean hasStarted;
+
+    private enum State {
+        /** Opens its files, or finds its cluster and creates them. */
+        OPENING,
+        /** Runs a node. */
+        RUNNING,
+        /** Has lost data. Asks the others for a new generation, looks for its files, and changes none. */
+        WAITING,
+        /** Has got a new generation, and sets its files aside. */
+        REPLACING,
+        ENDED;
+
+        boolean mayFollow(State previous) {
+            return switch (this) {
+                case OPENING, WAITING, ENDED -> previous != this && previous != ENDED;
+                case RUNNING -> previous == OPENING || previous == REPLACING;
+                case REPLACING -> previous == WAITING;
+            };
+        }
+    }
+
+    /** One stay in a state. Its steps do not run after it has ended. */
+    private static final class Phase {
+        final State state;
+        Closing closing = isGraceful -> CompletableFuture.completedFuture(null);
+
+        Phase(State state) {
+            this.state = state;
+        }
+    }
+
+    /** Closes what a phase has opened. */
+    private interface Closing {
+        CompletionStage<?> begin(boolean isGraceful);
+    }
+
+    /** Called on the member's worker. */
+    public interface Listener {
+        /**
+         * The ports are open, and calls are about to be accepted.
+         *
+         * @param isRejoining whether the member has data, and the other members can serve without it
+         */
+        default void onStarted(boolean isRejoining) {}
+
+        /** The member accepts calls. */
+        default void onReady() {}
+    }
+
+    private Member(
+            ReplicaConfig config, ReplicaEnvironment<D> environment, Application<D> application, Listener listener) {
+        this.config = config;
+        this.environment = environment;
+        this.application = application;
+        this.listener = listener;
+        this.worker = new Worker(environment.scheduler().newExecutor("member"), this::onFailure);
+        this.opener = new StorageOpener<>(config, environment.files(), environment.random());
+        this.peerClient = new PeerClient(environment.network()::openPeerClient, worker);
+    }
+
+    /** Returns at once. If the member cannot start, {@link #termination} says why. */
+    public static <D extends DurableState> Member<D> start(
+            ReplicaConfig config, ReplicaEnvironment<D> environment, Application<D> application, Listener listener) {
+        Member<D> member = new Member<>(config, environment, application, listener);
+        member.worker.execute(() -> member.attempt(member::open));
+        return member;
+    }
+
+    /** Completes when the member has stopped and closed its files. The reason is in the log. */
+    public CompletionStage<Termination> termination() {
+        return termination;
+    }
+
+    /** Transfers leadership while all clients are still served, and lets their calls end. */
+    public void stop() {
+        worker.execute(() -> end(Termination.ASKED_TO_STOP, true));
+    }
+
+    /** Stops without transferring leadership, and cancels the calls in progress. */
+    public void stopNow() {
+        worker.execute(() -> end(Termination.ASKED_TO_STOP, false));
+    }
+
+    /**
+     * The only method that changes the state. The result completes when all that earlier states have opened is closed.
+     *
+     * @param isGraceful whether a running node transfers leadership first, and lets its calls end
+     */
+    private CompletionStage<?> enter(State next, boolean isGraceful) {
+        Phase left = phase;
+        Invariant.check(next.mayFollow(left.state), "the state " + next + " may follow " + left.state);
+        phase = new Phase(next);
+        peerClient.close();
+        closed = closed.thenCompose(done -> left.closing.begin(isGraceful));
+        return closed;
+    }
+
+    // ---- start
+
+    private void openAgain() {
+        then(enter(State.OPENING, false), done -> open());
+    }
+
+    private void open() throws IOException, StartException {
+        Optional<MemberStorage<D>> storage = opener.open();
+        if (storage.isPresent()) {
+            run(storage.get());
+        } else {
+            then(
+                    environment.network().discoverMembers(),
+                    found -> then(
+                            Bootstrap.initialState(found, opener.read(), peerClient),
+                            state -> run(opener.create(state))));
+        }
+    }
+
+    private void run(MemberStorage<D> storage) {
+        runningId = storage.dataDir().id();
+
+        Node started = Node.assemble(config, environment, application, storage);
+        enter(State.RUNNING, false);
+        phase.closing = isGraceful -> started.stop(worker, isGraceful);
+        then(started.failure(), this::onNodeFailure);
+        then(
+                started.prepare(),
+                prepared -> then(started.connect(), checked -> {
+                    started.start();
+                    if (!hasStarted) {
+                        hasStarted = true;
+                        listener.onStarted(started.isRejoining());
+                    }
+                    then(worker.await(started.ready(), PUBLISH_TIMEOUT), isPublished -> serve(started, isPublished));
+                }));
+    }
+
+    /**
+     * A member without a leader accepts calls after some seconds, too: serializable reads and snapshots need no quorum.
+     * One that has still to receive the data of its cluster does not.
+     */
+    private void serve(Node started, boolean isPublished) {
+        if (!isPublished && !started.isHealing()) {
+            LOG.warn("timed out waiting for the cluster: until it has a leader, this member serves only serializable"
+                    + " reads and snapshots");
+        }
+        then(started.hasData() ? CompletableFuture.completedFuture(true) : started.ready(), done -> {
+            started.acceptCalls();
+            LOG.info("ready to serve client requests");
+            listener.onReady();
+        });
+    }
+
+    // ---- healing
+
+    private void onNodeFailure(Termination reason) {
+        // Opening the files with --force-new-cluster would remove the members that were added since the start.
+        if (reason.cause() instanceof ReopeningNeededException
+                && !config.storage().forcesNewCluster()) {
+            LOG.warn("{}", reason.reason());
+            openAgain();
+        } else {
+            healOrEnd(reason, true);
+        }
+    }
+
+    private void healOrEnd(Termination reason, boolean isGraceful) {
+        Optional<DataLostException> loss = DataLostException.of(reason.cause());
+        if (loss.isEmpty()) {
+            end(reason, isGraceful);
+            return;
+        }
+        then(enter(State.WAITING, false), done -> heal(loss.get(), reason.exitCode()));
+    }
+
+    private void heal(DataLostException loss, int exitCode) throws IOException, StartException {
+        Findings files = opener.read();
+        Set<URI> urls = peerUrls(loss, files.record());
+        if (urls.isEmpty() || config.storage().forcesNewCluster()) {
+            String remedy =
+                    "; no other member can send the data again, and no file was changed. Check that all volumes are"
+                            + " mounted. Otherwise restore a backup (binnacle restore), or, if only the log is lost, move what is left of"
+                            + " it away and go on without its writes (--force-new-cluster)";
+            end(new Termination(exitCode, loss.getMessage() + remedy, loss), false);
+            return;
+        }
+        ReplacementRequest request =
+                new ReplacementRequest(config, loss, files, peerClient, worker, environment.clock());
+        ClientPort port = application.openWaitingPort(request::status);
+        phase.closing = isGraceful -> {
+            request.cancel();
+            return port.stop(Duration.ZERO);
+        };
+        long reopenNs = environment.clock().nowNs() + reopenDelay.toNanos();
+        // The other members object to the data dir of the last node, or to an empty one.
+        long lostId = loss.evidence() == DataLostException.Evidence.FILES || runningId == 0 ? files.id() : runningId;
+        keepLooking(loss, lostId, files, reopenNs);
+        then(request.run(urls), granted -> {
+            if (granted.isPresent()) {
+                then(enter(State.REPLACING, false), done -> replace(granted.get(), files));
+            } else {
+                openAgain();
+            }
+        });
+    }
+
+    private void replace(ReplacementRequest.Granted granted, Findings lost) throws IOException, StartException {
+        Findings now = opener.read();
+        // An operator may have restored the data dir, or mounted another one, since the last look.
+        if (now.id() != lost.id() && canStartWith(now)) {
+            openAgain();
+        } else {
+            reopenDelay = REOPEN_DELAY_MIN;
+            attempt(() -> run(opener.replace(granted.state(), granted.generation())));
+        }
+    }
+
+    /** Starts again as soon as the member has other files, or its own ones are back. */
+    private void keepLooking(DataLostException loss, long lostId, Findings before, long reopenNs) {
+        then(worker.sleep(LOOK_INTERVAL), slept -> {
+            Findings now = opener.look();
+            boolean isDue = environment.clock().nowNs() - reopenNs >= 0;
+            boolean mayBeBack = loss.evidence() == DataLostException.Evidence.FILES && (isDue || !now.equals(before));
+            if (canStartWith(now) && (now.id() != lostId || mayBeBack)) {
+                LOG.info("the files of this member may be usable again; opening them");
+                reopenDelay = Collections.min(List.of(reopenDelay.multipliedBy(isDue ? 2 : 1), REOPEN_DELAY_MAX));
+                openAgain();
+            } else {
+                keepLooking(loss, lostId, now, reopenNs);
+            }
+        });
+    }
+
+    private static boolean canStartWith(Findings files) {
+        return files.action(false) == StartRules.Action.OPEN || files.recordState() == StartRules.RecordState.RESTORED;
+    }
+
+    /**
+     * The flags may name members that were removed long ago, so they count only if the data dir knows nothing. A
+     * restored member that has met no other member cannot tell which of them has the restored data.
+     */
+    private Set<URI> peerUrls(DataLostException loss, @Nullable DataDirRecord record) {
+        if (record != null
+                && record.origin() == DataDirRecord.Origin.RESTORED
+                && record.peers().isEmpty()) {
+            return Set.of();
+        }
+        Set<URI> urls = new TreeSet<>(loss.witnesses());
+        urls.addAll(record != null ? record.peerUrls() : config.cluster().otherUrls());
+        return urls;
+    }
+
+    // ---- steps
+
+    private interface Step<T> {
+        void run(T result) throws IOException, StartException;
+    }
+
+    private interface FirstStep {
+        void run() throws IOException, StartException;
+    }
+
+    /**
+     * Runs {@code next} on the worker after {@code previous}, unless the state changes in the meantime.
+     */
+    private <T> void then(CompletionStage<T> previous, Step<T> next) {
+        Phase current = phase;
+        var unused = previous.whenComplete((result, failure) -> worker.execute(() -> {
+            if (current == phase && failure == null) {
+                attempt(() -> next.run(result));
+            } else if (current == phase) {
+                onStartFailure(
+                        failure instanceof CompletionException && failure.getCause() != null
+                                ? failure.getCause()
+                                : failure);
+            }
+        }));
+    }
+
+    /** An error that proves no damage changes no file. Each step is repeated until such an error has passed. */
+    private void attempt(FirstStep step) {
+        tryOnce(step).ifPresent(failure -> {
+            LOG.error("{}; trying again for {} s", failure.getMessage(), FAILING_MAX.toSeconds());
+            tryAgain(step, environment.clock().nowNs() + FAILING_MAX.toNanos());
+        });
+    }
+
+    private void tryAgain(FirstStep step, long deadlineNs) {
+        then(
+                worker.sleep(LOOK_INTERVAL),
+                slept -> tryOnce(step).ifPresent(failure -> {
+                    if (environment.clock().nowNs() - deadlineNs >= 0) {
+                        onStartFailure(failure);
+                    } else {
+                        tryAgain(step, deadlineNs);
+                    }
+                }));
+    }
+
+    /** Returns the failure of the step if it may pass, and deals with any other failure. */
+    private Optional<Exception> tryOnce(FirstStep step) {
+        try {
+            step.run();
+        } catch (IOException e) {
+            return Optional.of(opener.explain(e));
+        } catch (StartException | RuntimeException e) {
+            if (mayPass(e)) {
+                return Optional.of(e);
+            }
+            onStartFailure(e);
+        }
+        return Optional.empty();
+    }
+
+    private boolean mayPass(Exception failure) {
+        boolean isOfDisk = failure instanceof WalException log
+                ? log.reason() == WalException.Reason.DISK_FAILED || log.reason() == WalException.Reason.DISK_FULL
+                : failure instanceof BackendException;
+        return isOfDisk
+                && phase.state != State.RUNNING
+                && DataLostException.of(failure).isEmpty();
+    }
+
+    private void onStartFailure(Throwable failure) {
+        healOrEnd(Termination.ofStart(failure), false);
+    }
+
+    // ---- end
+
+    private void onFailure(Throwable failure) {
+        end(Termination.ofFailure(failure), false);
+    }
+
+    private void end(Termination reason, boolean isGraceful) {
+        if (phase.state == State.ENDED) {
+            return;
+        }
+        log(reason);
+        var unused = enter(State.ENDED, isGraceful).whenComplete((done, failure) -> {
+            if (failure != null) {
+                LOG.error("cannot stop in order", failure);
+            }
+            worker.shutDown();
+            termination.complete(reason);
+        });
+    }
+
+    private static void log(Termination reason) {
+        boolean isFailedStart = reason.exitCode() == ExitCodes.FAILURE;
+        (reason.exitCode() == ExitCodes.SUCCESS ? LOG.atInfo() : LOG.atError())
+                .setCause(reason.isBug() ? reason.cause() : null)
+                .log(isFailedStart ? "cannot start: {}" : "stopping: {}", reason.reason());
+        if (reason.cause() != null && !reason.isBug()) {
+            LOG.debug("the cause", reason.cause());
+        }
+    }
+}

@@ -1,0 +1,228 @@
+package dev.binnacle.replication;
+
+import dev.binnacle.replication.config.ReplicaConfig;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.consensus.agent.ConsensusAgent;
+import dev.binnacle.replication.feature.ReplicaContext;
+import dev.binnacle.replication.healing.ClientWrites;
+import dev.binnacle.replication.healing.Healing;
+import dev.binnacle.replication.healing.PeerAdmission;
+import dev.binnacle.replication.leadership.Leadership;
+import dev.binnacle.replication.membership.MemberList;
+import dev.binnacle.replication.membership.MembershipRequests;
+import dev.binnacle.replication.peer.PeerRequestHandler;
+import dev.binnacle.replication.runtime.AgentRunner;
+import dev.binnacle.replication.runtime.EventLoopAgentRunner;
+import dev.binnacle.replication.runtime.Worker;
+import dev.binnacle.replication.snapshot.SnapshotWorker;
+import dev.binnacle.replication.storage.MemberStorage;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.metrics.MetricFactory;
+import dev.binnacle.statemachine.request.RequestFailure;
+import dev.binnacle.statemachine.storage.DurableState;
+import dev.binnacle.wal.log.RecoveredLog;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/** One run of a member. This class lists its features, and starts and stops its threads in the right order. */
+final class Node {
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(7);
+
+    private final ReplicaEnvironment<?> environment;
+    private final MemberStorage<?> storage;
+    private final CompletableFuture<Termination> failure = new CompletableFuture<>();
+    private final List<Worker> workers;
+    private final NodeAssembly<?> parts;
+    private final ReplicaContext<?> context;
+
+    private final Healing healing;
+    private final SnapshotWorker snapshots;
+    private final Leadership leadership;
+    private final MemberList membership;
+    private final Service service;
+    private final ConsensusAgent consensusAgent;
+
+    private List<AgentRunner> diskAgents = List.of();
+    private @Nullable AgentRunner consensusRunner;
+    private @Nullable ClientPort clientPort;
+
+    private <R> Node(
+            ReplicaConfig config,
+            ReplicaEnvironment<?> environment,
+            MemberStorage<?> storage,
+            Application.Instance<R> instance,
+            PrometheusRegistry registry,
+            List<Worker> workers) {
+        this.environment = environment;
+        this.storage = storage.withoutEntries();
+        this.workers = workers;
+        NodeAssembly<R> assembly =
+                new NodeAssembly<>(config, environment, storage, instance.machine(), registry, this::newWorker);
+        this.parts = assembly;
+        this.context = assembly.context;
+        Worker fileWorker = newWorker("snapshot");
+        PeerAdmission admission = new PeerAdmission(
+                storage.dataDir(),
+                environment.files()::writeRecord,
+                config.peerUrls().get(0),
+                this::members,
+                ClientWrites.of(storage, instance.machine(), context.clock()),
+                this::onFailure);
+
+        RecoveredLog recovered = storage.recovered();
+        context.wal().metrics().resetEnd(recovered.termAt(recovered.lastIndex()), recovered.lastIndex());
+
+        // Each feature registers itself. Observers of the applied entries are called in this order.
+        this.leadership = new Leadership(context);
+        MembershipRequests requests = new MembershipRequests(context);
+        this.service =
+                instance.attach().apply(new Replica<>(assembly.context, requests, leadership, admission::record));
+
+        this.snapshots = new SnapshotWorker(context, fileWorker, recovered, service::hasAmpleDiskSpace);
+        this.healing = new Healing(context, admission, storage.wal(), fileWorker);
+        this.membership = new MemberList(context, service::isReady, healing::recordMembers, this::onRemoval);
+        this.consensusAgent = new ConsensusAgent(context, parts.core, parts.pendingProposals, snapshots);
+    }
+
+    /**
+     * Takes over {@code storage}, and closes it if this fails. The next steps are {@link #connect} and {@link #start}.
+     */
+    static <D extends DurableState> Node assemble(
+            ReplicaConfig config,
+            ReplicaEnvironment<D> environment,
+            Application<D> application,
+            MemberStorage<D> storage) {
+        List<Worker> workers = new CopyOnWriteArrayList<>();
+        try {
+            PrometheusRegistry registry = new PrometheusRegistry();
+            Application.Instance<?> instance = application.open(storage.backend(), new MetricFactory(registry));
+            return new Node(config, environment, storage, instance, registry, workers);
+        } catch (RuntimeException e) {
+            workers.forEach(Worker::shutDown);
+            storage.close();
+            throw e;
+        }
+    }
+
+    private Worker newWorker(String name) {
+        Worker worker = new Worker(environment.scheduler().newExecutor(name), this::onFailure);
+        workers.add(worker);
+        return worker;
+    }
+
+    private List<ClusterMember> members() {
+        return context.applier().applied().members();
+    }
+
+    CompletionStage<?> prepare() {
+        return service.prepare();
+    }
+
+    /** Opens the peer port. Completes when the service has verified the data of an earlier run. */
+    CompletionStage<?> connect() throws StartException {
+        PeerRequestHandler handler = new PeerRequestHandler(
+                context.applier()::applied,
+                context.peers(),
+                healing.dataDirs(),
+                context.inbox(),
+                this::onRemoval,
+                service::onPeerHttpRequest);
+        context.peers().start(environment.network().openPeerPort(storage.identity(), handler));
+        List<ClusterMember> members = members();
+        context.peers()
+                .setMembers(
+                        members.isEmpty() ? storage.initialMembers() : members,
+                        context.applier().applied()::isRemovedMember);
+        return storage.initialMembers().isEmpty() ? service.verify() : CompletableFuture.completedFuture(null);
+    }
+
+    /** Starts the agents and opens the client port. Clients are served after {@link #acceptCalls}. */
+    void start() throws StartException {
+        var unused = storage.backend().failure().thenAccept(this::onFailure);
+        diskAgents = List.of(
+                environment.scheduler().newRunner("store", parts.storeSignal, this::onFailure, context.applier()),
+                environment.scheduler().newRunner("wal", parts.walSignal, this::onFailure, context.wal()));
+        diskAgents.forEach(AgentRunner::start);
+        consensusRunner = new EventLoopAgentRunner(
+                context.peers().eventLoop(), context.clock(), parts.consensusSignal, this::onFailure, consensusAgent);
+        consensusRunner.start();
+        healing.start();
+        clientPort = service.start();
+    }
+
+    /** Completes when the cluster knows this member, and it can serve. */
+    CompletionStage<Boolean> ready() {
+        return membership.ready();
+    }
+
+    /** Whether this member has the data of its cluster, or is one of the initial members. */
+    boolean hasData() {
+        return !members().isEmpty() && !context.condition().isHealing();
+    }
+
+    /** Whether this member has started with data, in a cluster whose other members can serve without it. */
+    boolean isRejoining() {
+        return storage.initialMembers().isEmpty() && members().size() > 2;
+    }
+
+    boolean isHealing() {
+        return context.condition().isHealing();
+    }
+
+    void acceptCalls() {
+        if (clientPort != null) {
+            clientPort.acceptCalls();
+        }
+    }
+
+    /** Completes when this member cannot or must not go on. It still has to be stopped. */
+    CompletionStage<Termination> failure() {
+        return failure;
+    }
+
+    private void onFailure(Throwable cause) {
+        failure.complete(Termination.ofFailure(cause));
+    }
+
+    private void onRemoval() {
+        failure.complete(Termination.REMOVED);
+    }
+
+    /**
+     * Stops serving clients, then peers, then the state machine and the log. Runs and completes on {@code worker}.
+     *
+     * @param isGraceful whether leadership is transferred first, and calls in progress may end
+     */
+    CompletionStage<Void> stop(Worker worker, boolean isGraceful) {
+        CompletableFuture<Boolean> released =
+                isGraceful ? leadership.release(worker) : CompletableFuture.completedFuture(false);
+        Duration gracePeriod = isGraceful ? Duration.ofNanos(context.requestTimeoutNs()) : Duration.ZERO; // as in etcd
+        CompletableFuture<?> stopped = released.thenCompose(done ->
+                        clientPort == null ? CompletableFuture.completedFuture(null) : clientPort.stop(gracePeriod))
+                .thenComposeAsync(done -> stop(consensusRunner, worker), worker)
+                .thenRun(context.peers()::close)
+                .thenCompose(done -> worker.await(snapshots.close(), STOP_TIMEOUT))
+                .thenCompose(done -> service.stop(worker, isGraceful));
+        for (AgentRunner agent : diskAgents) {
+            stopped = stopped.thenCompose(done -> stop(agent, worker));
+        }
+        return stopped.thenRun(() -> {
+                    parts.pendingProposals.failAll(RequestFailure.STOPPED);
+
+                    if (diskAgents.isEmpty()) {
+                        storage.close();
+                    }
+                })
+                .whenComplete((done, exception) -> workers.forEach(Worker::shutDown));
+    }
+
+    /** An agent whose disk hangs does not keep the process alive. */
+    private static CompletableFuture<Boolean> stop(@Nullable AgentRunner agent, Worker worker) {
+        return agent == null ? CompletableFuture.completedFuture(true) : worker.await(agent.stop(), STOP_TIMEOUT);
+    }
+}

@@ -1,0 +1,131 @@
+package dev.binnacle.replication;
+
+import dev.binnacle.raft.Consensus;
+import dev.binnacle.raft.RaftConfig;
+import dev.binnacle.replication.apply.ApplyAgent;
+import dev.binnacle.replication.apply.ContractException;
+import dev.binnacle.replication.apply.SlowApplyMonitor;
+import dev.binnacle.replication.apply.StateMachine;
+import dev.binnacle.replication.config.ReplicaConfig;
+import dev.binnacle.replication.config.ReplicaLimits;
+import dev.binnacle.replication.consensus.ConsensusClient;
+import dev.binnacle.replication.consensus.ConsensusInbox;
+import dev.binnacle.replication.consensus.ConsensusState;
+import dev.binnacle.replication.consensus.LeaderRequests;
+import dev.binnacle.replication.consensus.PendingProposals;
+import dev.binnacle.replication.consensus.RaftTiming;
+import dev.binnacle.replication.feature.MemberCondition;
+import dev.binnacle.replication.feature.ReplicaContext;
+import dev.binnacle.replication.log.WalAgent;
+import dev.binnacle.replication.log.WalInbox;
+import dev.binnacle.replication.log.WalMetrics;
+import dev.binnacle.replication.peer.PeerNetwork;
+import dev.binnacle.replication.runtime.Clock;
+import dev.binnacle.replication.runtime.Scheduler;
+import dev.binnacle.replication.runtime.TaskQueue;
+import dev.binnacle.replication.runtime.Timers;
+import dev.binnacle.replication.runtime.WakeupSignal;
+import dev.binnacle.replication.runtime.Worker;
+import dev.binnacle.replication.storage.MemberStorage;
+import dev.binnacle.wal.format.WalIdentity;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.time.Duration;
+import java.util.function.Function;
+
+/** Creates what all features of a member build on: its agents, the Raft core, the peer network and the timers. */
+final class NodeAssembly<R> {
+    final WakeupSignal walSignal = new WakeupSignal();
+    final WakeupSignal storeSignal = new WakeupSignal();
+    final WakeupSignal consensusSignal = new WakeupSignal();
+    final PendingProposals<R> pendingProposals;
+    final Consensus core;
+    final ReplicaContext<R> context;
+
+    NodeAssembly(
+            ReplicaConfig config,
+            ReplicaEnvironment<?> environment,
+            MemberStorage<?> storage,
+            StateMachine<R> machine,
+            PrometheusRegistry registry,
+            Function<String, Worker> workers) {
+        Clock clock = environment.clock();
+        ReplicaLimits limits = environment.limits();
+        WalIdentity identity = storage.identity();
+        Duration requestTimeout = Duration.ofMillis(config.timing().requestTimeoutMs());
+        int pendingCountMax = 2 * limits.queuedCountMax();
+
+        Timers timers = new Timers(clock, workers.apply(Scheduler.TIMERS)::schedule);
+        // Sequence numbers start above those of the time before a restart: a member handles less than 2^20 proposals
+        // per ms.
+        this.pendingProposals = new PendingProposals<>(
+                identity.memberId(), clock.wallTimeMs() << 20, pendingCountMax, limits.pendingSizeBytesMax());
+        WalAgent wal = walAgentOf(storage, config, limits, new WalMetrics(registry, clock));
+        ApplyAgent<R> applier = new ApplyAgent<>(
+                storage.backend(),
+                machine,
+                pendingProposals,
+                new TaskQueue<>(limits.queuedCountMax(), storeSignal),
+                new SlowApplyMonitor(registry, config.timing().slowApplyMs()),
+                timers);
+        ContractException.requireMembersAtStart(storage.recovered().snapshot(), applier.applied());
+        this.core = environment
+                .coreFactory()
+                .startCore(raftConfig(config, environment, storage), storage.recovered(), applier.appliedIndex());
+        PeerNetwork peers = new PeerNetwork(identity.memberId(), requestTimeout);
+        ConsensusInbox inbox = new ConsensusInbox(limits.queuedCountMax(), consensusSignal);
+        ConsensusState state = new ConsensusState(core.status(), clock, peers::memberIdOf);
+        ConsensusClient<R> consensus = new ConsensusClient<>(
+                pendingProposals,
+                inbox,
+                () -> state.commitIndex() - applier.appliedIndex() > limits.unappliedCountMax(),
+                clock,
+                requestTimeout.toNanos());
+        LeaderRequests leaderRequests = new LeaderRequests(state, timers, requestTimeout.toNanos(), pendingCountMax);
+        MemberCondition condition = conditionOf(storage, applier);
+        this.context = new ReplicaContext<>(
+                config,
+                limits,
+                identity,
+                clock,
+                timers,
+                workers,
+                registry,
+                wal,
+                applier,
+                inbox,
+                state,
+                consensus,
+                leaderRequests,
+                peers,
+                condition);
+    }
+
+    private static MemberCondition conditionOf(MemberStorage<?> storage, ApplyAgent<?> applier) {
+        return new MemberCondition(
+                storage.identity(),
+                storage.dataDir().generation(),
+                () -> applier.applied().members());
+    }
+
+    private WalAgent walAgentOf(
+            MemberStorage<?> storage, ReplicaConfig config, ReplicaLimits limits, WalMetrics metrics) {
+        return new WalAgent(
+                storage.wal(),
+                storage.recovered().hardState(),
+                new WalInbox(limits.ringSizeBytes(), walSignal),
+                consensusSignal,
+                metrics,
+                config.storage().isSynced());
+    }
+
+    private static RaftConfig raftConfig(
+            ReplicaConfig config, ReplicaEnvironment<?> environment, MemberStorage<?> storage) {
+        return new RaftConfig(
+                storage.serverId(),
+                environment.random().nextLong(),
+                new RaftTiming(config.timing()).ofCore(),
+                environment.limits().raftLimits(),
+                config.timing().usesPreVote(),
+                true);
+    }
+}

@@ -1,0 +1,98 @@
+package dev.binnacle.replication.consensus.agent;
+
+import dev.binnacle.raft.ConfigurationChange;
+import dev.binnacle.raft.Input;
+import dev.binnacle.raft.Message;
+import dev.binnacle.replication.consensus.ConsensusState;
+import dev.binnacle.replication.consensus.PendingProposals;
+import dev.binnacle.replication.feature.ReplicaContext;
+import dev.binnacle.replication.peer.PeerRequest;
+import dev.binnacle.replication.peer.PeerRpcCodec;
+import dev.binnacle.replication.runtime.Clock;
+import dev.binnacle.statemachine.request.RequestFailure;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+
+/** The requests that wait for the core. Consensus thread only. */
+final class RequestQueues {
+    /** Sequence numbers (8 each) of the receiver's proposals for which the leader has no memory → nothing. */
+    private static final PeerRequest<List<Long>, Boolean> PROPOSALS_REFUSED =
+            new PeerRequest<>(6, PeerRpcCodec.LONGS, PeerRpcCodec.NOTHING);
+
+    private final ConsensusState state;
+    private final Clock clock;
+    private final ProposalQueue proposals;
+    private final ReadQueue reads;
+    private final MembershipChangeQueue changes;
+
+    RequestQueues(ReplicaContext<?> node, PendingProposals<?> pendingProposals) {
+        this.clock = node.clock();
+        this.state = node.state();
+        // If a refusal gets lost, its proposals time out.
+        BiConsumer<Long, List<Long>> refusals = (proposerId, sequences) ->
+                node.peers().request(proposerId, PROPOSALS_REFUSED, sequences, (reply, failure) -> {});
+        int countMax = node.limits().queuedCountMax();
+        // Each member may have twice as many pending proposals, and the leader also keeps those of others.
+        this.proposals =
+                new ProposalQueue(pendingProposals, refusals, node.timers(), 3 * countMax, node::nextDeadlineNs);
+        this.reads = new ReadQueue(node.timers(), countMax);
+        this.changes = new MembershipChangeQueue(node, pendingProposals);
+        node.peers().serve(PROPOSALS_REFUSED, (sequences, callback) -> {
+            sequences.forEach(sequence -> pendingProposals.fail(sequence, RequestFailure.TOO_MANY_REQUESTS));
+            callback.succeed(true);
+        });
+    }
+
+    /**
+     * Returns a sender that keeps requests for the leader while there is no connection to it. The transport would drop
+     * them, and nothing sends them again. A member can hear a leader before its own connection to it is established.
+     */
+    Consumer<Message> keepingRequests(LongPredicate isConnected, Consumer<Message> transport) {
+        return message -> {
+            if (message instanceof Message.ForwardedProposals forwarded && !isConnected.test(message.to())) {
+                proposals.awaitLeader(forwarded.payloads());
+            } else if (message instanceof Message.ForwardedChange forwarded && !isConnected.test(message.to())) {
+                changes.retry(forwarded.change());
+            } else {
+                transport.accept(message);
+            }
+        };
+    }
+
+    ProposalQueue proposals() {
+        return proposals;
+    }
+
+    ReadQueue reads() {
+        return reads;
+    }
+
+    MembershipChangeQueue changes() {
+        return changes;
+    }
+
+    /** Passes to the core all proposals as one batch, one round for all reads, and one membership change. */
+    void flush(CoreDriver core) {
+
+        List<byte[]> batch = proposals.removeBatch(state.leadership().term());
+        if (!batch.isEmpty()) {
+            core.step(new Input.Proposed(batch));
+        }
+        long readId = reads.startRound(clock.nowNs());
+        if (readId != ReadQueue.NO_ROUND) {
+            core.step(new Input.ReadRequested(readId));
+        }
+        ConfigurationChange change = changes.poll(core.appliedIndex());
+        if (change != null) {
+            core.step(new Input.ChangeProposed(change));
+        }
+    }
+
+    /** Requests that waited for a leader are passed to the core with the next {@link #flush}. */
+    void onLeaderKnown() {
+        proposals.retry();
+        reads.retry();
+    }
+}

@@ -1,0 +1,41 @@
+package dev.binnacle.replication.healing;
+
+import dev.binnacle.replication.feature.ReplicaContext;
+import dev.binnacle.replication.peer.DataDirApi;
+import dev.binnacle.replication.runtime.Worker;
+import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.wal.log.WriteAheadLog;
+import java.util.List;
+
+/** Finds damage to the log of a running member, and helps other members that have lost their data. */
+public final class Healing {
+    private final long memberId;
+    private final PeerAdmission admission;
+    private final Worker fileWorker;
+    private final HealingLeader leader;
+    private final PeriodicLogCheck logCheck;
+
+    /** @param fileWorker ends before the files of the member are closed */
+    public Healing(ReplicaContext<?> node, PeerAdmission admission, WriteAheadLog log, Worker fileWorker) {
+        this.memberId = node.memberId();
+        this.admission = admission;
+        this.fileWorker = fileWorker;
+        this.leader = new HealingLeader(node, admission, fileWorker);
+        this.logCheck = new PeriodicLogCheck(log, node.timers().on(fileWorker));
+    }
+
+    public void start() {
+        logCheck.start();
+    }
+
+    /** Decides the handshakes with other members. */
+    public DataDirApi dataDirs() {
+        return leader;
+    }
+
+    /** Stores where the other members are, for the day when the database is lost. */
+    public void recordMembers(List<ClusterMember> members) {
+        fileWorker.execute(() -> admission.setPeerUrls(DataDirRecord.urlsOfOthers(members, memberId)));
+    }
+}

@@ -1,0 +1,205 @@
+package dev.binnacle.replication.healing;
+
+import dev.binnacle.raft.ConfigurationChange;
+import dev.binnacle.raft.Invariant;
+import dev.binnacle.raft.ServerIds;
+import dev.binnacle.replication.apply.ApplyAgent;
+import dev.binnacle.replication.apply.ApplyObserver;
+import dev.binnacle.replication.consensus.ConsensusClient;
+import dev.binnacle.replication.consensus.ConsensusState;
+import dev.binnacle.replication.feature.ReplicaContext;
+import dev.binnacle.replication.peer.DataDirApi;
+import dev.binnacle.replication.peer.PeerNetwork;
+import dev.binnacle.replication.peer.PeerReleases;
+import dev.binnacle.replication.peer.PeerRpcCodec;
+import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
+import dev.binnacle.replication.peer.PeerRpcCodec.NewGeneration;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.members.MemberCommand;
+import dev.binnacle.statemachine.request.RequestFailure;
+import dev.binnacle.statemachine.request.ResponseCallback;
+import dev.binnacle.statemachine.storage.AppliedState;
+import dev.binnacle.wal.format.WalIdentity;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The leader's part of healing: it makes a member that has lost its data a learner, and promotes it when it has caught
+ * up.
+ */
+final class HealingLeader implements DataDirApi, ApplyObserver {
+    private static final Logger LOG = LoggerFactory.getLogger(HealingLeader.class);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
+
+    /** A learner behind a long link or with a slow disk is always somewhat behind. */
+    private static final int CHECKS_PER_TARGET = 50;
+
+    private final PeerAdmission admission;
+    private final WalIdentity identity;
+    private final ConsensusState state;
+    private final ConsensusClient<?> consensus;
+    private final ApplyAgent<?> applier;
+    private final PeerNetwork peers;
+    private final PeerReleases releases;
+    private final Executor fileWorker;
+
+    // owned by the store thread
+    private boolean isChecking;
+    private int checkCount;
+    private long awaitedIndex = Long.MAX_VALUE;
+    private volatile boolean isPromoting;
+
+    HealingLeader(ReplicaContext<?> node, PeerAdmission admission, Executor fileWorker) {
+        this.fileWorker = fileWorker;
+        this.admission = admission;
+        this.identity = node.identity();
+        this.state = node.state();
+        this.consensus = node.consensus();
+        this.applier = node.applier();
+        this.peers = node.peers();
+        this.releases =
+                new PeerReleases(node.registry(), () -> node.peers().stats().keySet());
+        applier.addObserver(this);
+        peers.serve(
+                PeerRpcCodec.MEMBERS,
+                (wantsHistory, callback) -> callback.succeed(new ClusterMembers(
+                        identity.clusterId(),
+                        applier.applied().members(),
+                        wantsHistory ? admission.record().history() : 0)));
+        peers.serve(
+                PeerRpcCodec.REPLACE_DATA_DIR,
+                (request, callback) -> replaceDataDir(request.id(), request.flag(), callback));
+    }
+
+    @Override
+    public byte[] introductionFor(long memberId) {
+        return admission.introductionFor(memberId);
+    }
+
+    @Override
+    public Optional<Executor> admissionExecutor(long memberId, byte[] introduction) {
+        return admission.isFirstContact(memberId, introduction) ? Optional.of(fileWorker) : Optional.empty();
+    }
+
+    @Override
+    public boolean admits(long memberId, byte[] introduction) {
+        boolean isAdmitted = admission.admits(memberId, introduction);
+        // The caller may be a leader that was added after the last entry of this member, and needs its replies.
+        if (isAdmitted && ClusterMember.find(applier.applied().members(), memberId) == null) {
+            Introduction.decode(introduction).ifPresent(peer -> peers.addMember(memberId, PeerAdmission.urlsOf(peer)));
+        }
+        if (isAdmitted) {
+            Introduction.decode(introduction).ifPresent(peer -> releases.onHandshake(memberId, peer.release()));
+        }
+        return isAdmitted;
+    }
+
+    @Override
+    public void onMessageFor(long serverId) {
+        if (ServerIds.areOfOneMember(serverId, identity.memberId())) {
+            admission.onAddressedAs(ServerIds.generationOf(serverId, identity.memberId()));
+        }
+    }
+
+    /**
+     * The change needs a quorum without the member, so it is made only while a majority has its data. A member that is
+     * still connected is not replaced: the request then comes from a second process with its flags.
+     */
+    private void replaceDataDir(long memberId, boolean isKnownToOther, ResponseCallback<NewGeneration> callback) {
+        List<ClusterMember> members = applier.applied().members();
+        ClusterMember member = ClusterMember.find(members, memberId);
+        if (member == null || !(isKnownToOther || admission.knows(memberId))) {
+            callback.fail(RequestFailure.MEMBER_NOT_FOUND);
+        } else if (!state.isLeader()) {
+            callback.fail(RequestFailure.NOT_LEADER);
+        } else if (memberId == identity.memberId()
+                || peers.isConnected(memberId)
+                || member.generation() == ServerIds.GENERATION_MAX) {
+            callback.fail(PeerRpcCodec.ALREADY_RUNNING);
+        } else if (members.stream()
+                .map(ClusterMember::memberId)
+                .anyMatch(id -> id != memberId && id != identity.memberId() && admission.isOfEarlierRelease(id))) {
+            callback.fail(PeerRpcCodec.RELEASE_TOO_OLD);
+        } else {
+            replicateReplacement(member, callback);
+        }
+    }
+
+    /**
+     * The read shows first that there is a quorum, so that no change waits in the log for a member that has given up.
+     */
+    private void replicateReplacement(ClusterMember member, ResponseCallback<NewGeneration> callback) {
+        ResponseCallback<List<ClusterMember>> onApplied = (members, failure) -> {
+            if (members != null) {
+                LOG.atWarn()
+                        .addKeyValue("member-id", Long.toHexString(member.memberId()))
+                        .addKeyValue("name", member.name())
+                        .log("a member has lost its data; it is a learner until it has received the data again");
+                int generation = Objects.requireNonNull(ClusterMember.find(members, member.memberId()))
+                        .generation();
+                Invariant.check(generation > member.generation(), "a replaced data dir gets a newer generation");
+                callback.succeed(new NewGeneration(generation, new ClusterMembers(identity.clusterId(), members)));
+            } else {
+                callback.fail(RequestFailure.TIMEOUT);
+            }
+        };
+        consensus.read((applied, failure) -> {
+            if (failure != null) {
+                callback.fail(failure);
+            } else {
+                consensus.replicateMembershipChange(
+                        ConfigurationChange.Kind.REPLACE,
+                        member.memberId(),
+                        new MemberCommand.ReplaceDataDir(member.memberId(), member.generation()),
+                        onApplied);
+            }
+        });
+    }
+
+    @Override
+    public void published(AppliedState applied) {
+        if (!isChecking && hasHealingMember(applied)) {
+            isChecking = true;
+            applier.timers().repeat(CHECK_INTERVAL, () -> promoteIfCaughtUp(applier.applied()));
+        }
+    }
+
+    private static boolean hasHealingMember(AppliedState applied) {
+        for (ClusterMember member : applied.members()) {
+            if (member.isHealing()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * A learner has caught up when it has everything that was committed at a check of the last five seconds.
+     * Returns whether another check is needed.
+     */
+    private boolean promoteIfCaughtUp(AppliedState applied) {
+        for (ClusterMember member : applied.members()) {
+            long matchIndex = state.raftStatus().matchIndexes().getOrDefault(member.memberId(), 0L);
+            if (member.isHealing() && matchIndex >= awaitedIndex && !isPromoting && state.isLeader()) {
+                isPromoting = true;
+                consensus.replicateMembershipChange(
+                        ConfigurationChange.Kind.PROMOTE,
+                        member.memberId(),
+                        new MemberCommand.PromoteMember(member.memberId()),
+                        (response, failure) -> isPromoting = false);
+            }
+        }
+        isChecking = hasHealingMember(applied);
+        if (!isChecking) {
+            awaitedIndex = Long.MAX_VALUE;
+        } else if (awaitedIndex == Long.MAX_VALUE || ++checkCount % CHECKS_PER_TARGET == 0) {
+            awaitedIndex = state.commitIndex();
+        }
+        return isChecking;
+    }
+}

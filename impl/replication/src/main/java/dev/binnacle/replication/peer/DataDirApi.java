@@ -1,0 +1,21 @@
+package dev.binnacle.replication.peer;
+
+import java.util.Optional;
+import java.util.concurrent.Executor;
+
+/** What this member knows and decides about the data dirs of the others. */
+public interface DataDirApi {
+    /** As {@link dev.binnacle.transport.PeerHandler#introductionFor}. */
+    byte[] introductionFor(long memberId);
+
+    /** As {@link dev.binnacle.transport.PeerHandler#admits}. */
+    boolean admits(long memberId, byte[] introduction);
+
+    /** As {@link dev.binnacle.transport.PeerHandler#admissionExecutor}. */
+    default Optional<Executor> admissionExecutor(long memberId, byte[] introduction) {
+        return Optional.empty();
+    }
+
+    /** Sees the receiver of each message of Raft. */
+    void onMessageFor(long serverId);
+}

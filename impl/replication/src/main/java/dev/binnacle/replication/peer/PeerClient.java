@@ -1,0 +1,94 @@
+package dev.binnacle.replication.peer;
+
+import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
+import dev.binnacle.replication.runtime.Worker;
+import dev.binnacle.statemachine.request.ResponseCallback;
+import dev.binnacle.transport.Transport;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Sends requests to peer URLs for a member that does not run yet. Results arrive on the given worker. */
+public final class PeerClient implements AutoCloseable {
+    private final Supplier<Transport> opener;
+    private final Worker worker;
+    private @Nullable Transport transport; // owned by the worker
+
+    /** @param opener called for the first request; its transport does not listen */
+    public PeerClient(Supplier<Transport> opener, Worker worker) {
+        this.opener = opener;
+        this.worker = worker;
+    }
+
+    /**
+     * @param clusters what the members that have answered know, by their URL
+     * @param failures why the others have not
+     */
+    public record Answers(SortedMap<URI, ClusterMembers> clusters, List<String> failures) {}
+
+    /**
+     * Asks all URLs at once. Completes when all requests have ended, or else with the first answer that has members.
+     */
+    public CompletableFuture<Answers> askForMembers(List<URI> urls, Duration timeout, boolean awaitsAll) {
+        Answers answers = new Answers(new TreeMap<>(), new ArrayList<>());
+        CompletableFuture<Answers> result = new CompletableFuture<>();
+        AtomicInteger remaining = new AtomicInteger(urls.size());
+        for (URI url : urls) {
+            var unused = request(url, PeerRpcCodec.MEMBERS, true, timeout)
+                    .thenApply(PeerRpcCodec.MEMBERS.reply().decoder())
+                    .whenComplete((cluster, failure) -> {
+                        if (failure == null && !cluster.members().isEmpty()) {
+                            answers.clusters.put(url, cluster);
+                        } else {
+                            answers.failures.add(
+                                    url + ": " + (failure == null ? "it has not joined yet" : messageOf(failure)));
+                        }
+                        if (remaining.decrementAndGet() == 0 || (!awaitsAll && !answers.clusters.isEmpty())) {
+                            result.complete(answers);
+                        }
+                    });
+        }
+        return urls.isEmpty() ? CompletableFuture.completedFuture(answers) : result;
+    }
+
+    /** Asks the member at {@code url}, which must be the leader, to give this member a new generation. */
+    public void replaceDataDir(
+            URI url,
+            long memberId,
+            boolean isKnownToOther,
+            Duration timeout,
+            ResponseCallback<PeerRpcCodec.NewGeneration> callback) {
+        var request = new PeerRpcCodec.IdAndFlag(memberId, isKnownToOther);
+        PeerRpcCodec.REPLACE_DATA_DIR.complete(request(url, PeerRpcCodec.REPLACE_DATA_DIR, request, timeout), callback);
+    }
+
+    private <Q> CompletableFuture<byte[]> request(URI url, PeerRequest<Q, ?> type, Q request, Duration timeout) {
+        if (transport == null) {
+            transport = opener.get();
+        }
+        return transport
+                .requestUrl(url, type.method(), type.request().encoder().apply(request), timeout)
+                .whenCompleteAsync((reply, failure) -> {}, worker)
+                .toCompletableFuture();
+    }
+
+    private static String messageOf(Throwable failure) {
+        Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+        return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+    }
+
+    @Override
+    public void close() {
+        if (transport != null) {
+            transport.close();
+            transport = null;
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package dev.binnacle.replication.storage;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * Ids of clusters and members, computed as in etcd: the first eight bytes of a SHA-1 hash. Members that start with the
+ * same flags compute the same ids without communication.
+ */
+public final class ClusterIds {
+    private ClusterIds() {}
+
+    /** Id of a member in {@code --initial-cluster} of a new cluster. */
+    public static long ofInitialMember(List<String> peerUrls, String clusterToken) {
+        return hash(joinedSorted(peerUrls) + clusterToken);
+    }
+
+    /** Id of a member that is added to a running cluster. The time gives a member that is added again another id. */
+    public static long ofAddedMember(List<String> peerUrls, long unixSeconds) {
+        return hash(joinedSorted(peerUrls) + unixSeconds);
+    }
+
+    /** Id of a new cluster. */
+    static long ofCluster(Collection<Long> initialMemberIds) {
+        ByteBuffer bytes = ByteBuffer.allocate(initialMemberIds.size() * Long.BYTES);
+        initialMemberIds.stream().sorted(Long::compareUnsigned).forEach(bytes::putLong);
+        return hash(bytes.array());
+    }
+
+    private static String joinedSorted(List<String> peerUrls) {
+        return String.join("", peerUrls.stream().sorted().toList());
+    }
+
+    private static long hash(String text) {
+        return hash(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static long hash(byte[] bytes) {
+        return ByteBuffer.wrap(newDigest().digest(bytes)).getLong();
+    }
+
+    private static MessageDigest newDigest() {
+        try {
+            return MessageDigest.getInstance("SHA-1");
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every Java runtime has SHA-1", e);
+        }
+    }
+}

@@ -1,0 +1,180 @@
+package dev.binnacle.replication.storage;
+
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.statemachine.members.ClusterMember;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+
+/**
+ * The id of a data dir, and those with which it has met the other members. Log and database carry the same id in a
+ * {@link Label}. A member contacts no other member before its record is {@link Stage#COMPLETE}.
+ *
+ * @param id random, never 0
+ * @param generation of the member; see {@link dev.binnacle.raft.ServerIds}
+ * @param history tells apart clusters that have the same members. It is 0 for a cluster that began empty, in etcd, or
+ *     under an earlier release; a restore and a forced new cluster give it another value
+ * @param formerId the id that log and database may still carry until the record is complete; 0 for no label
+ * @param peers by member id
+ * @param peerUrls of the other members, to find them when the database is lost
+ */
+public record DataDirRecord(
+        long id,
+        int generation,
+        Origin origin,
+        long history,
+        Stage stage,
+        long formerId,
+        SortedMap<Long, KnownDataDir> peers,
+        List<URI> peerUrls) {
+    private static final String FIRST_WORDS = "binnacle data dir, version ";
+    private static final int VERSION = 2;
+
+    /** How the data dir began. */
+    public enum Origin {
+        /** Without data. */
+        EMPTY,
+        /** From a backup, or by {@code --force-new-cluster}. It is never given up for the data of another history. */
+        RESTORED,
+        /** With the data of etcd, or with files whose record is missing. */
+        EARLIER
+    }
+
+    /** How far the files of the data dir are. Each change of several files begins and ends with a new stage. */
+    public enum Stage {
+        /** Log and database need not exist yet. */
+        CREATING,
+        /** Log and database exist, and are getting the label with the id. */
+        LABELLING,
+        COMPLETE,
+        /** The former files are being set aside. */
+        REPLACING
+    }
+
+    /** @param id 0 for a member of a release whose data dirs have none */
+    public record KnownDataDir(int generation, long id) {}
+
+    public DataDirRecord {
+        peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
+        peerUrls = List.copyOf(peerUrls);
+    }
+
+    /** A record with a new id, in the stage {@link Stage#CREATING}. */
+    public static DataDirRecord create(RandomGenerator random, int generation, Origin origin, List<URI> peerUrls) {
+        return new DataDirRecord(
+                random.nextLong() | 1, generation, origin, 0, Stage.CREATING, 0, new TreeMap<>(), peerUrls);
+    }
+
+    public Label label() {
+        return new Label(id, history);
+    }
+
+    DataDirRecord withStage(Stage next, long labelledId) {
+        return new DataDirRecord(id, generation, origin, history, next, labelledId, peers, peerUrls);
+    }
+
+    DataDirRecord withHistory(long next) {
+        return new DataDirRecord(id, generation, origin, next, stage, formerId, peers, peerUrls);
+    }
+
+    public DataDirRecord withPeer(long memberId, KnownDataDir dataDir) {
+        SortedMap<Long, KnownDataDir> more = new TreeMap<>(peers);
+        more.put(memberId, dataDir);
+        return new DataDirRecord(id, generation, origin, history, stage, formerId, more, peerUrls);
+    }
+
+    public DataDirRecord withPeerUrls(List<URI> urls) {
+        return new DataDirRecord(id, generation, origin, history, stage, formerId, peers, urls);
+    }
+
+    /** Whether the log or the database with this label is a part of this data dir. */
+    boolean owns(MemberFiles.Part part, Label label) {
+        boolean mayHaveFormerId = stage == Stage.LABELLING
+                || (stage == Stage.CREATING && origin != Origin.EMPTY && part == MemberFiles.Part.DATABASE);
+        return label.dataDirId() == id || (mayHaveFormerId && label.dataDirId() == formerId);
+    }
+
+    public byte[] encode() {
+        StringBuilder text = new StringBuilder(FIRST_WORDS + VERSION)
+                .append("\nid ")
+                .append(Long.toHexString(id))
+                .append("\ngeneration ")
+                .append(generation)
+                .append("\norigin ")
+                .append(origin.name().toLowerCase(Locale.ROOT))
+                .append("\nhistory ")
+                .append(Long.toHexString(history))
+                .append("\nstage ")
+                .append(stage.name().toLowerCase(Locale.ROOT))
+                .append("\nformer-id ")
+                .append(Long.toHexString(formerId))
+                .append('\n');
+        peers.forEach((memberId, known) -> text.append("peer " + Long.toHexString(memberId) + " " + known.generation
+                + " " + Long.toHexString(known.id) + "\n"));
+        peerUrls.forEach(url -> text.append("url ").append(url).append('\n'));
+        return ChecksummedText.encode(text.toString());
+    }
+
+    /**
+     * Returns nothing if the bytes are damaged. Log and database of a record of version 1 have no labels yet.
+     *
+     * @throws StartException if they are of a later version
+     */
+    static Optional<DataDirRecord> decode(byte[] bytes) throws StartException {
+        String content = ChecksummedText.decode(bytes).orElse(null);
+        if (content == null) {
+            return Optional.empty();
+        }
+        if (!content.startsWith(FIRST_WORDS + "1\n") && !content.startsWith(FIRST_WORDS + VERSION + "\n")) {
+            throw new StartException("the data dir was written by a later release; start that release or a newer one");
+        }
+        Map<String, String> fields = new HashMap<>(Map.of("history", "0", "stage", "labelling", "former-id", "0"));
+        SortedMap<Long, KnownDataDir> peers = new TreeMap<>();
+        List<URI> urls = new ArrayList<>();
+        for (String line : content.lines().toList()) {
+            String[] words = line.split(" ", -1);
+            switch (words[0]) {
+                case "peer" -> peers.put(hex(words[1]), new KnownDataDir(Integer.parseInt(words[2]), hex(words[3])));
+                case "url" -> urls.add(URI.create(words[1]));
+                default -> fields.put(words[0], words[1]);
+            }
+        }
+        if (fields.replace("origin", "replacing", "empty")) { // version 1 has this stage as an origin
+            fields.put("stage", "replacing");
+        }
+        UnaryOperator<String> field =
+                name -> Objects.requireNonNull(fields.get(name), name).toUpperCase(Locale.ROOT);
+        return Optional.of(new DataDirRecord(
+                hex(field.apply("id")),
+                Integer.parseInt(field.apply("generation")),
+                Origin.valueOf(field.apply("origin")),
+                hex(field.apply("history")),
+                Stage.valueOf(field.apply("stage")),
+                hex(field.apply("former-id")),
+                peers,
+                urls));
+    }
+
+    private static long hex(String digits) {
+        return Long.parseUnsignedLong(digits, 16);
+    }
+
+    /** The peer URLs of all members but one. */
+    public static List<URI> urlsOfOthers(List<ClusterMember> members, long memberId) {
+        return members.stream()
+                .filter(member -> member.memberId() != memberId)
+                .flatMap(member -> member.peerUrls().stream())
+                .map(URI::create)
+                .toList();
+    }
+}

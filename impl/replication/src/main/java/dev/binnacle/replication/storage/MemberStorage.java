@@ -1,0 +1,40 @@
+package dev.binnacle.replication.storage;
+
+import dev.binnacle.raft.ServerIds;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.storage.DurableState;
+import dev.binnacle.wal.format.WalIdentity;
+import dev.binnacle.wal.log.RecoveredLog;
+import dev.binnacle.wal.log.WriteAheadLog;
+import java.util.List;
+
+/**
+ * The opened files of a member. Log and database are consistent with each other. {@link StorageOpener} creates it.
+ *
+ * @param recovered log and hard state with which the core starts
+ * @param initialMembers the members that a member without data has from its flags or from the cluster; empty if the log
+ *     or the database has them
+ */
+public record MemberStorage<D extends DurableState>(
+        WalIdentity identity,
+        DataDirRecord dataDir,
+        WriteAheadLog wal,
+        D backend,
+        RecoveredLog recovered,
+        List<ClusterMember> initialMembers) {
+    /** Returns a copy without the recovered entries, which may take much memory. */
+    public MemberStorage<D> withoutEntries() {
+        var empty = new RecoveredLog(recovered.hardState(), recovered.snapshot(), List.of(), recovered.identity());
+        return new MemberStorage<>(identity, dataDir, wal, backend, empty, initialMembers);
+    }
+
+    /** The id of this member in Raft. */
+    public long serverId() {
+        return ServerIds.of(identity.memberId(), dataDir.generation());
+    }
+
+    public void close() {
+        backend.close();
+        wal.close();
+    }
+}

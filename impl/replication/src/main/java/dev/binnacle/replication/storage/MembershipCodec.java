@@ -1,0 +1,62 @@
+package dev.binnacle.replication.storage;
+
+import dev.binnacle.raft.Membership;
+import dev.binnacle.raft.ServerIds;
+import dev.binnacle.statemachine.members.ClusterMember;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Converts a membership between the types of the state machine and the core, and the bytes in the header of a snapshot.
+ */
+public final class MembershipCodec {
+    private static final int COUNT_MAX = 1 << 16;
+
+    private MembershipCodec() {}
+
+    /** The server ids of the voters and learners. */
+    public static Membership membershipOf(List<ClusterMember> members) {
+        List<Long> voters = new ArrayList<>();
+        List<Long> learners = new ArrayList<>();
+        for (ClusterMember member : members) {
+            (member.isLearner() ? learners : voters).add(ServerIds.of(member.memberId(), member.generation()));
+        }
+        return new Membership(voters, learners);
+    }
+
+    /**
+     * Voter count (4), voters (8 each), learner count (4), learners (8 each), size of the database (8), big endian.
+     *
+     * @param databaseSizeBytes approximate space that a follower needs for the snapshot
+     */
+    public static byte[] encode(Membership membership, long databaseSizeBytes) {
+        int count = membership.voters().size() + membership.learners().size();
+        ByteBuffer buffer = ByteBuffer.allocate(2 * Integer.BYTES + (count + 1) * Long.BYTES);
+        buffer.putInt(membership.voters().size());
+        membership.voters().forEach(buffer::putLong);
+        buffer.putInt(membership.learners().size());
+        membership.learners().forEach(buffer::putLong);
+        return buffer.putLong(databaseSizeBytes).array();
+    }
+
+    /** The size of the database; 0 if a leader of an earlier release did not state it. */
+    public static long databaseSizeBytes(byte[] bytes) {
+        ByteBuffer buffer = ByteBuffer.wrap(bytes);
+        decodeIds(buffer);
+        decodeIds(buffer);
+        return buffer.remaining() < Long.BYTES ? 0 : buffer.getLong();
+    }
+
+    private static List<Long> decodeIds(ByteBuffer buffer) {
+        int count = buffer.getInt();
+        if (count < 0 || count > COUNT_MAX || count > buffer.remaining() / Long.BYTES) {
+            throw new IllegalArgumentException("the membership has " + count + " members, but not the bytes for them");
+        }
+        List<Long> ids = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            ids.add(buffer.getLong());
+        }
+        return ids;
+    }
+}

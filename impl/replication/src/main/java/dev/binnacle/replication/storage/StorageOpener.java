@@ -1,0 +1,310 @@
+package dev.binnacle.replication.storage;
+
+import dev.binnacle.raft.Invariant;
+import dev.binnacle.replication.config.ReplicaConfig;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.storage.DataDirRecord.Origin;
+import dev.binnacle.replication.storage.DataDirRecord.Stage;
+import dev.binnacle.replication.storage.MemberFiles.Part;
+import dev.binnacle.replication.storage.StartRules.PartState;
+import dev.binnacle.replication.storage.StartRules.RecordState;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.storage.AppliedState;
+import dev.binnacle.statemachine.storage.DurableState;
+import dev.binnacle.wal.format.WalIdentity;
+import dev.binnacle.wal.log.LogReconciliation;
+import dev.binnacle.wal.log.RecoveredLog;
+import dev.binnacle.wal.log.WriteAheadLog;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens, creates or replaces the files of a member, as {@link StartRules} decides. If some that the member once had are
+ * gone, its methods throw an exception for which {@link DataLostException#of} has a result. After any other failure,
+ * the same call may be repeated.
+ */
+public final class StorageOpener<D extends DurableState> {
+    private static final Logger LOG = LoggerFactory.getLogger(StorageOpener.class);
+
+    private final ReplicaConfig config;
+    private final MemberFiles<D> files;
+    private final RandomGenerator random;
+
+    public StorageOpener(ReplicaConfig config, MemberFiles<D> files, RandomGenerator random) {
+        this.config = config;
+        this.files = files;
+        this.random = random;
+    }
+
+    /** Changes no file. */
+    public Findings look() throws StartException {
+        return Findings.of(files, config.paths());
+    }
+
+    /** As {@link #look}, but fails if the files cannot be read. */
+    public Findings read() throws IOException, StartException {
+        Findings found = look();
+        if (found.action(forcesNewCluster()) == StartRules.Action.TRY_AGAIN) {
+            throw new IOException(found.problem());
+        }
+        return found;
+    }
+
+    private boolean forcesNewCluster() {
+        return config.storage().forcesNewCluster();
+    }
+
+    /**
+     * Opens the files of a member that has started before. Returns nothing if it does not know its cluster: it is new,
+     * or was killed before its first entry or snapshot. It must then read the flags or contact the cluster.
+     */
+    public Optional<MemberStorage<D>> open() throws IOException, StartException {
+        files.prepare();
+        Findings found = readUsable();
+        WalIdentity identity = found.logIdentity();
+        if (identity == null) {
+            return Optional.empty();
+        }
+        WriteAheadLog wal = files.openLog(identity);
+        if (wal.recovered().lastIndex() > 0) {
+            return Optional.of(withDatabase(found, wal, wal.recovered(), List.of(), found.record()));
+        }
+        wal.close();
+        DataDirRecord record = found.record();
+        if (record != null && record.generation() > 0 && record.origin() != Origin.RESTORED) {
+            throw DataLostException.ofFiles("this member was stopped before it had received its data again");
+        }
+        return Optional.empty();
+    }
+
+    /** As {@link #read}, but also fails if the member cannot run with these files. */
+    public Findings readUsable() throws IOException, StartException {
+        Findings found = read();
+        StartRules.Action action = found.action(forcesNewCluster());
+        DataDirRecord record = found.record();
+        if (action == StartRules.Action.REFUSE) {
+            throw new StartException("this data dir was restored, but " + found.problem() + "; no file was changed."
+                    + " Mount the missing volume, or give --wal-dir a directory without a log, or restore again");
+        } else if (action == StartRules.Action.HEAL && record != null && found.recordState() == RecordState.REPLACING) {
+            // No leader gives out generation 0, so the member was about to join a restored cluster.
+            throw record.generation() == 0
+                    ? DataLostException.ofUnusedFiles(found.problem(), List.of())
+                    : DataLostException.ofFiles(found.problem());
+        } else if (action == StartRules.Action.HEAL) {
+            throw DataLostException.ofFiles(found.problem());
+        }
+        return found;
+    }
+
+    /**
+     * Creates the files of a member for which {@link #open} has found none. A restored member already has a database.
+     */
+    public MemberStorage<D> create(InitialState state) throws IOException, StartException {
+        Findings found = readUsable();
+        DataDirRecord record = found.record();
+        if (found.log() == PartState.ABSENT) {
+            record = recordForNewLog(found, state);
+            files.writeRecord(record.encode());
+            files.writeLabel(Part.LOG, record.label().encode());
+        }
+        WriteAheadLog wal = files.openLog(Objects.requireNonNullElse(found.logIdentity(), state.identity()));
+        RecoveredLog log = wal.recovered();
+        try {
+            if (log.lastIndex() > 0) { // an earlier call has come this far, or a volume has been mounted since
+                return withDatabase(found, wal, log, state.members(), record);
+            }
+            if (found.isEmpty() && record != null && record.history() != state.history()) {
+                record = record.withHistory(state.history());
+                files.writeRecord(record.encode());
+            }
+            if (!state.entries().isEmpty()) {
+                if (log.hardState().term() > state.hardState().term()) {
+                    throw DataLostException.ofFiles("this member has taken part in a cluster, but has no entry of it");
+                }
+                wal.append(state.hardState(), state.entries());
+                wal.force();
+                log = new RecoveredLog(state.hardState(), log.snapshot(), state.entries(), log.identity());
+            }
+        } catch (IOException | RuntimeException e) {
+            wal.close();
+            throw e;
+        }
+        return withDatabase(found, wal, log, state.members(), record);
+    }
+
+    /** A data dir that has had another log gets a new id first, so that the former log never counts again. */
+    private DataDirRecord recordForNewLog(Findings found, InitialState state) throws IOException {
+        DataDirRecord record = found.record();
+        if (record != null && found.recordState() != RecordState.IN_USE) {
+            return record;
+        }
+        List<URI> urls =
+                DataDirRecord.urlsOfOthers(state.members(), state.identity().memberId());
+        if (found.database() == PartState.ABSENT) {
+            return DataDirRecord.create(random, 0, Origin.EMPTY, urls).withHistory(state.history());
+        }
+        // Reading comes first, so that a damaged database stays as it is.
+        ClusterMember self =
+                ClusterMember.find(files.readMembers(), state.identity().memberId());
+        try (D backend = files.openDatabase()) {
+            // A database without contents may also be this member's own, from before any member was published.
+            boolean isRestored = forcesNewCluster() || backend.hasContents();
+            return DataDirRecord.create(
+                            random,
+                            self == null ? 0 : self.generation(),
+                            isRestored ? Origin.RESTORED : Origin.EARLIER,
+                            urls)
+                    .withStage(Stage.CREATING, found.label().dataDirId());
+        }
+    }
+
+    /** Sets all files aside, and creates empty ones for the generation that the cluster has given this member. */
+    public MemberStorage<D> replace(InitialState state, int generation) throws IOException, StartException {
+        Invariant.check(state.entries().isEmpty(), "a replaced data dir gets its entries from the leader");
+        Invariant.check(
+                generation > 0 || state.history() != 0,
+                "files are replaced only for a new generation or a restored cluster");
+        Findings lost = read();
+        FormerFiles former = FormerFiles.of(lost, files);
+        if (former == FormerFiles.WITH_DATA) {
+            files.deleteSetAside();
+        }
+        List<URI> urls =
+                DataDirRecord.urlsOfOthers(state.members(), state.identity().memberId());
+        DataDirRecord record =
+                DataDirRecord.create(random, generation, Origin.EMPTY, urls).withHistory(state.history());
+        Invariant.check(record.id() != lost.id(), "new files get a new id");
+        files.writeRecord(record.withStage(Stage.REPLACING, 0).encode());
+        files.setAside(former != FormerFiles.EMPTY);
+        files.writeRecord(record.encode());
+        files.writeLabel(Part.LOG, record.label().encode());
+        Findings found = read();
+        WriteAheadLog wal = files.openLog(state.identity());
+        return withDatabase(found, wal, wal.recovered(), state.members(), record);
+    }
+
+    /** Closes {@code wal} if it fails. */
+    private MemberStorage<D> withDatabase(
+            Findings found,
+            WriteAheadLog wal,
+            RecoveredLog log,
+            List<ClusterMember> initialMembers,
+            @Nullable DataDirRecord known)
+            throws IOException, StartException {
+        D backend = null;
+        try {
+            if (found.database() == PartState.ABSENT) {
+                requireAllEntries(0, log);
+                Label label = known == null ? found.label() : known.label();
+                files.writeLabel(Part.DATABASE, label.encode());
+            }
+            backend = files.openDatabase();
+            AppliedState applied = backend.applied();
+            requireAllEntries(applied.index(), log);
+            List<ClusterMember> members = applied.members();
+            DataDirRecord record = known != null ? known : recordForExistingFiles(found, log, backend, initialMembers);
+            RecoveredLog reconciled = reconcile(wal, log, applied);
+            if (forcesNewCluster() && (initialMembers.isEmpty() || !members.isEmpty())) {
+                ForcedNewCluster.requireMember(reconciled, record.generation(), members);
+                // Its history may differ from that of the former cluster, so nobody may take it for the same data dir.
+                long formerId = complete(record).id();
+                record = complete(DataDirRecord.create(random, record.generation(), Origin.RESTORED, List.of())
+                        .withHistory(random.nextLong() | 1)
+                        .withStage(Stage.LABELLING, formerId));
+                reconciled = ForcedNewCluster.apply(wal, reconciled, record.generation(), members);
+            } else if (record.origin() == Origin.RESTORED && record.stage() == Stage.CREATING) {
+                record = record.withHistory(backend.contentHash());
+            }
+            record = complete(record);
+            return new MemberStorage<>(log.identity(), record, wal, backend, reconciled, initialMembers);
+        } catch (IOException | StartException | RuntimeException e) {
+            if (backend != null) {
+                backend.close();
+            }
+            wal.close();
+            throw e;
+        }
+    }
+
+    private static void requireAllEntries(long appliedIndex, RecoveredLog log) {
+        if (appliedIndex < log.snapshot().index()) {
+            throw DataLostException.ofOldDatabase("", appliedIndex, log);
+        }
+    }
+
+    /** Gives both parts the label of the record. A crash at any point leaves parts that the stored record owns. */
+    private DataDirRecord complete(DataDirRecord record) throws IOException {
+        Invariant.check(record.stage() != Stage.REPLACING, "files that are being replaced never get the new id");
+        if (record.stage() == Stage.COMPLETE) {
+            return record;
+        }
+        files.writeRecord(record.encode());
+        files.writeLabel(Part.LOG, record.label().encode());
+        files.writeLabel(Part.DATABASE, record.label().encode());
+        DataDirRecord completed = record.withStage(Stage.COMPLETE, 0);
+        files.writeRecord(completed.encode());
+        return completed;
+    }
+
+    /** Files without a record get a new id. If they have lost their record, the other members notice that. */
+    private DataDirRecord recordForExistingFiles(
+            Findings found, RecoveredLog log, D backend, List<ClusterMember> initialMembers) {
+        List<ClusterMember> members = backend.applied().members();
+        long memberId = log.identity().memberId();
+        ClusterMember self = ClusterMember.find(members, memberId);
+        // A restore has left members that have never started, and a state that the log does not produce. The move from
+        // etcd writes its own record, because etcd's database does not tell who has started.
+        boolean isRestored = self != null
+                && !found.label().showsEarlierStart()
+                && members.stream().noneMatch(ClusterMember::hasStarted)
+                && (backend.hasContents() || (found.id() == 0 && log.snapshot().index() > 0));
+        Origin origin = members.isEmpty() && log.hardState().term() <= 1 ? Origin.EMPTY : Origin.EARLIER;
+        List<ClusterMember> known = members.isEmpty() ? initialMembers : members;
+        // Until the log has been applied, only the flags say where the other members are.
+        List<URI> urls = known.isEmpty() ? config.cluster().otherUrls() : DataDirRecord.urlsOfOthers(known, memberId);
+        return DataDirRecord.create(
+                        random, self == null ? 0 : self.generation(), isRestored ? Origin.RESTORED : origin, urls)
+                .withHistory(isRestored ? backend.contentHash() : found.history())
+                .withStage(Stage.LABELLING, found.id());
+    }
+
+    /**
+     * The log may end before the applied index, or contain other entries; then it is reset to start after the applied
+     * index.
+     */
+    private static RecoveredLog reconcile(WriteAheadLog wal, RecoveredLog recovered, AppliedState applied) {
+        var state = new LogReconciliation.AppliedState(
+                applied.index(), applied.term(), () -> MembershipCodec.membershipOf(applied.members()));
+        RecoveredLog reconciled = LogReconciliation.reconcile(wal, recovered, state);
+        Invariant.check(
+                reconciled.snapshot().index() <= state.appliedIndex() && state.appliedIndex() <= reconciled.lastIndex(),
+                "the log continues where the database ends");
+        Invariant.check(
+                reconciled.hardState().term() >= recovered.hardState().term(), "a reset of the log keeps the term");
+        if (!reconciled.snapshot().equals(recovered.snapshot())) {
+            LOG.atInfo()
+                    .addKeyValue("applied-index", applied.index())
+                    .addKeyValue("log-last-index", recovered.lastIndex())
+                    .log("the log ends before the applied index; resetting it");
+        }
+        return reconciled;
+    }
+
+    /** The line that tells the operator what to do about a failure of the file system. */
+    public StartException explain(IOException failure) {
+        String kind = failure.getClass() == IOException.class
+                ? ""
+                : failure.getClass().getSimpleName() + ": ";
+        return new StartException(
+                "cannot use the data dir " + config.paths().root() + ": " + kind + failure.getMessage()
+                        + "; choose another with --data-dir or correct its permissions",
+                failure);
+    }
+}

@@ -1,0 +1,198 @@
+package dev.binnacle.replication.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.binnacle.replication.config.ReplicaConfig;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.fake.FakeTransport;
+import dev.binnacle.replication.fake.FakeTransport.SentRequest;
+import dev.binnacle.replication.fake.Members;
+import dev.binnacle.replication.fake.Settings;
+import dev.binnacle.replication.peer.PeerClient;
+import dev.binnacle.replication.peer.PeerRpcCodec;
+import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
+import dev.binnacle.replication.runtime.ManualClock;
+import dev.binnacle.replication.runtime.ManualExecutor;
+import dev.binnacle.replication.runtime.Worker;
+import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.replication.storage.DataDirRecord.Origin;
+import dev.binnacle.replication.storage.DataLostException;
+import dev.binnacle.replication.storage.Findings;
+import dev.binnacle.replication.storage.InitialState;
+import dev.binnacle.replication.storage.Label;
+import dev.binnacle.replication.storage.StartRules;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.wal.format.WalIdentity;
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class BootstrapTest {
+    private static final List<ClusterMember> AFTER_ADDING =
+            List.of(Members.unstarted(1), Members.voter(2), Members.voter(3));
+
+    private final ManualClock clock = new ManualClock();
+    private final FakeTransport transport = new FakeTransport(clock);
+    private final PeerClient client =
+            new PeerClient(() -> transport, new Worker(new ManualExecutor(clock), failure -> {}));
+    private Findings files = findings(StartRules.RecordState.ABSENT, StartRules.PartState.ABSENT, /* record= */ null);
+
+    private static Settings among(long... ids) {
+        return new Settings().initialCluster(ids);
+    }
+
+    private static Findings findings(
+            StartRules.RecordState state, StartRules.PartState database, @Nullable DataDirRecord record) {
+        return new Findings(state, StartRules.PartState.ABSENT, database, record, null, new Label(0, 0), "");
+    }
+
+    private static DataDirRecord recordOf(Origin origin, long history) {
+        return new DataDirRecord(5, 0, origin, history, DataDirRecord.Stage.CREATING, 0, new TreeMap<>(), List.of());
+    }
+
+    private CompletableFuture<InitialState> start(Settings settings) throws StartException {
+        return Bootstrap.initialState(settings.config(), files, client);
+    }
+
+    private void answerAll(ClusterMembers cluster) {
+        transport.takeRequests().forEach(request -> request.answer(PeerRpcCodec.MEMBERS, cluster));
+        clock.settle();
+    }
+
+    private static long clusterIdOfFlags() throws StartException {
+        return InitialState.ofNewCluster(among(1, 2, 3).config()).identity().clusterId();
+    }
+
+    @Test
+    void a_founder_starts_from_its_flags_when_all_others_have_failed_to_answer_within_a_second() throws Exception {
+        CompletableFuture<InitialState> state = start(among(1, 2, 3));
+        List<SentRequest> requests = transport.takeRequests();
+        requests.forEach(SentRequest::lose);
+        clock.settle();
+
+        assertThat(requests).map(SentRequest::receiver).containsExactly(Members.peerUrl(2), Members.peerUrl(3));
+        assertThat(requests).map(SentRequest::timeout).containsOnly(Duration.ofSeconds(1));
+        assertThat(state)
+                .isCompletedWithValueMatching(initial -> initial.entries().size() == 3);
+    }
+
+    @Test
+    void a_founder_waits_for_all_answers_and_joins_the_restored_members_of_its_cluster() throws Exception {
+        CompletableFuture<InitialState> state = start(among(1, 2, 3));
+        List<SentRequest> requests = transport.takeRequests();
+        requests.get(0).answer(PeerRpcCodec.MEMBERS, new ClusterMembers(clusterIdOfFlags(), AFTER_ADDING));
+        clock.settle();
+        assertThat(state).isNotDone();
+
+        requests.get(1).answer(PeerRpcCodec.MEMBERS, new ClusterMembers(clusterIdOfFlags(), AFTER_ADDING, 77));
+        clock.settle();
+
+        WalIdentity identity =
+                InitialState.ofNewCluster(among(1, 2, 3).config()).identity();
+        assertThat(state).isCompletedWithValue(new InitialState(identity, AFTER_ADDING, List.of(), 77));
+    }
+
+    @Test
+    void a_founder_ignores_the_restored_members_of_another_cluster() throws Exception {
+        CompletableFuture<InitialState> state = start(among(1, 2, 3));
+
+        answerAll(new ClusterMembers(clusterIdOfFlags() + 1, AFTER_ADDING, 77));
+
+        assertThat(state).isCompletedWithValueMatching(initial -> initial.history() == 0);
+    }
+
+    @Test
+    void a_restored_founder_asks_nobody() throws Exception {
+        files = findings(StartRules.RecordState.RESTORED, StartRules.PartState.INTACT, recordOf(Origin.RESTORED, 0));
+
+        assertThat(start(among(1, 2, 3))).isCompleted();
+        assertThat(transport.takeRequests()).isEmpty();
+    }
+
+    @Test
+    void an_empty_member_that_has_run_before_learns_that_it_has_lost_its_data() throws Exception {
+        CompletableFuture<InitialState> state = start(among(1, 2, 3));
+
+        answerAll(new ClusterMembers(9, Members.voters(1, 2, 3)));
+
+        assertThatThrownBy(() -> state.getNow(null))
+                .cause()
+                .hasMessageContaining("has already been bootstrapped")
+                .isInstanceOfSatisfying(
+                        DataLostException.class,
+                        loss -> assertThat(loss.witnesses()).containsExactly(Members.peerUrl(2)));
+    }
+
+    @Test
+    void a_joining_member_takes_its_identity_from_the_first_answer_within_five_seconds() throws Exception {
+        CompletableFuture<InitialState> state = start(among(1, 2, 3).joining());
+        SentRequest request = transport.takeRequests().get(1);
+
+        request.answer(PeerRpcCodec.MEMBERS, new ClusterMembers(9, AFTER_ADDING, 77));
+        clock.settle();
+
+        assertThat(request.timeout()).isEqualTo(Duration.ofSeconds(5));
+        assertThat(state).isCompletedWithValue(new InitialState(new WalIdentity(9, 1), AFTER_ADDING, List.of(), 77));
+    }
+
+    @Test
+    void a_member_that_has_joined_a_restored_cluster_never_founds_one() throws Exception {
+        files = findings(StartRules.RecordState.IN_USE, StartRules.PartState.INTACT, recordOf(Origin.EMPTY, 77));
+        CompletableFuture<InitialState> state = start(among(1, 2, 3));
+
+        answerAll(new ClusterMembers(9, Members.voters(1, 2, 3), 77));
+
+        assertThat(state)
+                .isCompletedWithValueMatching(initial -> initial.identity().clusterId() == 9);
+    }
+
+    @Test
+    void a_joining_member_that_its_flags_do_not_list_asks_nobody() {
+        ReplicaConfig config = among(2).joining().config();
+
+        assertThatThrownBy(() -> Bootstrap.initialState(config, files, client).getNow(null))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("couldn't find local name \"m1\"");
+        assertThat(transport.takeRequests()).isEmpty();
+    }
+
+    @Test
+    void a_joining_member_asks_three_times_and_says_why_each_other_one_has_not_answered() throws Exception {
+        CompletableFuture<InitialState> state = start(among(1, 2, 3).joining());
+
+        for (int attempt = 0; attempt < 3; attempt++) {
+            List<SentRequest> requests = transport.takeRequests();
+            requests.get(0).lose();
+            requests.get(1).answer(PeerRpcCodec.MEMBERS, new ClusterMembers(9, List.of()));
+            clock.settle();
+        }
+
+        assertThatThrownBy(() -> state.getNow(null))
+                .hasMessageContaining(
+                        "(http://127.0.0.2:2380: connection refused; http://127.0.0.3:2380: it has not joined yet)");
+    }
+
+    @Test
+    void a_joining_member_must_list_as_many_members_as_the_cluster_has() throws Exception {
+        CompletableFuture<InitialState> state = start(among(1, 2).joining());
+
+        answerAll(new ClusterMembers(9, AFTER_ADDING));
+
+        assertThatThrownBy(() -> state.getNow(null))
+                .hasMessageContaining("--initial-cluster lists 2 members, the existing cluster has 3");
+    }
+
+    @Test
+    void a_joining_member_must_list_the_urls_that_the_cluster_has() throws Exception {
+        CompletableFuture<InitialState> state = start(among(1, 2, 4).joining());
+
+        answerAll(new ClusterMembers(9, AFTER_ADDING));
+
+        assertThatThrownBy(() -> state.getNow(null))
+                .hasMessageContaining("unmatched member: --initial-cluster has m4=http://127.0.0.4:2380,");
+    }
+}

@@ -1,0 +1,75 @@
+package dev.binnacle.replication.storage;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.binnacle.replication.config.StartException;
+import java.net.URI;
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class DataDirRecordTest {
+    private static final String VERSION_2 = """
+            binnacle data dir, version 2
+            id f00000000000000d
+            generation 2
+            origin restored
+            history 0
+            stage labelling
+            former-id 0
+            peer 8e9e05c52164694d 1 2b
+            url https://m2:2380
+            crc32c eaf46678
+            """;
+    private static final String VERSION_1 = """
+            binnacle data dir, version 1
+            id f00000000000000d
+            generation 2
+            origin restored
+            peer 8e9e05c52164694d 1 2b
+            url https://m2:2380
+            crc32c 1178d1f2
+            """;
+
+    @Test
+    void version_1_is_read_and_version_2_is_written() throws StartException {
+        var record = new DataDirRecord(
+                        0xf00000000000000dL,
+                        2,
+                        DataDirRecord.Origin.RESTORED,
+                        0,
+                        DataDirRecord.Stage.LABELLING,
+                        0,
+                        new TreeMap<>(),
+                        List.of(URI.create("https://m2:2380")))
+                .withPeer(0x8e9e05c52164694dL, new DataDirRecord.KnownDataDir(1, 0x2b));
+
+        assertThat(DataDirRecord.decode(VERSION_1.getBytes(UTF_8))).contains(record);
+        assertThat(record.encode()).asString(UTF_8).isEqualTo(VERSION_2);
+        assertThat(DataDirRecord.decode(VERSION_2.getBytes(UTF_8))).contains(record);
+    }
+
+    @Test
+    void every_flipped_bit_and_every_truncation_is_noticed() throws StartException {
+        byte[] whole = VERSION_1.getBytes(UTF_8);
+
+        for (int bit = 0; bit < Byte.SIZE * whole.length; bit++) {
+            byte[] flipped = whole.clone();
+            flipped[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
+
+            assertThat(DataDirRecord.decode(flipped)).isEmpty();
+            assertThat(DataDirRecord.decode(Arrays.copyOf(whole, bit / Byte.SIZE)))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void a_later_version_is_refused_and_not_taken_for_damage() {
+        byte[] later = ChecksummedText.encode("binnacle data dir, version 3\n");
+
+        assertThatThrownBy(() -> DataDirRecord.decode(later)).hasMessageContaining("written by a later release");
+    }
+}

@@ -1,0 +1,100 @@
+package dev.binnacle.replication.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.replication.storage.StartRules.Action;
+import dev.binnacle.replication.storage.StartRules.PartState;
+import dev.binnacle.replication.storage.StartRules.RecordState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Every combination of the states of record, log and database. */
+class StartRulesTest {
+    private record Case(RecordState record, PartState log, PartState database, boolean forces) {
+        Action action() {
+            return StartRules.decide(record, log, database, forces);
+        }
+
+        boolean has(PartState state) {
+            return log == state || database == state;
+        }
+    }
+
+    private static List<Case> all() {
+        List<Case> cases = new ArrayList<>();
+        for (RecordState record : RecordState.values()) {
+            for (PartState log : PartState.values()) {
+                for (PartState database : PartState.values()) {
+                    cases.add(new Case(record, log, database, false));
+                    cases.add(new Case(record, log, database, true));
+                }
+            }
+        }
+        return cases;
+    }
+
+    @Test
+    void nothing_is_decided_while_a_part_is_unreadable() {
+        assertThat(all())
+                .allSatisfy(each -> assertThat(each.action() == Action.TRY_AGAIN)
+                        .isEqualTo(each.record == RecordState.UNREADABLE || each.has(PartState.UNREADABLE)));
+    }
+
+    @Test
+    void a_member_never_runs_with_a_damaged_or_foreign_part() {
+        assertThat(all())
+                .filteredOn(each -> each.has(PartState.DAMAGED) || each.has(PartState.FOREIGN))
+                .extracting(Case::action)
+                .doesNotContain(Action.OPEN, Action.CREATE);
+    }
+
+    @Test
+    void restored_data_is_never_replaced() {
+        assertThat(all())
+                .filteredOn(each -> each.record == RecordState.RESTORED)
+                .extracting(Case::action)
+                .doesNotContain(Action.HEAL);
+    }
+
+    @Test
+    void a_member_that_has_run_gets_a_new_log_only_by_force() {
+        assertThat(all())
+                .filteredOn(each -> each.record == RecordState.IN_USE && !each.forces)
+                .extracting(Case::action)
+                .doesNotContain(Action.CREATE);
+    }
+
+    /** The first row of the manual that matches a case gives its action. */
+    @Test
+    void the_table_of_the_manual_is_this_function() throws IOException {
+        List<String[]> rows = Files.readAllLines(Path.of("../../docs/concepts/healing.md")).stream()
+                .dropWhile(line -> !line.startsWith("| record | log | database |"))
+                .skip(2)
+                .takeWhile(line -> line.startsWith("|"))
+                .map(line -> line.substring(2).split(" \\| ", -1))
+                .toList();
+
+        for (Case each : all()) {
+            String[] row = rows.stream()
+                    .filter(cells ->
+                            names(cells[0], each.record) && names(cells[1], each.log) && names(cells[2], each.database))
+                    .filter(cells -> each.forces || !cells[3].contains("--force-new-cluster"))
+                    .findFirst()
+                    .orElseThrow();
+            assertThat(row[3]).as("%s", each).startsWithIgnoringCase(wordsOf(each.action()));
+        }
+    }
+
+    private static boolean names(String cell, Enum<?> state) {
+        return cell.equals("any") || Arrays.stream(cell.split(", ", -1)).anyMatch(wordsOf(state)::equalsIgnoreCase);
+    }
+
+    private static String wordsOf(Enum<?> constant) {
+        return constant.name().replace('_', ' ');
+    }
+}

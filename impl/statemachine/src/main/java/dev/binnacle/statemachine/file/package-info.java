@@ -1,0 +1,5 @@
+/** Durable changes of files, and locks of directories. */
+@NullMarked
+package dev.binnacle.statemachine.file;
+
+import org.jspecify.annotations.NullMarked;
