@@ -85,6 +85,7 @@ final class NodeAssembly<R> {
         this.context = new ReplicaContext<>(
                 config,
                 limits,
+                environment.release(),
                 identity,
                 clock,
                 timers,

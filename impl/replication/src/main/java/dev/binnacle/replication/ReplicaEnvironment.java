@@ -1,5 +1,6 @@
 package dev.binnacle.replication;
 
+import dev.binnacle.replication.config.Release;
 import dev.binnacle.replication.config.ReplicaLimits;
 import dev.binnacle.replication.consensus.agent.CoreFactory;
 import dev.binnacle.replication.runtime.Clock;
@@ -27,4 +28,9 @@ public interface ReplicaEnvironment<D extends DurableState> {
     ReplicaLimits limits();
 
     CoreFactory coreFactory();
+
+    /** The release that the member names in its handshakes. */
+    default Release release() {
+        return Release.CURRENT;
+    }
 }

@@ -1,6 +1,7 @@
 package dev.binnacle.replication.feature;
 
 import dev.binnacle.replication.apply.ApplyAgent;
+import dev.binnacle.replication.config.Release;
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.ReplicaLimits;
 import dev.binnacle.replication.consensus.ConsensusClient;
@@ -30,6 +31,7 @@ import java.util.function.Function;
 public record ReplicaContext<R>(
         ReplicaConfig config,
         ReplicaLimits limits,
+        Release release,
         WalIdentity identity,
         Clock clock,
         Timers timers,

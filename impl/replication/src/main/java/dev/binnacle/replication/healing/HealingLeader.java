@@ -5,6 +5,7 @@ import dev.binnacle.raft.Invariant;
 import dev.binnacle.raft.ServerIds;
 import dev.binnacle.replication.apply.ApplyAgent;
 import dev.binnacle.replication.apply.ApplyObserver;
+import dev.binnacle.replication.config.Release;
 import dev.binnacle.replication.consensus.ConsensusClient;
 import dev.binnacle.replication.consensus.ConsensusState;
 import dev.binnacle.replication.feature.ReplicaContext;
@@ -41,6 +42,7 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
 
     private final PeerAdmission admission;
     private final WalIdentity identity;
+    private final Release release;
     private final ConsensusState state;
     private final ConsensusClient<?> consensus;
     private final ApplyAgent<?> applier;
@@ -58,6 +60,7 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
         this.fileWorker = fileWorker;
         this.admission = admission;
         this.identity = node.identity();
+        this.release = node.release();
         this.state = node.state();
         this.consensus = node.consensus();
         this.applier = node.applier();
@@ -78,7 +81,7 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
 
     @Override
     public byte[] introductionFor(long memberId) {
-        return admission.introductionFor(memberId);
+        return admission.introductionFor(memberId, release);
     }
 
     @Override

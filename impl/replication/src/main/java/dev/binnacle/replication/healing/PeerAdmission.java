@@ -61,7 +61,7 @@ public final class PeerAdmission {
         return record;
     }
 
-    byte[] introductionFor(long peerId) {
+    byte[] introductionFor(long peerId, Release release) {
         return new Introduction(
                         own(),
                         isNew(),
@@ -69,7 +69,7 @@ public final class PeerAdmission {
                         hasStarted(peerId),
                         ownUrl.toASCIIString(),
                         record.history(),
-                        Release.CURRENT)
+                        release)
                 .encode();
     }
 

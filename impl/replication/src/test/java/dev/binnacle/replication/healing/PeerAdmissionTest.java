@@ -50,7 +50,7 @@ class PeerAdmissionTest {
         }
 
         boolean admits(Side other) {
-            return admission.admits(other.memberId, other.admission.introductionFor(memberId));
+            return admission.admits(other.memberId, other.admission.introductionFor(memberId, Release.CURRENT));
         }
     }
 
@@ -132,7 +132,7 @@ class PeerAdmissionTest {
 
     @Test
     void an_introduction_that_ends_before_the_name_of_the_release_is_refused() {
-        byte[] whole = former.admission.introductionFor(1);
+        byte[] whole = former.admission.introductionFor(1, Release.CURRENT);
         int namesStart = whole.length
                 - 2
                 - Release.CURRENT.version().length()

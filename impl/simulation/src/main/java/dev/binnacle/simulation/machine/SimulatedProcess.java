@@ -9,6 +9,7 @@ import dev.binnacle.node.MemberEnvironment;
 import dev.binnacle.node.Network;
 import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.replication.ClientPort;
+import dev.binnacle.replication.config.Release;
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.consensus.agent.CoreFactory;
@@ -306,5 +307,11 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
     @Override
     public void addMonitors(NodeContext node) {
         node.store().addObserver(machine.context().state().newObserver(this, files.server()));
+    }
+
+    /** A longer name would delay the handshakes, so a seed would depend on the name of the build. */
+    @Override
+    public Release release() {
+        return new Release("0.1.0-SNAPSHOT", "00000000");
     }
 }
