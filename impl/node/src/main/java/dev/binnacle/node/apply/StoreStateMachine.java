@@ -15,6 +15,7 @@ import dev.binnacle.store.Event;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreError;
 import dev.binnacle.store.StoreResponse;
+import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
@@ -50,7 +51,9 @@ public final class StoreStateMachine implements StateMachine<StoreResponse> {
     private long unpublishedResponseBytes;
     private boolean hasLaggingWatches;
 
-    private record RevisionEvents(long revision, List<Event> events) {}
+    /** @param newRules null unless the entry has changed users or roles */
+    private record RevisionEvents(
+            long revision, List<Event> events, @Nullable AuthState newRules) {}
 
     /** @param opener opens the key space of a database, also of one that a snapshot has replaced */
     public StoreStateMachine(
@@ -94,6 +97,7 @@ public final class StoreStateMachine implements StateMachine<StoreResponse> {
 
     private StoreResponse applyCommand(long index, long term, Command command, Class<?> type) {
         long startNs = clock.nowNs();
+        AuthState rules = keySpace.authState();
         ApplyResult result = keySpace.apply(index, term, command);
         StoreResponse response = result.response();
         boolean isSuccessful =
@@ -101,7 +105,9 @@ public final class StoreStateMachine implements StateMachine<StoreResponse> {
         commands.record(type, isSuccessful, clock.nowNs() - startNs);
         unpublishedResponseBytes += result.copiedBytes();
         if (!result.events().isEmpty()) {
-            unpublished.add(new RevisionEvents(response.revision(), result.events()));
+            unpublished.add(new RevisionEvents(response.revision(), result.events(), null));
+        } else if (keySpace.authState() != rules) {
+            unpublished.add(new RevisionEvents(response.revision(), List.of(), keySpace.authState()));
         }
         for (StoreObserver observer : observers) {
             observer.applied(command.unwrapped(), response);
@@ -125,6 +131,9 @@ public final class StoreStateMachine implements StateMachine<StoreResponse> {
         Invariant.check(view.appliedIndex() == applied.index(), "a client can read every write of which it has heard");
         for (RevisionEvents changes : unpublished) {
             hub.publish(changes.revision, changes.events, view);
+            if (changes.newRules != null) {
+                hub.cancelForbidden(changes.newRules);
+            }
         }
         unpublished.clear();
         unpublishedResponseBytes = 0;

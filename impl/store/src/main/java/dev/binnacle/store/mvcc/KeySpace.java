@@ -8,6 +8,7 @@ import dev.binnacle.store.Principal;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreError;
 import dev.binnacle.store.StoreResponse;
+import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.auth.AuthStore;
 import dev.binnacle.store.auth.PermissionCheck;
 import dev.binnacle.store.cluster.Alarms;
@@ -124,6 +125,11 @@ public final class KeySpace {
 
     public long appliedTerm() {
         return appliedTerm;
+    }
+
+    /** The current users and roles. The object is the same until they change. */
+    public AuthState authState() {
+        return auth.state();
     }
 
     /** The current state, created in constant time. Create one for each applied batch. */

@@ -1,6 +1,7 @@
 package dev.binnacle.store.watch;
 
 import dev.binnacle.store.KeyRange;
+import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.mvcc.View;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -45,20 +46,22 @@ final class StreamState implements WatchHub.Stream {
         if (isClosed) {
             return;
         }
-        request.accept(new RequestHandler(hub.headerRevision(view)));
+        request.accept(new RequestHandler(hub.headerRevision(view), view.authState()));
     }
 
     /** One method per type of request. */
     private final class RequestHandler implements WatchRequest.Handler {
         private final long revision;
+        private final AuthState rules;
 
-        RequestHandler(long revision) {
+        RequestHandler(long revision, AuthState rules) {
+            this.rules = rules;
             this.revision = revision;
         }
 
         @Override
         public void onCreate(WatchRequest.Create create) {
-            create(create, revision);
+            create(create, revision, rules);
         }
 
         @Override
@@ -127,6 +130,14 @@ final class StreamState implements WatchHub.Stream {
         return true;
     }
 
+    /** Cancels a watcher whose client may not read its keys under these users and roles. */
+    void cancelIfForbidden(Watcher watcher, AuthState rules) {
+        if (!watcher.mayRead.test(rules)) {
+            remove(watcher);
+            respond(new WatchResponse.Canceled(watcher.watchId, hub.publishedRevision(), 0, true));
+        }
+    }
+
     /** Cancels a watcher whose next revision is compacted. */
     void cancelCompacted(Watcher watcher, long compactRevision) {
         remove(watcher);
@@ -166,7 +177,7 @@ final class StreamState implements WatchHub.Stream {
         return watcher.isSynced && hub.publishedRevision() >= watcher.startRevision;
     }
 
-    private void create(WatchRequest.Create create, long revision) {
+    private void create(WatchRequest.Create create, long revision, AuthState rules) {
         KeyRange keys = create.keys().key().length > 0
                 ? create.keys()
                 : new KeyRange(LOWEST_KEY, create.keys().end());
@@ -180,6 +191,7 @@ final class StreamState implements WatchHub.Stream {
         watchers.put(watcher.watchId, watcher);
         respond(new WatchResponse.Created(watcher.watchId, revision));
         hub.add(watcher);
+        cancelIfForbidden(watcher, rules);
     }
 
     private WatchResponse.@Nullable InvalidWatch errorOf(WatchRequest.Create create, KeyRange keys) {

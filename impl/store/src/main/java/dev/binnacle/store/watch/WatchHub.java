@@ -5,6 +5,7 @@ import dev.binnacle.store.Invariant;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.Result;
+import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.storage.EtcdRecordCodec;
@@ -195,8 +196,16 @@ public final class WatchHub {
         streams.forEach(StreamState::sendProgress);
     }
 
+    /** Called for each change of users or roles, before any later revision is published. */
+    public void cancelForbidden(AuthState rules) {
+        for (StreamState stream : streams) {
+            List.copyOf(stream.watchers()).forEach(watcher -> stream.cancelIfForbidden(watcher, rules));
+        }
+    }
+
     /** Called after an installed snapshot has replaced the state. Watchers continue from their next revision. */
     public void snapshotInstalled(View view) {
+        cancelForbidden(view.authState());
         Invariant.check(
                 view.revision() >= published,
                 "an installed snapshot is not older than the published revision",

@@ -1,6 +1,8 @@
 package dev.binnacle.store.watch;
 
 import dev.binnacle.store.KeyRange;
+import dev.binnacle.store.auth.AuthState;
+import java.util.function.Predicate;
 
 /** A request on a watch stream (etcd {@code WatchRequest}). */
 public sealed interface WatchRequest {
@@ -22,8 +24,15 @@ public sealed interface WatchRequest {
     /**
      * @param watchId requested id; 0 assigns one
      * @param startRevision first revision to watch; 0 for the next one
+     * @param mayRead whether the client may read the keys under these users and roles; the watch ends once it may not
      */
-    record Create(long watchId, KeyRange keys, long startRevision, Options options) implements WatchRequest {
+    record Create(long watchId, KeyRange keys, long startRevision, Options options, Predicate<AuthState> mayRead)
+            implements WatchRequest {
+        /** A watch that no change of users or roles ends. */
+        public Create(long watchId, KeyRange keys, long startRevision, Options options) {
+            this(watchId, keys, startRevision, options, rules -> true);
+        }
+
         @Override
         public void accept(Handler handler) {
             handler.onCreate(this);

@@ -65,8 +65,13 @@ public sealed interface WatchResponse {
     /**
      * @param compactRevision if not 0, the watch was cancelled because its next revision is compacted; {@code revision}
      *     is then 0, unless {@link #isOversized}
+     * @param isForbidden whether the watch was cancelled because its client may no longer read the keys
      */
-    record Canceled(long watchId, long revision, long compactRevision) implements WatchResponse {
+    record Canceled(long watchId, long revision, long compactRevision, boolean isForbidden) implements WatchResponse {
+        public Canceled(long watchId, long revision, long compactRevision) {
+            this(watchId, revision, compactRevision, false);
+        }
+
         /** The events of {@code revision} are too large for this member; the watch can start again after it. */
         public boolean isOversized() {
             return revision != 0 && compactRevision != 0;

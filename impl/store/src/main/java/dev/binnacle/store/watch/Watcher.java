@@ -2,9 +2,11 @@ package dev.binnacle.store.watch;
 
 import dev.binnacle.store.Event;
 import dev.binnacle.store.KeyRange;
+import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.watch.WatchResponse.WatchedEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * One watch. A synced watcher receives events when they are published; an unsynced one reads the history from {@code
@@ -15,6 +17,7 @@ final class Watcher {
     final long watchId;
     final KeyRange keys;
     final WatchRequest.Options options;
+    final Predicate<AuthState> mayRead;
     /** The requested start revision; 0 for the next one. */
     final long startRevision;
     /** The next revision to send; for a synced watcher, the revision below which events are skipped. */
@@ -33,6 +36,7 @@ final class Watcher {
         this.watchId = watchId;
         this.keys = keys;
         this.options = create.options();
+        this.mayRead = create.mayRead();
         this.startRevision = create.startRevision();
     }
 
