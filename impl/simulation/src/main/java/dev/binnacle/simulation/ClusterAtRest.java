@@ -1,12 +1,12 @@
 package dev.binnacle.simulation;
 
 import dev.binnacle.simulation.cluster.SimulatedCluster;
-import dev.binnacle.simulation.invariant.InvariantViolation;
 import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.machine.MachineAccess;
 import dev.binnacle.simulation.machine.MemberReports;
 import dev.binnacle.simulation.machine.SimulatedBackup;
 import dev.binnacle.simulation.machine.SimulationContext;
+import dev.binnacle.spec.invariant.InvariantViolation;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.binnacle.simulation;
 
-import dev.binnacle.simulation.invariant.InvariantViolation;
 import dev.binnacle.simulation.machine.EventQueue;
+import dev.binnacle.spec.invariant.InvariantViolation;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;

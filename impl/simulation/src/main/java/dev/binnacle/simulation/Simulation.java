@@ -2,8 +2,6 @@ package dev.binnacle.simulation;
 
 import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.simulation.cluster.SimulatedCluster;
-import dev.binnacle.simulation.invariant.CheckedInvariants;
-import dev.binnacle.simulation.invariant.InvariantChecker;
 import dev.binnacle.simulation.machine.EventQueue;
 import dev.binnacle.simulation.machine.LostCluster;
 import dev.binnacle.simulation.machine.Machine;
@@ -21,6 +19,8 @@ import dev.binnacle.simulation.scenario.ScenarioAction;
 import dev.binnacle.simulation.scenario.ScenarioFormat;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.simulation.scenario.SimulationScenario;
+import dev.binnacle.spec.invariant.CheckedInvariants;
+import dev.binnacle.spec.invariant.InvariantChecker;
 import dev.binnacle.statemachine.members.ClusterMember;
 import java.math.BigInteger;
 import java.util.Collection;

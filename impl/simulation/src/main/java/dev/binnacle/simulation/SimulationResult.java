@@ -1,7 +1,7 @@
 package dev.binnacle.simulation;
 
-import dev.binnacle.simulation.invariant.InvariantViolation;
 import dev.binnacle.simulation.scenario.SimulationScenario;
+import dev.binnacle.spec.invariant.InvariantViolation;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

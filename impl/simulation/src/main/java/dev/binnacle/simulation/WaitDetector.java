@@ -1,7 +1,7 @@
 package dev.binnacle.simulation;
 
-import dev.binnacle.simulation.invariant.InvariantViolation;
 import dev.binnacle.simulation.machine.EventQueue;
+import dev.binnacle.spec.invariant.InvariantViolation;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;

@@ -3,9 +3,9 @@ package dev.binnacle.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.binnacle.simulation.invariant.InvariantViolation;
 import dev.binnacle.simulation.scenario.ScenarioAction;
 import dev.binnacle.simulation.scenario.SimulationScenario;
+import dev.binnacle.spec.invariant.InvariantViolation;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;

@@ -2,10 +2,10 @@ package dev.binnacle.simulation.client;
 
 import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.raft.RoleName;
-import dev.binnacle.simulation.invariant.InvariantChecker;
 import dev.binnacle.simulation.machine.Caller;
 import dev.binnacle.simulation.machine.EventQueue;
 import dev.binnacle.simulation.machine.Machine;
+import dev.binnacle.spec.invariant.InvariantChecker;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.binnacle.simulation.client;
 
 import com.google.protobuf.ByteString;
-import dev.binnacle.simulation.invariant.InvariantViolation;
 import dev.binnacle.simulation.machine.Caller;
 import dev.binnacle.simulation.machine.ClientCall;
 import dev.binnacle.simulation.machine.Machine;
+import dev.binnacle.spec.invariant.InvariantViolation;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.binnacle.simulation.client;
 
-import dev.binnacle.simulation.invariant.InvariantChecker;
 import dev.binnacle.simulation.machine.Machine;
+import dev.binnacle.spec.invariant.InvariantChecker;
 import java.util.List;
 
 /**

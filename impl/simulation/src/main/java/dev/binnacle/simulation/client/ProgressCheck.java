@@ -1,12 +1,12 @@
 package dev.binnacle.simulation.client;
 
 import dev.binnacle.raft.RoleName;
-import dev.binnacle.simulation.invariant.InvariantChecker;
 import dev.binnacle.simulation.machine.EventQueue;
 import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.scenario.ActionType;
 import dev.binnacle.simulation.scenario.PhysicalConditions;
 import dev.binnacle.simulation.scenario.ScenarioAction;
+import dev.binnacle.spec.invariant.InvariantChecker;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.binnacle.simulation.explore;
 
 import dev.binnacle.simulation.explore.ExploredCluster.ScheduledStep;
-import dev.binnacle.simulation.invariant.InvariantViolation;
+import dev.binnacle.spec.invariant.InvariantViolation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

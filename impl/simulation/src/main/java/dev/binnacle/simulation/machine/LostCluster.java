@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.binnacle.datadir.disk.StoppedMember;
 import dev.binnacle.replication.config.StartException;
-import dev.binnacle.simulation.invariant.InvariantViolation;
+import dev.binnacle.spec.invariant.InvariantViolation;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.mvcc.View;
 import java.io.IOException;

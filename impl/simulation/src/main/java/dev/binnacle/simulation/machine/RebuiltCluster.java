@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.PutRequest;
 import dev.binnacle.etcd.api.PutResponse;
-import dev.binnacle.simulation.invariant.InvariantViolation;
+import dev.binnacle.spec.invariant.InvariantViolation;
 import io.grpc.Status;
 import java.util.List;
 

@@ -47,7 +47,8 @@ enum Layer {
             case STORE -> List.of(STATEMACHINE);
             case REPLICATION -> List.of(CLI, RAFT, STATEMACHINE, WAL_FORMAT, WAL_LOG, WAL_CHRONICLE, TRANSPORT);
             case CLI, LOCAL, RAFT, STATEMACHINE, HISTORY, TLS, DIAGNOSIS -> List.of();
-            case SPEC, REPORTS -> List.of(CLI);
+            case SPEC -> List.of(CLI, RAFT);
+            case REPORTS -> List.of(CLI);
             case CHECKER -> List.of(HISTORY);
             case WAL_FORMAT -> List.of(RAFT);
             case WAL_LOG -> List.of(RAFT, WAL_FORMAT);

@@ -1,5 +1,5 @@
 /** Tests of the invariants themselves. */
 @NullMarked
-package dev.binnacle.simulation.invariant;
+package dev.binnacle.spec.invariant;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.binnacle.simulation.invariant;
+package dev.binnacle.spec.invariant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,7 +20,7 @@ class RaftInvariantTest {
     void the_manual_states_how_many_are_checked() throws IOException {
         int total = ProofModel.load("raft").invariant().size();
 
-        assertThat(Files.readString(Path.of("../../docs/internals/simulation.md")))
+        assertThat(Files.readString(Path.of("../docs/internals/simulation.md")))
                 .contains(RaftInvariant.names().size() + " of the " + total + " formulas");
     }
 }

@@ -1,4 +1,4 @@
-package dev.binnacle.simulation.invariant;
+package dev.binnacle.spec.invariant;
 
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;

@@ -1,4 +1,4 @@
-package dev.binnacle.simulation.invariant;
+package dev.binnacle.spec.invariant;
 
 /**
  * The state of a state machine that {@link InvariantChecker} compares.

@@ -1,4 +1,4 @@
-package dev.binnacle.simulation.invariant;
+package dev.binnacle.spec.invariant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.binnacle.simulation.invariant;
+package dev.binnacle.spec.invariant;
 
 /** A violated property. The message starts with the name of the property in the specification. */
 public final class InvariantViolation extends RuntimeException {

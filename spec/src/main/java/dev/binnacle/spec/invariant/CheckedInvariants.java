@@ -1,4 +1,4 @@
-package dev.binnacle.simulation.invariant;
+package dev.binnacle.spec.invariant;
 
 /** The invariants whose violation {@link InvariantChecker} reports. */
 public enum CheckedInvariants {
