@@ -4,6 +4,30 @@
 groups:
   - name: binnacle
     rules:
+      # The other rules need a member that answers. This one also covers targets that a service discovery has dropped.
+      # After a day, it goes on for as long as the job has targets.
+      - alert: BinnacleIsDown
+        expr: >-
+          (group by (job) (max_over_time(binnacle_disk_hanging[1d]))
+            or group by (job) (ALERTS{alertname="BinnacleIsDown"} and on (job) up))
+          unless on (job) (binnacle_uptime_seconds or etcd_server_has_leader == 1)
+        for: 30s
+        labels: {severity: critical, finding: no-majority}
+        annotations: {summary: 'No member of {{ $labels.job }} runs with its data, or Prometheus reaches none.'}
+      - alert: BinnacleHasTooFewDisks
+        expr: >-
+          count by (job) (binnacle_disk_hanging == 1 unless on (job, instance) etcd_server_is_learner == 1)
+          >= max by (job) (count by (job, instance) (binnacle_cluster_member{role="voter"})) / 2
+        for: 30s
+        labels: {severity: critical, finding: no-majority}
+        annotations: {summary: 'So many disks of {{ $labels.job }} hang that no write is confirmed.'}
+      - alert: BinnacleStoresAreSeparate
+        expr: >-
+          count by (job) (count_values by (job) ("start", process_start_time_seconds
+            and on (job, instance) etcd_server_is_leader == 1 and on (job, instance) binnacle_uptime_seconds)) > 1
+        for: 2m
+        labels: {severity: critical, finding: separate-stores}
+        annotations: {summary: '{{ $labels.job }} has several leaders, so its clients see different data.'}
       - alert: BinnacleHasNoLeader
         expr: max by (job) (etcd_server_has_leader and on (job, instance) binnacle_uptime_seconds) == 0
         for: 30s
@@ -96,6 +120,24 @@ groups:
         for: 15m
         labels: {severity: warning, finding: space-runs-out}
         annotations: {summary: '{{ $labels.instance }} is near the limit of its {{ $labels.limit }}, or reaches it within four hours.'}
+      - alert: BinnacleClientHoldsMost
+        expr: binnacle_client_resource_held > ignoring (address) group_left binnacle_client_resource_limit / 2
+        for: 5m
+        labels: {severity: warning, finding: client-holds-most}
+        annotations: {summary: '{{ $labels.address }} holds most of what {{ $labels.instance }} has for {{ $labels.resource }}.'}
+      - alert: BinnacleRefusesClients
+        expr: increase(binnacle_client_refusals_total[2m]) > 0
+        for: 3m
+        labels: {severity: critical, finding: clients-refused}
+        annotations: {summary: '{{ $labels.instance }} refuses {{ $labels.resource }} of clients. Run binnacle diagnose.'}
+      - alert: BinnacleClientsWait
+        expr: >-
+          histogram_quantile(0.99, sum by (job, instance, le)
+            (rate(grpc_server_handling_seconds_bucket{grpc_method=~"Range|Put|DeleteRange|Txn"}[2m]))) > 1
+          and on (job, instance) binnacle_uptime_seconds
+        for: 5m
+        labels: {severity: warning, finding: clients-wait}
+        annotations: {summary: 'More than 1 % of the requests at {{ $labels.instance }} take over a second.'}
       - alert: BinnacleCertificateExpires
         expr: binnacle_certificate_expiry_timestamp_seconds - time() < 14 * 86400
         labels: {severity: warning, finding: certificate-expires}

@@ -55,7 +55,11 @@ public record ClusterFinding(
         return new ClusterFinding(kind, other, members, links, title, evidence, advice, command);
     }
 
-    ClusterFinding on(List<MemberPair> pairs) {
+    ClusterFinding withoutMembers() {
+return new ClusterFinding(kind, severity, List.of(), links, title, evidence, advice, command);
+}
+
+ClusterFinding on(List<MemberPair> pairs) {
         return new ClusterFinding(kind, severity, members, pairs, title, evidence, advice, command);
     }
 }

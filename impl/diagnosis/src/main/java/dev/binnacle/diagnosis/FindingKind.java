@@ -4,7 +4,8 @@ import java.util.Locale;
 
 /** The problems that a diagnosis knows. Among findings of one severity, they are shown in this order: causes first. */
 public enum FindingKind {
-    NO_MAJORITY,
+    SEPARATE_STORES,
+NO_MAJORITY,
     MEMBER_DOWN,
     MEMBER_REFUSED,
     DISK_HANGS,
@@ -20,6 +21,9 @@ public enum FindingKind {
     NO_FAILURE_TOLERATED,
     ALARM,
     SPACE_RUNS_OUT,
+CLIENT_HOLDS_MOST,
+CLIENTS_REFUSED,
+CLIENTS_WAIT,
     CERTIFICATE_EXPIRES,
     BACKUP_LATE,
     MIXED_RELEASES;

@@ -63,7 +63,7 @@ public record MetricSamples(List<Series> series) {
             position = label.end();
         }
         Matcher value = VALUE.matcher(line).region(position, line.length());
-        return value.lookingAt()
+        return value.lookingAt() && metric.get().keeps(labels)
                 ? Optional.of(new Series(metric.get(), labels, Double.parseDouble(value.group(1))))
                 : Optional.empty();
     }
@@ -77,9 +77,9 @@ public record MetricSamples(List<Series> series) {
         return text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
     }
 
-    /** The lines that {@link #parse} reads. */
+    /** The lines that {@link #parse} reads, without those that name users and keys. */
     public List<String> lines() {
-        return series.stream().map(Series::line).toList();
+        return series.stream().filter(each -> each.metric != DiagnosedMetric.HOLDER_NAMES).map(Series::line).toList();
     }
 
     /** These samples, and those of {@code others} whose metrics are missing here. */

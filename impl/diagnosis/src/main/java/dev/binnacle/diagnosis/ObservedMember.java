@@ -90,7 +90,7 @@ record ObservedMember(ListedMember listed, boolean isHealing, Reading before, Re
         return increase(samples -> samples.value(metric, label, text));
     }
 
-    private double increase(ToDoubleFunction<MetricSamples> value) {
+    double increase(ToDoubleFunction<MetricSamples> value) {
         return Double.isNaN(seconds())
                 ? Double.NaN
                 : value.applyAsDouble(after.samples()) - value.applyAsDouble(before.samples());

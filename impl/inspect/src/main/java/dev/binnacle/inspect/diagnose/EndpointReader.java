@@ -104,7 +104,7 @@ final class EndpointReader implements AutoCloseable {
         CompletableFuture<MetricsPage> page = CompletableFuture.completedFuture(timeoutMs)
                 .thenComposeAsync(this::fetch, threads)
                 .orTimeout(timeoutMs, TimeUnit.MILLISECONDS);
-        return timed(page).thenCombine(timed(calls), (metrics, status) -> readingOf(metrics, status, timeoutMs));
+        return timed(page).thenCombine(timed(calls), (metrics, status) -> readingOf(metrics, status, timeoutMs)).thenCombine(TrialClient.run(loggedIn, calls, timeoutMs), Reading::with);
     }
 
     private CompletableFuture<MetricsPage> fetch(int timeoutMs) {
@@ -170,7 +170,7 @@ final class EndpointReader implements AutoCloseable {
         return series;
     }
 
-    private static Contact contactOf(@Nullable Throwable failure) {
+    static Contact contactOf(@Nullable Throwable failure) {
         Throwable cause = unwrap(failure);
         if (isTimeout(cause) || cause instanceof NoRouteToHostException) {
             return Contact.SILENT;

@@ -1,5 +1,7 @@
 package dev.binnacle.inspect.diagnose;
 
+import dev.binnacle.diagnosis.ClientTrial;
+import org.jspecify.annotations.Nullable;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonParseException;
@@ -36,7 +38,7 @@ record FactBundle(ClusterFacts before, ClusterFacts after) {
                                     each.timeMs(),
                                     each.contact(),
                                     each.failure(),
-                                    each.samples().lines()))
+                                    each.samples().lines(), each.trial()))
                             .toList());
         }
 
@@ -55,14 +57,15 @@ record FactBundle(ClusterFacts before, ClusterFacts after) {
         }
     }
 
-    private record ReadingJson(String endpoint, long timeMs, Contact contact, String failure, List<String> metrics) {
+    /** @param trial null in the bundles of builds that made none */
+private record ReadingJson(String endpoint, long timeMs, Contact contact, String failure, List<String> metrics, @Nullable ClientTrial trial) {
         Reading reading() {
             return new Reading(
                     Objects.requireNonNull(endpoint),
                     timeMs,
                     Objects.requireNonNull(contact),
                     Objects.requireNonNull(failure),
-                    MetricSamples.parse(String.join("\n", metrics)));
+                    MetricSamples.parse(String.join("\n", metrics)), Objects.requireNonNullElse(trial, ClientTrial.NONE));
         }
     }
 
@@ -92,7 +95,7 @@ record FactBundle(ClusterFacts before, ClusterFacts after) {
                         + " of the format; read it with the release that wrote it");
             }
             return new FactBundle(json.before.facts(), json.after.facts());
-        } catch (JsonParseException | CharacterCodingException | NullPointerException e) {
+        } catch (CharacterCodingException | RuntimeException e) { // Gson wraps what a constructor throws
             throw new IOException(refusal + ", or it is damaged", e);
         }
     }
