@@ -27,6 +27,9 @@ final class BackendChoice {
             if (!environment.backend().equals("testcontainers")) {
                 return "";
             }
+            if (runs.stream().anyMatch(run -> !run.scenario().neighbours().isEmpty())) {
+                return "generated clients need the backend netns or proxy";
+            }
             if (environment.system().store() != null || environment.previous() != null) {
                 return (environment.previous() == null ? "--store" : "--previous")
                         + " needs the backend netns or proxy";

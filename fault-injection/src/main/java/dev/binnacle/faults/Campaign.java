@@ -5,6 +5,7 @@ import dev.binnacle.faults.cluster.ContainerBackend;
 import dev.binnacle.faults.cluster.SystemUnderTest;
 import dev.binnacle.faults.host.ClusterReservation;
 import dev.binnacle.faults.injection.BuildChanges;
+import dev.binnacle.faults.neighbour.NeighbourKind;
 import dev.binnacle.faults.nemesis.FaultRecord;
 import dev.binnacle.faults.nemesis.SwarmScenarioGenerator;
 import dev.binnacle.faults.store.StoreFile;
@@ -92,9 +93,11 @@ final class Campaign {
             if (!reason.isEmpty()) {
                 throw new IOException("backend simulation is not available here: " + reason);
             }
-            if (!options.system().equals("binnacle") || options.scenario() != null) {
+            if (!options.system().equals("binnacle")
+                    || options.scenario() != null
+                    || !NeighbourKind.of(options.workloads()).isEmpty()) {
                 throw new IllegalArgumentException(
-                        "the backend simulation runs only Binnacle, and no scenario files; use --backend"
+                        "the backend simulation runs only Binnacle, and no scenario files or generated clients; use --backend"
                                 + " proxy or netns");
             }
             return new SimulatedCampaign(out).run(options.seedOrElse(1), options.runs());
@@ -192,18 +195,26 @@ final class Campaign {
                 throw new IllegalArgumentException("--store needs the backend netns or proxy");
             }
             return new TestEnvironment(
-                    SystemUnderTest.of(store, options.memberFlags(), backend.equals("proxy")), backend, checkout);
+                    SystemUnderTest.of(store, options.memberFlags(), backend.equals("proxy")),
+                    backend,
+                    checkout,
+                    null,
+                    options.memoryMib());
         }
         if (system == null) {
             system = options.system().equals("etcd")
                     ? SystemUnderTest.etcd(options.etcd(), options.memberFlags())
-                    : options.patched(SystemUnderTest.binnacle(checkout, options.memberFlags()));
+                    : options.patched(
+                            options.memoryMib() > 0
+                                    ? SystemUnderTest.binnacleWithMemory(
+                                            checkout, options.memberFlags(), options.memoryMib())
+                                    : SystemUnderTest.binnacle(checkout, options.memberFlags()));
             Path root = previousRoot == null && options.hasPatchedClasses() && hasUpgrade() ? checkout : previousRoot;
             previous = root == null
                     ? null
                     : new TestEnvironment.PreviousBuild(root, SystemUnderTest.binnacle(root, List.of()));
         }
-        return new TestEnvironment(system, backend, checkout, previous);
+        return new TestEnvironment(system, backend, checkout, previous, options.memoryMib());
     }
 
     /** For a planted bug, the previous build is the same one without the bug. */
@@ -260,6 +271,8 @@ final class Campaign {
             if (each.verdict().compareTo(RunVerdict.VALID) > 0) {
                 out.println("  " + each.verdict() + " " + each.name() + ": " + each.summary());
                 printDetails(each);
+            } else if (!plannedRun.scenario().neighbours().isEmpty() && !each.listsExclusions()) {
+                out.println("  " + each.name() + ": " + each.summary());
             }
         }
     }

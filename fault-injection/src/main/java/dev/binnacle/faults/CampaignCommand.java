@@ -4,6 +4,7 @@ import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.cli.Subcommand;
 import dev.binnacle.faults.host.Checkout;
 import dev.binnacle.faults.injection.FaultParser;
+import dev.binnacle.faults.neighbour.NeighbourKind;
 import dev.binnacle.faults.workload.Workloads;
 import java.io.IOException;
 import java.util.logging.Level;
@@ -29,6 +30,7 @@ public final class CampaignCommand extends Subcommand {
               that need a low rate, such as 4: %s
               that run only if they are named: %s
               of clients with wrong assumptions: %s
+              of generated clients, which run without other workloads and faults: %s
             Faults in scenarios:
             %s
             A store file, for another store with etcd's API (docs/checking/other-stores.md):
@@ -43,6 +45,7 @@ public final class CampaignCommand extends Subcommand {
               ./binnacle campaign --seed 7 --runs 20 --duration 30s
               ./binnacle campaign --store kine.store --seed 1 --runs 5
               ./binnacle campaign default --nodes 1 --seed 1 --runs 10
+              ./binnacle campaign --workloads neighbours --memory 256 --seed 1
               ./binnacle campaign --previous /opt/binnacle-1.0.0 --seed 1 --runs 20
               ./binnacle campaign --etcd /opt/etcd-3.4.16/etcd --scenario fault-injection/etcd-bugs/progress.txt
               ./binnacle campaign --system etcd --workloads register,serializable-as-linearizable --scenario inbound.txt
@@ -55,6 +58,7 @@ public final class CampaignCommand extends Subcommand {
                     String.join(" ", Workloads.LOW_RATE),
                     String.join(" ", Workloads.ON_REQUEST),
                     String.join(" ", Workloads.KNOWN_ISSUES),
+                    String.join(" ", NeighbourKind.workloads()),
                     FaultParser.HELP_TEXT.indent(2).stripTrailing());
 
     /** A strong reference: the log manager holds loggers only weakly, and a new one would have the default level. */

@@ -2,6 +2,7 @@ package dev.binnacle.faults;
 
 import dev.binnacle.faults.cluster.SystemUnderTest;
 import dev.binnacle.faults.injection.ScenarioDuration;
+import dev.binnacle.faults.neighbour.NeighbourKind;
 import dev.binnacle.faults.nemesis.UpgradeScenarioGenerator;
 import dev.binnacle.faults.store.StoreFile;
 import dev.binnacle.faults.workload.Workloads;
@@ -79,6 +80,13 @@ final class CampaignOptions {
             paramLabel = "N",
             description = "number of members (default: 3, or as in the store file)")
     private @Nullable Integer nodes;
+
+    @Option(
+            names = "--memory",
+            paramLabel = "MIB",
+            description =
+                    "with generated clients: no member may take more; Binnacle runs as in a container of this size")
+    private @Nullable Integer memoryMib;
 
     @Option(names = "--member-flag", paramLabel = "FLAG", description = "additional flag for every member; repeatable")
     private List<String> memberFlags = new ArrayList<>();
@@ -200,6 +208,14 @@ final class CampaignOptions {
         return etcd;
     }
 
+    /** 0 if there is no limit. */
+    int memoryMib() {
+        if (memoryMib != null && memoryMib < 1) {
+            throw new IllegalArgumentException("--memory must be a positive number of MiB, such as 256");
+        }
+        return memoryMib == null ? 0 : memoryMib;
+    }
+
     List<String> memberFlags() {
         return memberFlags;
     }
@@ -285,7 +301,9 @@ final class CampaignOptions {
     private static final class WorkloadConverter implements ITypeConverter<String> {
         @Override
         public String convert(String name) {
-            return converted(() -> Workloads.of(name).name());
+            return NeighbourKind.workloads().contains(name)
+                    ? name
+                    : converted(() -> Workloads.of(name).name());
         }
     }
 

@@ -3,6 +3,7 @@ package dev.binnacle.faults;
 import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.injection.BackupTargetFault;
 import dev.binnacle.faults.injection.BuildChanges;
+import dev.binnacle.faults.neighbour.NeighbourKind;
 import dev.binnacle.faults.nemesis.CampaignScenario;
 import dev.binnacle.faults.nemesis.ScenarioParser;
 import dev.binnacle.faults.nemesis.ScheduledFault;
@@ -93,6 +94,9 @@ final class CampaignPlan {
     }
 
     private PlannedRun generate(long seed) {
+        if (!NeighbourKind.of(options.workloads()).isEmpty()) {
+            return new PlannedRun("neighbours, seed " + seed, defaults(seed, List.of(), List.of()));
+        }
         if (environment.previous() != null) {
             return new PlannedRun(
                     "two builds, seed " + seed,
@@ -116,7 +120,22 @@ final class CampaignPlan {
         }
     }
 
+    private void requireNeighboursAlone(CampaignScenario scenario) {
+        boolean isAlone = NeighbourKind.workloads().containsAll(scenario.workloads())
+                && scenario.faults().isEmpty()
+                && scenario.restored().isEmpty()
+                && !options.hasBackup()
+                && environment.previous() == null;
+        if (scenario.neighbours().isEmpty() && options.memoryMib() > 0) {
+            throw new IllegalArgumentException("--memory needs generated clients; add --workloads neighbours");
+        } else if (!scenario.neighbours().isEmpty() && !isAlone) {
+            throw new IllegalArgumentException(
+                    "generated clients run alone; leave out other workloads, faults, restores, --backup and --previous");
+        }
+    }
+
     private void requireSupported(CampaignScenario scenario) {
+        requireNeighboursAlone(scenario);
         if (environment.previous() == null && BuildChanges.NAMES.stream().anyMatch(scenario::hasFault)) {
             throw new IllegalArgumentException(
                     "the scenario changes the build of a member; name the previous build with --previous DIR");
@@ -130,7 +149,9 @@ final class CampaignPlan {
             return;
         }
         for (String workload : scenario.workloads()) {
-            if (store.api().isKubernetes() && !Workloads.OF_KUBERNETES.contains(workload)) {
+            if (store.api().isKubernetes()
+                    && !Workloads.OF_KUBERNETES.contains(workload)
+                    && scenario.neighbours().isEmpty()) {
                 throw new IllegalArgumentException(
                         "the workload " + workload + " needs 'api etcd' in the store file; 'api kubernetes' allows "
                                 + String.join(", ", Workloads.OF_KUBERNETES));

@@ -66,6 +66,7 @@ final class CampaignRun {
     private final String title;
     private final CampaignScenario scenario;
     private final Path directory;
+    private final @Nullable NeighbourRun neighbourRun; // takes over a scenario with generated clients
     private final OperationStatistics statistics;
     private final List<Workload> workloads = new ArrayList<>();
     private final ServiceProbe probe = new ServiceProbe();
@@ -81,7 +82,10 @@ final class CampaignRun {
         this.title = plannedRun.title() + ", on " + environment.system().name();
         this.scenario = plannedRun.scenario();
         this.directory = directory;
-        scenario.workloads().forEach(name -> workloads.add(Workloads.of(name)));
+        this.neighbourRun = scenario.neighbours().isEmpty() ? null : new NeighbourRun(environment, scenario, directory);
+        if (neighbourRun == null) {
+            scenario.workloads().forEach(name -> workloads.add(Workloads.of(name)));
+        }
         this.statistics =
                 new OperationStatistics(workloads.stream().map(Workload::name).toArray(String[]::new));
         workloads.add(new HistoryWatcher());
@@ -105,6 +109,9 @@ final class CampaignRun {
 
     /** Describes the current state of the run in one line; callable from any thread. */
     String progress() {
+        if (neighbourRun != null) {
+            return neighbourRun.progress();
+        }
         RunClock startedClock = clock;
         Nemesis activeNemesis = nemesis;
         LeaderPoller currentPoller = leaderPoller;
@@ -174,7 +181,9 @@ final class CampaignRun {
         Files.createDirectories(directory);
         try (ClusterReservation reservation = ClusterReservation.acquire()) {
             try {
-                return executeIn(reservation, id, skippedFaults);
+                return neighbourRun != null
+                        ? neighbourRun.execute(reservation, id, title)
+                        : executeIn(reservation, id, skippedFaults);
             } finally {
                 reservation.clean();
             }

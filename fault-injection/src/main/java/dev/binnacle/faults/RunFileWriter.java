@@ -127,7 +127,7 @@ final class RunFileWriter {
         double okPerSecond = Math.round(10 * statistics.total().ok() / seconds) / 10.0;
         Activity.OperationRate rate = new Activity.OperationRate(
                 scenario.stepsPerSecond(), okPerSecond, (double) CampaignRun.okRequestsPerSecondMin(scenario));
-        return Activity.ofCampaign(workloads, rate, faultPlan(findings));
+        return Activity.ofCampaign(workloads, scenario.neighbours().isEmpty() ? rate : null, faultPlan(findings));
     }
 
     private static FaultPlan faultPlan(RunFindings findings) {

@@ -25,17 +25,19 @@ import org.jspecify.annotations.Nullable;
  * @param backend its name; never {@code auto}
  * @param checkout the directory that contains the launcher
  * @param previous the build with which the members begin; null if the campaign has only one
+ * @param memoryMib what a member may take; 0 if there is no limit
  */
 record TestEnvironment(
         SystemUnderTest system,
         String backend,
         Path checkout,
-        @Nullable PreviousBuild previous) {
+        @Nullable PreviousBuild previous,
+        int memoryMib) {
     /** @param root of its checkout or archive */
     record PreviousBuild(Path root, SystemUnderTest system) {}
 
     TestEnvironment(SystemUnderTest system, String backend, Path checkout) {
-        this(system, backend, checkout, null);
+        this(system, backend, checkout, null, 0);
     }
 
     /** The deterministic simulation, which has seeds but no scenarios. */
@@ -97,6 +99,9 @@ record TestEnvironment(
         }
         if (previous != null) {
             command.append(" --previous ").append(Shell.quote(previous.root().toString()));
+        }
+        if (memoryMib > 0) {
+            command.append(" --memory ").append(memoryMib);
         }
         command.append(" --backend ").append(backend);
         system.extraFlags().forEach(flag -> command.append(" --member-flag ").append(Shell.quote(flag)));

@@ -22,7 +22,7 @@ public final class MemberFailureChecks {
     private static final int LINE_LENGTH_MAX = 300;
 
     /** Signs of a bug, which no fault excuses. */
-    private static final Pattern BUG = Pattern.compile("AssertionError|OutOfMemoryError|NullPointerException"
+    private static final Pattern BUG = Pattern.compile("AssertionError|OutOf(Direct)?MemoryError|NullPointerException"
             + "|IndexOutOfBoundsException|ClassCastException|A fatal error has been detected");
 
     /** How a process says that it gives up. */

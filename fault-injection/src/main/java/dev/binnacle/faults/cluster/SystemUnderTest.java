@@ -81,6 +81,14 @@ public record SystemUnderTest(
         return new SystemUnderTest("binnacle", checkout.version(), command, files, extraFlags, Map.of());
     }
 
+    /** Binnacle with its default flags, and with the JVM that its launcher chooses for this much memory. */
+    public static SystemUnderTest binnacleWithMemory(Path root, List<String> extraFlags, int memoryMib)
+            throws IOException {
+        BinnacleBuild build = BinnacleBuild.build(root);
+        return new SystemUnderTest(
+                "binnacle", build.version(), build.commandWithMemory(memoryMib), List.of(), extraFlags, Map.of());
+    }
+
     /** Any etcd. Go reads the clock without the C library, so libfaketime has no effect. */
     public static SystemUnderTest etcd(Path binary, List<String> extraFlags) throws IOException {
         if (!Files.isExecutable(binary)) {

@@ -1,6 +1,7 @@
 package dev.binnacle.faults.nemesis;
 
 import dev.binnacle.faults.injection.ScenarioDuration;
+import dev.binnacle.faults.neighbour.NeighbourKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -62,6 +63,11 @@ public record CampaignScenario(
                 restored,
                 memberFlags,
                 awaitsRecovery);
+    }
+
+    /** The kinds of generated clients among the workloads. */
+    public List<NeighbourKind> neighbours() {
+        return NeighbourKind.of(workloads);
     }
 
     /** Whether the name of some fault begins with this word. */

@@ -49,13 +49,22 @@ public final class OperationStatistics {
     }
 
     synchronized void count(HistoryRecorder.RecordedCall call, String kind, OutcomeKind outcome) {
-        long second = call.returnNs() / SECOND_NS;
-        counts.merge(new SecondAndName(second, call.workload()), one(outcome), OutcomeCounts::plus);
+        count(
+                call.workload(),
+                kind,
+                new TimeInterval(Math.min(call.intendedNs(), call.returnNs()), call.returnNs()),
+                outcome);
+    }
+
+    /** @param call from its intended start to its return */
+    public synchronized void count(String workload, String kind, TimeInterval call, OutcomeKind outcome) {
+        long second = call.toNs() / SECOND_NS;
+        counts.merge(new SecondAndName(second, workload), one(outcome), OutcomeCounts::plus);
         if (kind.equals("put") || kind.equals("txn")) {
-            (outcome == OutcomeKind.OK ? okWriteTimesNs : failedWriteTimesNs).add(call.returnNs());
+            (outcome == OutcomeKind.OK ? okWriteTimesNs : failedWriteTimesNs).add(call.toNs());
         }
         if (!kind.equals("watch") && outcome != OutcomeKind.FAIL) {
-            long latencyUs = TimeUnit.NANOSECONDS.toMicros(call.returnNs() - call.intendedNs());
+            long latencyUs = TimeUnit.NANOSECONDS.toMicros(call.toNs() - call.fromNs());
             latencies
                     .computeIfAbsent(new SecondAndName(second, kind), each -> new Histogram(LATENCY_US_MAX, 3))
                     .recordValue(Math.max(0, Math.min(latencyUs, LATENCY_US_MAX)));

@@ -1,5 +1,6 @@
 package dev.binnacle.faults.workload;
 
+import dev.binnacle.faults.neighbour.NeighbourKind;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,8 +76,8 @@ public final class Workloads {
     public static Workload of(String name) {
         Supplier<Workload> constructor = BY_NAME.get(FORMER_NAMES.getOrDefault(name, name));
         if (constructor == null) {
-            throw new IllegalArgumentException(
-                    "unknown workload '" + name + "'; known workloads: " + String.join(", ", BY_NAME.keySet()));
+            throw new IllegalArgumentException("unknown workload '" + name + "'; known workloads: "
+                    + String.join(", ", BY_NAME.keySet()) + ", " + String.join(", ", NeighbourKind.workloads()));
         }
         return constructor.get();
     }

@@ -2,11 +2,11 @@ package dev.binnacle.diagnosis;
 
 import dev.binnacle.diagnosis.ClientTrial.TrialOutcome;
 import dev.binnacle.diagnosis.ClusterFinding.Severity;
+import dev.binnacle.diagnosis.MetricSamples.Series;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import dev.binnacle.diagnosis.MetricSamples.Series;
-import java.util.List;
-import java.util.ArrayList;
 
 /**
  * Judges whether the members serve clients: by the command's own trial, and by what they have counted of the others.
@@ -22,7 +22,9 @@ record ClientRules(ObservedCluster cluster, boolean hasOtherCause) {
     private static final double NOTABLE_SHARE = 0.01;
 
     List<ClusterFinding> findings() {
-        return Stream.of(holders(), refusals(), waits()).flatMap(Optional::stream).toList();
+        return Stream.of(holders(), refusals(), waits())
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     /** Learners and members that heal refuse clients by design, and the lack of a leader is reported by itself. */
@@ -31,28 +33,41 @@ record ClientRules(ObservedCluster cluster, boolean hasOtherCause) {
     }
 
     private Optional<ClusterFinding> refusals() {
-        return MemberRules.collect(cluster, FindingKind.CLIENTS_REFUSED, "clients are not served by %s", ClientRules::refusalsAt)
+        return MemberRules.collect(
+                        cluster, FindingKind.CLIENTS_REFUSED, "clients are not served by %s", ClientRules::refusalsAt)
                 .map(finding -> hasOtherCause ? finding.withoutMembers() : finding.with(Severity.CRITICAL))
                 .map(finding -> finding.advising(
                         "The log of the member names each limit that refuses clients, and how to raise it. If another finding names a client or a fault, begin there."
-                                + (cluster.where(member -> mustServe(member) && refusalsAt(member).isEmpty()).isEmpty() ? "" : " Send clients to the other members meanwhile."), ""));
+                                + (cluster.where(member -> mustServe(member)
+                                                        && refusalsAt(member).isEmpty())
+                                                .isEmpty()
+                                        ? ""
+                                        : " Send clients to the other members meanwhile."),
+                        ""));
     }
 
     private static List<String> refusalsAt(ObservedMember member) {
         List<String> evidence = new ArrayList<>();
         ClientTrial trial = member.after().trial();
         if (mustServe(member) && trial.outcome() == TrialOutcome.FAILED) {
-            evidence.add("This command could not %s at %s: %s.".formatted(trial.step(), member.name(), trial.failure()));
+            evidence.add(
+                    "This command could not %s at %s: %s.".formatted(trial.step(), member.name(), trial.failure()));
         }
         member.after().samples().of(DiagnosedMetric.CLIENT_REFUSALS).forEach(series -> {
             double count = member.increase(DiagnosedMetric.CLIENT_REFUSALS, "resource", series.label("resource"));
             if (count > 0) {
-                evidence.add("%s has refused %s %s in %s.".formatted(member.name(), series.label("resource"), Figures.count(count, "time", "times"), Figures.duration(member.seconds())));
+                evidence.add("%s has refused %s %s in %s."
+                        .formatted(
+                                member.name(),
+                                series.label("resource"),
+                                Figures.count(count, "time", "times"),
+                                Figures.duration(member.seconds())));
             }
         });
         double limit = member.now(DiagnosedMetric.RESOURCE_LIMIT, "resource", "connections");
         if (member.now(DiagnosedMetric.RESOURCE_USED, "resource", "connections") >= limit) {
-            evidence.add("%s has reached its limit of %s, and closes each new one.".formatted(member.name(), amount("connections", limit)));
+            evidence.add("%s has reached its limit of %s, and closes each new one."
+                    .formatted(member.name(), amount("connections", limit)));
         }
         return evidence;
     }
@@ -69,52 +84,81 @@ record ClientRules(ObservedCluster cluster, boolean hasOtherCause) {
         List<String> evidence = new ArrayList<>();
         ClientTrial trial = member.after().trial(); // the first one includes the start of this command
         if (trial.outcome() == TrialOutcome.SERVED && trial.seconds() >= Thresholds.SLOW_REQUEST_SECONDS) {
-            evidence.add("This command needed %s to %s at %s.".formatted(Figures.duration(trial.seconds()), trial.step(), member.name()));
+            evidence.add("This command needed %s to %s at %s."
+                    .formatted(Figures.duration(trial.seconds()), trial.step(), member.name()));
         }
         double count = member.increase(DiagnosedMetric.REQUESTS_BY_TIME, "le", "+Inf");
-        double slowCount = count - member.increase(samples -> samples.of(DiagnosedMetric.REQUESTS_BY_TIME)
-                .filter(bucket -> !bucket.label("le").equals("+Inf")).mapToDouble(Series::value).sum());
+        double slowCount = count
+                - member.increase(samples -> samples.of(DiagnosedMetric.REQUESTS_BY_TIME)
+                        .filter(bucket -> !bucket.label("le").equals("+Inf"))
+                        .mapToDouble(Series::value)
+                        .sum());
         if (slowCount >= Math.max(SLOW_COUNT_MIN, SLOW_SHARE_MIN * count)) {
-            evidence.add("%d of the last %s at %s took more than a second.".formatted((long) slowCount, Figures.count(count, "request", "requests"), member.name()));
+            evidence.add("%d of the last %s at %s took more than a second."
+                    .formatted((long) slowCount, Figures.count(count, "request", "requests"), member.name()));
         }
         return evidence;
     }
 
     private Optional<ClusterFinding> holders() {
-        boolean keepsOthersOut = !hasOtherCause && !cluster.where(member -> !holdersAt(member).isEmpty() && !refusalsAt(member).isEmpty()).isEmpty();
-        return MemberRules.collect(cluster, FindingKind.CLIENT_HOLDS_MOST, "one client holds most of a resource of %s", this::holdersAt)
-                .map(finding -> finding.with(keepsOthersOut ? Severity.CRITICAL : Severity.WARNING).advising(
-                        "Look whether this client leaks connections or watches, or has stopped reading; a restart of the client frees what it holds. If it needs that much, give the member more memory and open files. Run the command on the machine of the client to find its process.",
-                        "ss -tnp"));
+        boolean keepsOthersOut = !hasOtherCause
+                && !cluster.where(member -> !holdersAt(member).isEmpty()
+                                && !refusalsAt(member).isEmpty())
+                        .isEmpty();
+        return MemberRules.collect(
+                        cluster,
+                        FindingKind.CLIENT_HOLDS_MOST,
+                        "one client holds most of a resource of %s",
+                        this::holdersAt)
+                .map(finding -> finding.with(keepsOthersOut ? Severity.CRITICAL : Severity.WARNING)
+                        .advising(
+                                "Look whether this client leaks connections or watches, or has stopped reading; a restart of the client frees what it holds. If it needs that much, give the member more memory and open files. Run the command on the machine of the client to find its process.",
+                                "ss -tnp"));
     }
 
     /** Most of the limit is always a finding. Most of what is in use is one while clients suffer without another cause. */
     private List<String> holdersAt(ObservedMember member) {
-        boolean doClientsSuffer = !hasOtherCause && !(refusalsAt(member).isEmpty() && waitsAt(member).isEmpty());
+        boolean doClientsSuffer = !hasOtherCause
+                && !(refusalsAt(member).isEmpty() && waitsAt(member).isEmpty());
         List<String> evidence = new ArrayList<>();
         member.after().samples().of(DiagnosedMetric.LARGEST_HOLDER).forEach(holder -> {
             String resource = holder.label("resource");
             double limit = member.now(DiagnosedMetric.RESOURCE_LIMIT, "resource", resource);
             double used = member.now(DiagnosedMetric.RESOURCE_USED, "resource", resource);
             // One large response holds much for a moment.
-            double lasting = Math.min(holder.value(), member.before().samples().value(DiagnosedMetric.LARGEST_HOLDER, "resource", resource));
-            if (lasting > limit / 2 || (doClientsSuffer && holder.value() > Math.max(used / 2, NOTABLE_SHARE * limit))) {
-                evidence.add("The client at %s holds %s of %s, whose limit is %s.".formatted(holder.label("address"), amount(resource, holder.value()), member.name(), amount(resource, limit)) + namesOf(member, holder));
+            double lasting = Math.min(
+                    holder.value(),
+                    member.before().samples().value(DiagnosedMetric.LARGEST_HOLDER, "resource", resource));
+            if (lasting > limit / 2
+                    || (doClientsSuffer && holder.value() > Math.max(used / 2, NOTABLE_SHARE * limit))) {
+                evidence.add("The client at %s holds %s of %s, whose limit is %s."
+                                .formatted(
+                                        holder.label("address"),
+                                        amount(resource, holder.value()),
+                                        member.name(),
+                                        amount(resource, limit))
+                        + namesOf(member, holder));
             }
         });
         return evidence;
     }
 
     private static String namesOf(ObservedMember member, Series holder) {
-        return member.after().samples().of(DiagnosedMetric.HOLDER_NAMES, "resource", holder.label("resource"))
+        return member.after()
+                .samples()
+                .of(DiagnosedMetric.HOLDER_NAMES, "resource", holder.label("resource"))
                 .filter(names -> names.label("address").equals(holder.label("address")))
                 .findFirst()
                 .map(names -> (names.label("user").isEmpty() ? "" : " Its user is " + names.label("user") + ".")
-                        + (names.label("prefix").isEmpty() ? "" : " Its keys begin with \"" + names.label("prefix") + "\"."))
+                        + (names.label("prefix").isEmpty()
+                                ? ""
+                                : " Its keys begin with \"" + names.label("prefix") + "\"."))
                 .orElse(" The log of the member has its user and its keys.");
     }
 
     private static String amount(String resource, double value) {
-        return resource.equals("connections") ? Figures.count(value, "connection", "connections") : Figures.bytes(value) + " for " + resource;
+        return resource.equals("connections")
+                ? Figures.count(value, "connection", "connections")
+                : Figures.bytes(value) + " for " + resource;
     }
 }

@@ -32,13 +32,15 @@ public record ClusterFacts(List<ListedMember> listed, List<Reading> readings) {
      * @param timeMs since the epoch, when the answer arrived
      * @param failure what has gone wrong, also if a part of the answer arrived; empty if nothing has
      */
-    public record Reading(String endpoint, long timeMs, Contact contact, String failure, MetricSamples samples, ClientTrial trial) {
-public Reading(String endpoint, long timeMs, Contact contact, String failure, MetricSamples samples) {
-this(endpoint, timeMs, contact, failure, samples, ClientTrial.NONE);
-}
+    public record Reading(
+            String endpoint, long timeMs, Contact contact, String failure, MetricSamples samples, ClientTrial trial) {
+        public Reading(String endpoint, long timeMs, Contact contact, String failure, MetricSamples samples) {
+            this(endpoint, timeMs, contact, failure, samples, ClientTrial.NONE);
+        }
 
-public Reading with(ClientTrial other) { return new Reading(endpoint, timeMs, contact, failure, samples, other); }
-
+        public Reading with(ClientTrial other) {
+            return new Reading(endpoint, timeMs, contact, failure, samples, other);
+        }
 
         public boolean isOfLeader() {
             return samples.value(DiagnosedMetric.IS_LEADER) == 1;

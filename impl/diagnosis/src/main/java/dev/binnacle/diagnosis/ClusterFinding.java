@@ -56,10 +56,10 @@ public record ClusterFinding(
     }
 
     ClusterFinding withoutMembers() {
-return new ClusterFinding(kind, severity, List.of(), links, title, evidence, advice, command);
-}
+        return new ClusterFinding(kind, severity, List.of(), links, title, evidence, advice, command);
+    }
 
-ClusterFinding on(List<MemberPair> pairs) {
+    ClusterFinding on(List<MemberPair> pairs) {
         return new ClusterFinding(kind, severity, members, pairs, title, evidence, advice, command);
     }
 }

@@ -31,14 +31,14 @@ public enum DiagnosedMetric {
     ROUND_TRIP_COUNT("etcd_network_peer_round_trip_time_seconds_count"),
     RECEIVING_SNAPSHOT("etcd_network_snapshot_receive_inflights_total"),
     PROCESS_START("process_start_time_seconds"),
-REQUESTS_BY_TIME("grpc_server_handling_seconds_bucket"),
-CLIENT_REFUSALS("binnacle_client_refusals_total"),
-RESOURCE_USED("binnacle_client_resource_used"),
-RESOURCE_LIMIT("binnacle_client_resource_limit"),
-LARGEST_HOLDER("binnacle_client_resource_held"),
-/** The user and the prefix of a holder. They come from a call that needs a login, and are never saved. */
-HOLDER_NAMES("binnacle_client_resource_holder"),
-BUILD("binnacle_build_info"),
+    REQUESTS_BY_TIME("grpc_server_handling_seconds_bucket"),
+    CLIENT_REFUSALS("binnacle_client_refusals_total"),
+    RESOURCE_USED("binnacle_client_resource_used"),
+    RESOURCE_LIMIT("binnacle_client_resource_limit"),
+    LARGEST_HOLDER("binnacle_client_resource_held"),
+    /** The user and the prefix of a holder. They come from a call that needs a login, and are never saved. */
+    HOLDER_NAMES("binnacle_client_resource_holder"),
+    BUILD("binnacle_build_info"),
     UPTIME("binnacle_uptime_seconds"),
     MEMBERS("binnacle_cluster_member"),
     HEALING("binnacle_member_healing"),
@@ -73,12 +73,13 @@ BUILD("binnacle_build_info"),
     }
 
     /** Of the hundreds of buckets of all methods, the rules need two for each kind of read and write. */
-boolean keeps(Map<String, String> labels) {
-return this != REQUESTS_BY_TIME || (labels.getOrDefault("grpc_method", "").matches("Range|Put|DeleteRange|Txn")
- && labels.getOrDefault("le", "").matches("1|1\\.0|\\+Inf"));
-}
+    boolean keeps(Map<String, String> labels) {
+        return this != REQUESTS_BY_TIME
+                || (labels.getOrDefault("grpc_method", "").matches("Range|Put|DeleteRange|Txn")
+                        && labels.getOrDefault("le", "").matches("1|1\\.0|\\+Inf"));
+    }
 
-static Optional<DiagnosedMetric> named(String name) {
+    static Optional<DiagnosedMetric> named(String name) {
         return Optional.ofNullable(BY_NAME.get(name));
     }
 }

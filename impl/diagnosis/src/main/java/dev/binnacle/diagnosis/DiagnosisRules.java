@@ -27,9 +27,15 @@ public final class DiagnosisRules {
         List<ClusterFinding> ofQuorum = quorum.findings();
         boolean isStopped = ofQuorum.stream().anyMatch(finding -> finding.severity() == Severity.CRITICAL);
         List<ClusterFinding> ofMembers = members.findings();
-List<ClusterFinding> ofLinks = links.findings();
-ClientRules clients = new ClientRules(cluster, isStopped || !ofMembers.isEmpty() || !ofLinks.isEmpty());
-List<ClusterFinding> findings = Stream.of(new SeparateStoreRules(before, after).findings(), ofQuorum, ofMembers, ofLinks, clients.findings(), new UpkeepRules(cluster).findings())
+        List<ClusterFinding> ofLinks = links.findings();
+        ClientRules clients = new ClientRules(cluster, isStopped || !ofMembers.isEmpty() || !ofLinks.isEmpty());
+        List<ClusterFinding> findings = Stream.of(
+                        new SeparateStoreRules(before, after).findings(),
+                        ofQuorum,
+                        ofMembers,
+                        ofLinks,
+                        clients.findings(),
+                        new UpkeepRules(cluster).findings())
                 .flatMap(List::stream)
                 .map(finding ->
                         isStopped && finding.kind().canStopService() ? finding.with(Severity.CRITICAL) : finding)
@@ -50,7 +56,8 @@ List<ClusterFinding> findings = Stream.of(new SeparateStoreRules(before, after).
     private static List<String> gaps(ObservedCluster cluster, ClusterFacts facts) {
         List<String> gaps = new ArrayList<>();
         if (cluster.members().isEmpty()) {
-            gaps.add("No endpoint has named the members of its cluster. Where the connection is refused, no member runs: start it with its data dir, and read the end of its log.");
+            gaps.add(
+                    "No endpoint has named the members of its cluster. Where the connection is refused, no member runs: start it with its data dir, and read the end of its log.");
         }
         for (ObservedMember member : cluster.members()) {
             if (!member.answers()) {
@@ -67,9 +74,10 @@ List<ClusterFinding> findings = Stream.of(new SeparateStoreRules(before, after).
                 gaps.add(member.name() + " has just started, or has answered only once. Run this command again.");
             } else if (member.runs() && member.now(DiagnosedMetric.HAS_LEADER) != 1) {
                 gaps.add(member.name() + " knows no leader, so what it shows of the cluster may be old.");
-            } else if (hasTrial(member, TrialOutcome.NOT_TRIED) && facts.readings().stream().anyMatch(reading -> mayBeFailedClientPort(reading, member))) {
-gaps.add(member.name() + " shows its metrics, but this command could not connect to it as a client.");
-}
+            } else if (hasTrial(member, TrialOutcome.NOT_TRIED)
+                    && facts.readings().stream().anyMatch(reading -> mayBeFailedClientPort(reading, member))) {
+                gaps.add(member.name() + " shows its metrics, but this command could not connect to it as a client.");
+            }
         }
         if (facts.readings().stream().anyMatch(DiagnosisRules::waitsForData)
                 && cluster.where(member -> waitsForData(member.after())).isEmpty()) {
@@ -82,29 +90,34 @@ gaps.add(member.name() + " shows its metrics, but this command could not connect
     }
 
     private static boolean hasTrial(ObservedMember member, TrialOutcome outcome) {
-return ClientRules.mustServe(member) && member.after().trial().outcome() == outcome;
-}
+        return ClientRules.mustServe(member) && member.after().trial().outcome() == outcome;
+    }
 
-private static boolean mayBeFailedClientPort(Reading reading, ObservedMember member) {
-List<String> urls = member.listed().clientUrls();
-return reading.contact() != Contact.ANSWERED && (urls.isEmpty() || urls.contains(reading.endpoint()));
-}
+    private static boolean mayBeFailedClientPort(Reading reading, ObservedMember member) {
+        List<String> urls = member.listed().clientUrls();
+        return reading.contact() != Contact.ANSWERED && (urls.isEmpty() || urls.contains(reading.endpoint()));
+    }
 
-/** Where the verdict rests only on the counts of the members. */
-private static List<String> missingTrials(ObservedCluster cluster) {
-List<String> sentences = new ArrayList<>();
-List<ObservedMember> denying = cluster.where(member -> hasTrial(member, TrialOutcome.DENIED));
-if (!denying.isEmpty()) {
-sentences.add("This command may not read and watch at %s: %s. To try that, give it --user with the role root.".formatted(ObservedMember.names(denying), denying.get(0).after().trial().failure()));
-}
-List<ObservedMember> untried = cluster.where(member -> hasTrial(member, TrialOutcome.NOT_TRIED));
-if (!untried.isEmpty()) {
-sentences.add("No read and no watch was tried at %s. That needs a connection to a client URL.".formatted(ObservedMember.names(untried)));
-}
-return sentences;
-}
+    /** Where the verdict rests only on the counts of the members. */
+    private static List<String> missingTrials(ObservedCluster cluster) {
+        List<String> sentences = new ArrayList<>();
+        List<ObservedMember> denying = cluster.where(member -> hasTrial(member, TrialOutcome.DENIED));
+        if (!denying.isEmpty()) {
+            sentences.add(
+                    "This command may not read and watch at %s: %s. To try that, give it --user with the role root."
+                            .formatted(
+                                    ObservedMember.names(denying),
+                                    denying.get(0).after().trial().failure()));
+        }
+        List<ObservedMember> untried = cluster.where(member -> hasTrial(member, TrialOutcome.NOT_TRIED));
+        if (!untried.isEmpty()) {
+            sentences.add("No read and no watch was tried at %s. That needs a connection to a client URL."
+                    .formatted(ObservedMember.names(untried)));
+        }
+        return sentences;
+    }
 
-private static boolean waitsForData(Reading reading) {
+    private static boolean waitsForData(Reading reading) {
         return reading.memberId().isEmpty() && reading.samples().value(DiagnosedMetric.HEALING) == 1;
     }
 
@@ -137,7 +150,7 @@ private static boolean waitsForData(Reading reading) {
                                     isEtcd ? "a hanging disk, a silent cut between two followers, backups, " : ""));
         }
         limits.addAll(missingTrials(cluster));
-return limits;
+        return limits;
     }
 
     private static MemberSummary summaryOf(ObservedMember member, ObservedCluster cluster) {

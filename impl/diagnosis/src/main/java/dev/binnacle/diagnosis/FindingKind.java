@@ -5,7 +5,7 @@ import java.util.Locale;
 /** The problems that a diagnosis knows. Among findings of one severity, they are shown in this order: causes first. */
 public enum FindingKind {
     SEPARATE_STORES,
-NO_MAJORITY,
+    NO_MAJORITY,
     MEMBER_DOWN,
     MEMBER_REFUSED,
     DISK_HANGS,
@@ -21,9 +21,9 @@ NO_MAJORITY,
     NO_FAILURE_TOLERATED,
     ALARM,
     SPACE_RUNS_OUT,
-CLIENT_HOLDS_MOST,
-CLIENTS_REFUSED,
-CLIENTS_WAIT,
+    CLIENT_HOLDS_MOST,
+    CLIENTS_REFUSED,
+    CLIENTS_WAIT,
     CERTIFICATE_EXPIRES,
     BACKUP_LATE,
     MIXED_RELEASES;

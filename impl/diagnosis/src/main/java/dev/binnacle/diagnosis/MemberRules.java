@@ -144,7 +144,10 @@ record MemberRules(ObservedCluster cluster, LinkRules links) {
     private Optional<ClusterFinding> slowDisks() {
         return collect(cluster, FindingKind.DISK_SLOW, "the disk is slow on %s", MemberRules::slowDisk)
                 .map(finding -> finding.advising(
-                        (cluster.hasOneMember() ? "Each write waits for a sync." : "A write waits for the syncs of a majority.") + " Look for other work on the disk, or a limit of its volume"
+                        (cluster.hasOneMember()
+                                        ? "Each write waits for a sync."
+                                        : "A write waits for the syncs of a majority.")
+                                + " Look for other work on the disk, or a limit of its volume"
                                 + (finding.members().size() > 1 ? ", and for storage that these members share" : "")
                                 + ". Run the command on that machine.",
                         "iostat -x 1 5"));
@@ -195,7 +198,9 @@ record MemberRules(ObservedCluster cluster, LinkRules links) {
                     return isReceiving || (isBehind && !isHindered(member)) ? List.of(progress(member)) : List.of();
                 })
                 .map(finding -> finding.advising(
-                        "Reads and writes at a member wait until it has caught up" + (cluster.hasOneMember() ? "" : ", so send clients to the others") + ". If the gap does not shrink, write less, and look at the disk and the processor of the member.",
+                        "Reads and writes at a member wait until it has caught up"
+                                + (cluster.hasOneMember() ? "" : ", so send clients to the others")
+                                + ". If the gap does not shrink, write less, and look at the disk and the processor of the member.",
                         "etcdctl endpoint status -w table --endpoints "
                                 + ObservedMember.endpoints(cluster.where(ObservedMember::runs))));
     }

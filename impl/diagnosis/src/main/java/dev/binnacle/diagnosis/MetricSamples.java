@@ -79,7 +79,10 @@ public record MetricSamples(List<Series> series) {
 
     /** The lines that {@link #parse} reads, without those that name users and keys. */
     public List<String> lines() {
-        return series.stream().filter(each -> each.metric != DiagnosedMetric.HOLDER_NAMES).map(Series::line).toList();
+        return series.stream()
+                .filter(each -> each.metric != DiagnosedMetric.HOLDER_NAMES)
+                .map(Series::line)
+                .toList();
     }
 
     /** These samples, and those of {@code others} whose metrics are missing here. */

@@ -81,7 +81,9 @@ record ObservedCluster(List<ObservedMember> members, List<Reading> strangers) {
         Comparator<Reading> bySize =
                 Comparator.comparingInt(reading -> reading.samples().series().size());
         Optional<Reading> own = facts.readings().stream()
-                .filter(reading -> reading.memberId().equals(member.id())).max(bySize).map(reading -> reading.with(trialOf(member, facts)));
+                .filter(reading -> reading.memberId().equals(member.id()))
+                .max(bySize)
+                .map(reading -> reading.with(trialOf(member, facts)));
         return own.or(() -> facts.readings().stream()
                         .filter(reading -> member.clientUrls().contains(reading.endpoint())
                                 || reading.endpoint().equals(knownEndpoint))
@@ -98,15 +100,20 @@ record ObservedCluster(List<ObservedMember> members, List<Reading> strangers) {
     }
 
     /** The metrics may come from another port than the one that serves clients. */
-private static ClientTrial trialOf(ListedMember member, ClusterFacts facts) {
-return facts.readings().stream().filter(reading -> reading.memberId().equals(member.id())).map(Reading::trial)
-.min(Comparator.comparing(ClientTrial::outcome)).orElse(ClientTrial.NONE);
-}
+    private static ClientTrial trialOf(ListedMember member, ClusterFacts facts) {
+        return facts.readings().stream()
+                .filter(reading -> reading.memberId().equals(member.id()))
+                .map(Reading::trial)
+                .min(Comparator.comparing(ClientTrial::outcome))
+                .orElse(ClientTrial.NONE);
+    }
 
-/** Advice for such a cluster cannot count on other members. */
-boolean hasOneMember() { return members.size() == 1; }
+    /** Advice for such a cluster cannot count on other members. */
+    boolean hasOneMember() {
+        return members.size() == 1;
+    }
 
-List<ObservedMember> where(Predicate<ObservedMember> condition) {
+    List<ObservedMember> where(Predicate<ObservedMember> condition) {
         return members.stream().filter(condition).toList();
     }
 

@@ -54,11 +54,15 @@ record QuorumRules(ObservedCluster cluster, LinkRules links, MemberRules members
     }
 
     private ClusterFinding onlyMemberFails() {
-return ClusterFinding.of(FindingKind.NO_MAJORITY, cluster.members(), "the only member cannot confirm a write").with(Severity.CRITICAL)
-.because(List.of(tally())).advising("Repair what the next finding names, and keep the data dir. Restore a backup only if the disk is lost.", "");
-}
+        return ClusterFinding.of(FindingKind.NO_MAJORITY, cluster.members(), "the only member cannot confirm a write")
+                .with(Severity.CRITICAL)
+                .because(List.of(tally()))
+                .advising(
+                        "Repair what the next finding names, and keep the data dir. Restore a backup only if the disk is lost.",
+                        "");
+    }
 
-private ClusterFinding noMajority() {
+    private ClusterFinding noMajority() {
         List<ObservedMember> working = working();
         List<String> evidence = new ArrayList<>(List.of(tally()));
         cluster.where(cluster::isOutOfReach).forEach(member -> evidence.add(member.describeSilence()));
@@ -148,7 +152,10 @@ private ClusterFinding noMajority() {
                 .with(Severity.CRITICAL)
                 .because(List.of(evidence, tally()))
                 .advising(
-                        "Repair what the other findings name. If there is none, " + (cluster.hasOneMember() ? "the member may still be starting: run this command again, and read its log." : "an election may be in progress: run this command again, and read the members' logs."),
+                        "Repair what the other findings name. If there is none, "
+                                + (cluster.hasOneMember()
+                                        ? "the member may still be starting: run this command again, and read its log."
+                                        : "an election may be in progress: run this command again, and read the members' logs."),
                         ""));
     }
 

@@ -15,8 +15,8 @@ public final class Thresholds {
     /** The part of its time that a member spends in shorter pauses. */
     public static final double PAUSED_SHARE = 0.25;
     /** A read or a write of a client. */
-public static final double SLOW_REQUEST_SECONDS = 1;
-/** The age of the oldest change that the backup lacks. */
+    public static final double SLOW_REQUEST_SECONDS = 1;
+    /** The age of the oldest change that the backup lacks. */
     public static final double LATE_BACKUP_SECONDS = 60;
 
     public static final double CERTIFICATE_SECONDS = 14 * 86_400;

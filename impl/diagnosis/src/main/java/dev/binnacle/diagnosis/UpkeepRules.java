@@ -55,8 +55,10 @@ record UpkeepRules(ObservedCluster cluster) {
                 .with(Severity.CRITICAL)
                 .because(evidence);
         if (type.equals("CORRUPT") && cluster.hasOneMember()) {
-return Optional.of(finding.advising("The log of the member says why the alarm was raised. If its data is damaged, keep a copy of the data dir and restore a backup. Otherwise run etcdctl alarm disarm.", "etcdctl alarm list"));
-} else if (type.equals("CORRUPT")) {
+            return Optional.of(finding.advising(
+                    "The log of the member says why the alarm was raised. If its data is damaged, keep a copy of the data dir and restore a backup. Otherwise run etcdctl alarm disarm.",
+                    "etcdctl alarm list"));
+        } else if (type.equals("CORRUPT")) {
             return Optional.of(finding.advising(
                     "The data of the members differs. Compare their hashes, replace the member that differs from the majority, and then run etcdctl alarm disarm.",
                     "etcdctl endpoint hashkv --cluster"));

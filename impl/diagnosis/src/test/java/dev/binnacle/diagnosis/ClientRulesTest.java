@@ -1,23 +1,30 @@
 package dev.binnacle.diagnosis;
 
-import dev.binnacle.diagnosis.ClientTrial.TrialOutcome;
-import org.junit.jupiter.api.Test;
-import dev.binnacle.diagnosis.ClusterFinding.Severity;
-import java.util.List;
-import dev.binnacle.diagnosis.Diagnosis.Health;
-import dev.binnacle.diagnosis.ClusterFacts.Contact;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.diagnosis.ClientTrial.TrialOutcome;
+import dev.binnacle.diagnosis.ClusterFacts.Contact;
+import dev.binnacle.diagnosis.ClusterFinding.Severity;
+import dev.binnacle.diagnosis.Diagnosis.Health;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** A cluster is healthy only if its endpoints serve clients, and from one store. */
 class ClientRulesTest {
     private final FakeCluster cluster = new FakeCluster(3);
 
-    private ClusterFinding first() { return cluster.diagnose().findings().get(0); }
+    private ClusterFinding first() {
+        return cluster.diagnose().findings().get(0);
+    }
 
     private void holdWatches(double bytesBefore, double bytesAfter) {
         cluster.set(2, "binnacle_client_resource_limit{resource=\"watches\"}", 20e6)
                 .set(2, "binnacle_client_resource_used{resource=\"watches\"}", bytesBefore, bytesAfter)
-                .set(2, "binnacle_client_resource_held{resource=\"watches\",address=\"10.0.0.7\"}", bytesBefore, bytesAfter);
+                .set(
+                        2,
+                        "binnacle_client_resource_held{resource=\"watches\",address=\"10.0.0.7\"}",
+                        bytesBefore,
+                        bytesAfter);
     }
 
     @Test
@@ -32,7 +39,10 @@ class ClientRulesTest {
     void a_fault_comes_before_the_refusals_that_follow_from_it() {
         cluster.trial(2, TrialOutcome.FAILED, 3, "no answer").set(2, "binnacle_disk_hanging", 1);
 
-        assertThat(cluster.diagnose().findings()).extracting(ClusterFinding::kind).startsWith(FindingKind.DISK_HANGS).contains(FindingKind.CLIENTS_REFUSED);
+        assertThat(cluster.diagnose().findings())
+                .extracting(ClusterFinding::kind)
+                .startsWith(FindingKind.DISK_HANGS)
+                .contains(FindingKind.CLIENTS_REFUSED);
     }
 
     @Test
@@ -49,7 +59,8 @@ class ClientRulesTest {
     void good_metrics_beside_a_client_port_that_fails_are_not_healthy() {
         FakeCluster one = new FakeCluster(1).withoutList().trial(1, TrialOutcome.NOT_TRIED, 0, "");
 
-        assertThat(one.add("http://m1:1", Contact.FAILED, "").diagnose().health()).isEqualTo(Health.CANNOT_TELL);
+        assertThat(one.add("http://m1:1", Contact.FAILED, "").diagnose().health())
+                .isEqualTo(Health.CANNOT_TELL);
     }
 
     @Test
@@ -67,16 +78,23 @@ class ClientRulesTest {
         cluster.set(2, bucket.formatted("Range", "1.0"), 10, 100).set(2, bucket.formatted("Range", "+Inf"), 20, 120);
         cluster.set(3, bucket.formatted("Lock", "1.0"), 0).set(3, bucket.formatted("Lock", "+Inf"), 0, 50);
 
-        assertThat(first().evidence()).containsExactly("This command needed 2.0 s to read at m1.", "10 of the last 100 requests at m2 took more than a second.");
+        assertThat(first().evidence())
+                .containsExactly(
+                        "This command needed 2.0 s to read at m1.",
+                        "10 of the last 100 requests at m2 took more than a second.");
     }
 
     @Test
     void the_client_that_holds_most_of_a_limit_is_named_but_not_in_a_bundle() {
-        String names = "binnacle_client_resource_holder{resource=\"watches\",address=\"10.0.0.7\",user=\"app\",prefix=\"/jobs/\"}";
+        String names =
+                "binnacle_client_resource_holder{resource=\"watches\",address=\"10.0.0.7\",user=\"app\",prefix=\"/jobs/\"}";
         holdWatches(14e6, 15e6);
         cluster.set(2, names, 1);
 
-        assertThat(first().evidence()).singleElement().asString().contains("10.0.0.7", "15 MB", "user is app", "/jobs/");
+        assertThat(first().evidence())
+                .singleElement()
+                .asString()
+                .contains("10.0.0.7", "15 MB", "user is app", "/jobs/");
         assertThat(MetricSamples.parse(names + " 1").lines()).isEmpty();
     }
 
@@ -120,7 +138,10 @@ class ClientRulesTest {
                 new FakeCluster(1).set(1, "etcd_server_proposals_applied_total", 50, 60),
                 new FakeCluster(1).set(1, "etcd_debugging_server_alarms{alarm_type=\"CORRUPT\",server_id=\"1\"}", 1),
                 new FakeCluster(1).trial(1, TrialOutcome.FAILED, 3, "no answer"))) {
-            assertThat(one.diagnose().findings()).isNotEmpty().allSatisfy(finding -> assertThat(finding.title() + finding.advice()).doesNotContain("majority", "members", "others", "election"));
+            assertThat(one.diagnose().findings())
+                    .isNotEmpty()
+                    .allSatisfy(finding -> assertThat(finding.title() + finding.advice())
+                            .doesNotContain("majority", "members", "others", "election"));
         }
     }
 }

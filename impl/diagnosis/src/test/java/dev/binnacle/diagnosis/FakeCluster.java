@@ -1,11 +1,11 @@
 package dev.binnacle.diagnosis;
 
 import dev.binnacle.diagnosis.ClientTrial.TrialOutcome;
-import java.util.HashMap;
 import dev.binnacle.diagnosis.ClusterFacts.Contact;
 import dev.binnacle.diagnosis.ClusterFacts.ListedMember;
 import dev.binnacle.diagnosis.ClusterFacts.Reading;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,15 +19,15 @@ final class FakeCluster {
     private final List<Map<String, double[]>> series = new ArrayList<>();
     private final List<Contact> contacts = new ArrayList<>();
     private final Map<Integer, ClientTrial> trials = new HashMap<>();
-private final List<Reading> otherPorts = new ArrayList<>();
-private boolean isListed = true;
+    private final List<Reading> otherPorts = new ArrayList<>();
+    private boolean isListed = true;
 
     FakeCluster(int size) {
         for (int n = 1; n <= size; n++) {
             listed.add(new ListedMember("" + n, "m" + n, List.of("http://m" + n + ":2380"), List.of(urlOf(n)), false));
             series.add(new LinkedHashMap<>());
             contacts.add(Contact.ANSWERED);
-trial(n, TrialOutcome.SERVED, 0.01, "");
+            trial(n, TrialOutcome.SERVED, 0.01, "");
             set(n, "etcd_server_id{server_id=\"" + n + "\"}", 1)
                     .set(n, "etcd_server_has_leader", 1)
                     .set(n, "etcd_server_is_leader", n == 1 ? 1 : 0);
@@ -87,17 +87,17 @@ trial(n, TrialOutcome.SERVED, 0.01, "");
     }
 
     FakeCluster trial(int member, TrialOutcome outcome, double seconds, String failure) {
-trials.put(member, new ClientTrial(outcome, "read", seconds, failure));
-return this;
-}
+        trials.put(member, new ClientTrial(outcome, "read", seconds, failure));
+        return this;
+    }
 
-/** A further endpoint, which gives the same answer twice. */
-FakeCluster add(String endpoint, Contact contact, String metrics) {
-otherPorts.add(new Reading(endpoint, NOW_SECONDS * 1_000, contact, "", MetricSamples.parse(metrics)));
-return this;
-}
+    /** A further endpoint, which gives the same answer twice. */
+    FakeCluster add(String endpoint, Contact contact, String metrics) {
+        otherPorts.add(new Reading(endpoint, NOW_SECONDS * 1_000, contact, "", MetricSamples.parse(metrics)));
+        return this;
+    }
 
-FakeCluster withoutList() {
+    FakeCluster withoutList() {
         isListed = false;
         return this;
     }
@@ -130,9 +130,10 @@ FakeCluster withoutList() {
                     (NOW_SECONDS - 5 + 5L * round) * 1_000,
                     contacts.get(i),
                     answers ? "" : "no answer",
-                    MetricSamples.parse(answers ? text : ""), trials.getOrDefault(i + 1, ClientTrial.NONE)));
+                    MetricSamples.parse(answers ? text : ""),
+                    trials.getOrDefault(i + 1, ClientTrial.NONE)));
         }
         readings.addAll(otherPorts);
-return new ClusterFacts(isListed ? listed : List.of(), readings);
+        return new ClusterFacts(isListed ? listed : List.of(), readings);
     }
 }

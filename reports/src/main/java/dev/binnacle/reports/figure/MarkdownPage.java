@@ -114,6 +114,7 @@ public final class MarkdownPage {
                 new EtcdBugTable(campaigns, Path.of(words.get(1)))
                         .figure(EtcdBug.readAll(page.resolveSibling(words.get(1))));
             case "timeline/2" -> TimelineFigure.of(campaigns, words.get(1), picture(words.get(2)));
+            case "neighbours/0" -> NeighbourTable.of(campaigns);
             case "bench/0" -> BenchFigure.of(runs, null, lines);
             case "bench/1" -> BenchFigure.of(runs, picture(words.get(1)), lines);
             case "campaign-machine/0" -> machines(campaigns.all(), "campaign");
@@ -121,7 +122,7 @@ public final class MarkdownPage {
                 machines(runs.stream().filter(run -> run.run().isBench()).toList(), "bench");
             default ->
                 throw new IllegalArgumentException("'" + String.join(" ", words) + "' is not a figure; expected"
-                        + " etcd-bugs LIST, timeline SCENARIO PICTURE, bench [PICTURE],"
+                        + " etcd-bugs LIST, timeline SCENARIO PICTURE, neighbours, bench [PICTURE],"
                         + " campaign-machine or bench-machine");
         };
     }

@@ -104,7 +104,9 @@ final class EndpointReader implements AutoCloseable {
         CompletableFuture<MetricsPage> page = CompletableFuture.completedFuture(timeoutMs)
                 .thenComposeAsync(this::fetch, threads)
                 .orTimeout(timeoutMs, TimeUnit.MILLISECONDS);
-        return timed(page).thenCombine(timed(calls), (metrics, status) -> readingOf(metrics, status, timeoutMs)).thenCombine(TrialClient.run(loggedIn, calls, timeoutMs), Reading::with);
+        return timed(page)
+                .thenCombine(timed(calls), (metrics, status) -> readingOf(metrics, status, timeoutMs))
+                .thenCombine(TrialClient.run(loggedIn, calls, timeoutMs), Reading::with);
     }
 
     private CompletableFuture<MetricsPage> fetch(int timeoutMs) {

@@ -1,10 +1,8 @@
 package dev.binnacle.inspect.diagnose;
 
-import dev.binnacle.diagnosis.ClientTrial;
-import org.jspecify.annotations.Nullable;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
-import com.google.gson.JsonParseException;
+import dev.binnacle.diagnosis.ClientTrial;
 import dev.binnacle.diagnosis.ClusterFacts;
 import dev.binnacle.diagnosis.ClusterFacts.Contact;
 import dev.binnacle.diagnosis.ClusterFacts.ListedMember;
@@ -17,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** All that the rules get, as a JSON file. It has names and URLs of members, and metrics: no keys, values or logins. */
 record FactBundle(ClusterFacts before, ClusterFacts after) {
@@ -38,7 +37,8 @@ record FactBundle(ClusterFacts before, ClusterFacts after) {
                                     each.timeMs(),
                                     each.contact(),
                                     each.failure(),
-                                    each.samples().lines(), each.trial()))
+                                    each.samples().lines(),
+                                    each.trial()))
                             .toList());
         }
 
@@ -58,14 +58,21 @@ record FactBundle(ClusterFacts before, ClusterFacts after) {
     }
 
     /** @param trial null in the bundles of builds that made none */
-private record ReadingJson(String endpoint, long timeMs, Contact contact, String failure, List<String> metrics, @Nullable ClientTrial trial) {
+    private record ReadingJson(
+            String endpoint,
+            long timeMs,
+            Contact contact,
+            String failure,
+            List<String> metrics,
+            @Nullable ClientTrial trial) {
         Reading reading() {
             return new Reading(
                     Objects.requireNonNull(endpoint),
                     timeMs,
                     Objects.requireNonNull(contact),
                     Objects.requireNonNull(failure),
-                    MetricSamples.parse(String.join("\n", metrics)), Objects.requireNonNullElse(trial, ClientTrial.NONE));
+                    MetricSamples.parse(String.join("\n", metrics)),
+                    Objects.requireNonNullElse(trial, ClientTrial.NONE));
         }
     }
 

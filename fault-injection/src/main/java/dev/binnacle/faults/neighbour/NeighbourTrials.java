@@ -1,0 +1,116 @@
+package dev.binnacle.faults.neighbour;
+
+import dev.binnacle.faults.cluster.CampaignCluster;
+import dev.binnacle.faults.recording.OperationStatistics;
+import dev.binnacle.faults.recording.RunClock;
+import dev.binnacle.reports.run.RunVerdict;
+import dev.binnacle.reports.run.ValidatorResult;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Runs one generated client after the other on a cluster, beside a well-behaved client at each member. */
+public final class NeighbourTrials implements AutoCloseable {
+    /** A stall can look shorter than it is by this much. */
+    private static final long ROUND_PAUSE_MS = 25;
+    /** The first requests load classes, in the members and here. */
+    private static final long WARM_UP_MS = 1_000;
+    /** A member still has work when a client has left. */
+    private static final long AFTERMATH_MS = 300;
+    /** A client pauses for this part of the time limit of a step. */
+    private static final int PAUSE_DIVISOR = 20;
+
+    private final CampaignCluster cluster;
+    private final RunClock clock;
+    private final List<WellBehavedClient> clients;
+    private final ExecutorService threads =
+            Executors.newCachedThreadPool(new DefaultThreadFactory("well-behaved", true));
+
+    public NeighbourTrials(CampaignCluster cluster, RunClock clock, OperationStatistics statistics) {
+        this.cluster = cluster;
+        this.clock = clock;
+        this.clients = cluster.members().stream()
+                .map(member -> new WellBehavedClient(
+                        member,
+                        cluster.backend().clientEndpoint(member),
+                        clock,
+                        statistics,
+                        !cluster.system().api().isKubernetes()))
+                .toList();
+    }
+
+    /** The well-behaved clients get their watches and leases, without a neighbour. */
+    public ValidatorResult warmUp() {
+        return serveDuring("warm-up", () -> clock.waitMs(WARM_UP_MS)).result(1, List.of());
+    }
+
+    /** @param stepNsMax after this time, the neighbour goes on to its next step */
+    public ValidatorResult run(NeighbourKind kind, long seed, long stepNsMax) {
+        boolean isKubernetes = cluster.system().api().isKubernetes();
+        if (isKubernetes && kind == NeighbourKind.EXPIRING_LEASES) {
+            return ValidatorResult.of(
+                    kind.workload(), RunVerdict.NOT_APPLICABLE, "Leases need 'api etcd' in the store file.", 0);
+        }
+        NeighbourShape shape = NeighbourGenerator.generate(kind, seed);
+        String member = cluster.members().get(shape.memberNumber() % clients.size());
+        String role = cluster.leader()
+                .filter(member::equals)
+                .map(leader -> ", the leader")
+                .orElse("");
+        long startNs = clock.nowNs();
+        NeighbourCalls calls = new NeighbourCalls(stepNsMax, () -> cluster.isRunning(member));
+        NeighbourClient neighbour =
+                new NeighbourClient(shape, new KeyRequests("bad" + kind.ordinal()), calls, isKubernetes);
+        ServiceRecord record = serveDuring(kind.workload(), () -> {
+            try (calls) {
+                neighbour.run(cluster.backend().clientEndpoint(member), stepNsMax / PAUSE_DIVISOR);
+                if (kind == NeighbourKind.EXPIRING_LEASES) {
+                    neighbour.awaitExpiry();
+                }
+            }
+            clock.waitMs(AFTERMATH_MS);
+        });
+        List<String> sentences = new ArrayList<>(
+                List.of("The neighbour used " + member + role + ". " + shape.describe(), neighbour.describeAccepted()));
+        sentences.addAll(calls.describe());
+        return record.result(neighbour.writtenCount(), sentences)
+                .withDuration(TimeUnit.NANOSECONDS.toMillis(clock.nowNs() - startNs));
+    }
+
+    /** Each client ends with a whole round after the action, which shows that it still has its watch and lease. */
+    private ServiceRecord serveDuring(String name, Runnable action) {
+        ServiceRecord record = new ServiceRecord(name);
+        AtomicBoolean isOver = new AtomicBoolean();
+        List<CompletableFuture<Void>> rounds = clients.stream()
+                .map(client -> CompletableFuture.runAsync(
+                        () -> {
+                            while (!isOver.get()) {
+                                client.runRound(record);
+                                clock.waitMs(ROUND_PAUSE_MS);
+                            }
+                            if (cluster.members().stream().allMatch(cluster::isRunning)) {
+                                client.runRound(record);
+                            }
+                        },
+                        threads))
+                .toList();
+        try {
+            action.run();
+        } finally {
+            isOver.set(true);
+        }
+        rounds.forEach(CompletableFuture::join);
+        return record;
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        clients.forEach(WellBehavedClient::close);
+    }
+}
