@@ -63,7 +63,9 @@ public record BinnacleBuild(Path root, Path jar, String version) {
         return command;
     }
 
-    /** As {@link #command}, with the options and variables that the launcher would choose in a container of this size. */
+    /**
+     * As {@link #command}, with the options and variables that the launcher would choose in a container of this size.
+     */
     List<String> commandWithMemory(int memoryMib) {
         String script =
                 ". \"$0\"; find_memory_limit() { limit_mib=%1$d; }; java_version=%2$d java=$1 BINNACLE_JAVA_OPTS=; shift; choose_jvm_options \"$@\"; exec \"$java\" -XX:MaxRAM=%1$dm $jvm_options \"$@\"";

@@ -11,14 +11,17 @@ import java.util.stream.Stream;
 /**
  * Judges whether the members serve clients: by the command's own trial, and by what they have counted of the others.
  *
- * @param hasOtherCause whether a member, a disk or a link has a finding. Refusals and waits may follow from that, so they then come after it and blame no member.
+ * @param hasOtherCause whether a member, a disk or a link has a finding. Refusals and waits may follow from that, so
+ *     they then come after it and blame no member.
  */
 record ClientRules(ObservedCluster cluster, boolean hasOtherCause) {
     /** A few large lists may take long in a healthy cluster. */
     private static final int SLOW_COUNT_MIN = 3;
 
     private static final double SLOW_SHARE_MIN = 0.01;
-    /** The only client of a store holds all that is in use, which matters only if that is a notable part of the limit. */
+    /**
+     * The only client of a store holds all that is in use, which matters only if that is a notable part of the limit.
+     */
     private static final double NOTABLE_SHARE = 0.01;
 
     List<ClusterFinding> findings() {
@@ -116,7 +119,9 @@ record ClientRules(ObservedCluster cluster, boolean hasOtherCause) {
                                 "ss -tnp"));
     }
 
-    /** Most of the limit is always a finding. Most of what is in use is one while clients suffer without another cause. */
+    /**
+     * Most of the limit is always a finding. Most of what is in use is one while clients suffer without another cause.
+     */
     private List<String> holdersAt(ObservedMember member) {
         boolean doClientsSuffer = !hasOtherCause
                 && !(refusalsAt(member).isEmpty() && waitsAt(member).isEmpty());

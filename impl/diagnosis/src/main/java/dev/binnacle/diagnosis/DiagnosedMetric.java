@@ -37,7 +37,7 @@ public enum DiagnosedMetric {
     RESOURCE_LIMIT("binnacle_client_resource_limit"),
     LARGEST_HOLDER("binnacle_client_resource_held"),
     /** The user and the prefix of a holder. They come from a call that needs a login, and are never saved. */
-    HOLDER_NAMES("binnacle_client_resource_holder"),
+    HOLDER_NAMES("holder_names"),
     BUILD("binnacle_build_info"),
     UPTIME("binnacle_uptime_seconds"),
     MEMBERS("binnacle_cluster_member"),

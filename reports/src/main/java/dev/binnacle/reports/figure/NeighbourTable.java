@@ -17,7 +17,10 @@ final class NeighbourTable {
 
     private NeighbourTable() {}
 
-    /** Only seeds that both systems have run count. A missed target is shown, but only a run that is not VALID is a problem. */
+    /**
+     * Only seeds that both systems have run count. A missed target is shown, but only a run that is not VALID is a
+     * problem.
+     */
     static Figure of(CampaignRuns campaigns) throws MissingRunsException {
         CampaignRuns runs = new CampaignRuns(campaigns.all().stream()
                 .filter(run -> checks(run).findAny().isPresent())

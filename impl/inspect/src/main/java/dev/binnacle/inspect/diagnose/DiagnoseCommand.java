@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "binnacle diagnose [OPTIONS] [BUNDLE]%n",
         description = {
             "Says what is wrong with a cluster of Binnacle or etcd, where, and what to do.",
-            "It reads all members twice, five seconds apart. It changes nothing, and needs no leader.",
+            "It asks all members twice, five seconds apart, and tries a read and a watch. It changes nothing.",
             ""
         },
         footer = {

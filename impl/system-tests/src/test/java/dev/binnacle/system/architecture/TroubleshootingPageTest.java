@@ -99,7 +99,7 @@ class TroubleshootingPageTest {
         assertThat(matchesIn("docs/operating/diagnose.md", "(?m)^\\| `([a-z-]+)` \\| [A-Z\\[]"))
                 .containsExactlyElementsOf(codes);
         assertThat(matchesIn("impl/distribution/src/main/package/conf/prometheus-alerts.yml", "finding: ([a-z-]+)"))
-                .containsExactlyInAnyOrderElementsOf(codes);
+                .hasSameElementsAs(codes);
     }
 
     @Test
