@@ -86,8 +86,7 @@ class ClientRulesTest {
 
     @Test
     void the_client_that_holds_most_of_a_limit_is_named_but_not_in_a_bundle() {
-        String names =
-                "holder_names{resource=\"watches\",address=\"10.0.0.7\",user=\"app\",prefix=\"/jobs/\"}";
+        String names = "holder_names{resource=\"watches\",address=\"10.0.0.7\",user=\"app\",prefix=\"/jobs/\"}";
         holdWatches(14e6, 15e6);
         cluster.set(2, names, 1);
 

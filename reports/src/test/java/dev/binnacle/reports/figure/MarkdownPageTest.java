@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.binnacle.reports.json.MalformedFileException;
 import dev.binnacle.reports.run.Activity;
 import dev.binnacle.reports.run.FaultPlan;
+import dev.binnacle.reports.run.LatencyHistogram;
 import dev.binnacle.reports.run.Measurement;
 import dev.binnacle.reports.run.Metric;
 import dev.binnacle.reports.run.OutcomeCounts;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,6 +136,31 @@ class MarkdownPageTest {
         assertThatThrownBy(() -> update(definition.replace(';', '\n')))
                 .isInstanceOf(MalformedFileException.class)
                 .hasMessageContaining("page.md:2: " + reason);
+    }
+
+    @Test
+    void the_table_of_neighbours_has_the_worst_wait_of_the_seeds_that_both_systems_have_run() throws Exception {
+        addNeighbour("binnacle", 1, 300);
+        addNeighbour("binnacle", 2, 9_000);
+        addNeighbour("etcd", 1, 700);
+
+        update("neighbours");
+
+        assertThat(Files.readString(page())).contains("| hot key | 300 ms | 700 ms | **no** | yes |");
+    }
+
+    private void addNeighbour(String system, long seed, long worstMs) {
+        Histogram waits = new Histogram(3);
+        waits.recordValue(1_000);
+        waits.recordValue(1_000 * worstMs);
+        RunSummary run = new RunSummary(
+                new RunIdentity(RunIdentity.RunKind.CAMPAIGN, "id", "neighbours", seed),
+                environment(system, "1"),
+                new RunSummary.RunTiming(Instant.EPOCH, 10_000),
+                List.of(ValidatorResult.of("neighbour-hot-key", RunVerdict.VALID, "", 1)),
+                Activity.ofCampaign(List.of(), null, FaultPlan.NONE));
+        var latency = new LatencyHistogram("neighbour-hot-key", new TimeInterval(0, 1), waits);
+        runs.add(new RunDirectory(directory, run, List.of(), List.of(), List.of(latency), List.of()));
     }
 
     private Path page() {
