@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The changes of one key that are not compacted, oldest first. The newest change, {@code size() - 1}, is stored in
  * fields, because most reads need it and most keys have no other.
  *
- * <p>Immutable for readers. Successive histories of a key share the array of older changes; it grows at its end, beyond
+ * <p>Immutable for readers. Successive histories of a key share the pages of older changes; they grow at the end, beyond
  * the part that earlier histories read. A history can therefore have only one successor.
  */
 abstract sealed class KeyHistory implements KeyTree.Counted {
@@ -34,7 +34,7 @@ abstract sealed class KeyHistory implements KeyTree.Counted {
 
     /** A history that starts with a key's first put, or with the oldest record that the backend still contains. */
     static KeyHistory startingWith(Change first, long lease) {
-        return Listed.of(first, lease, null, 0);
+        return Listed.of(first, lease, Listed.FullPages.NONE, null, 0);
     }
 
     /** Adds a put at (main, sub). */
@@ -50,7 +50,7 @@ abstract sealed class KeyHistory implements KeyTree.Counted {
 
     abstract int size();
 
-    /** For a change other than the newest, searches back to the creation of the key. */
+    /** For a change other than the newest, searches back within one page. */
     abstract Change changeAt(int index);
 
     abstract boolean isDeleteAt(int index);
@@ -78,7 +78,8 @@ abstract sealed class KeyHistory implements KeyTree.Counted {
     /** The changes from {@code first} on, which is above 0. */
     abstract KeyHistory from(int first);
 
-    final long main() {
+    @Override
+    public final long main() {
         return main;
     }
 
@@ -154,14 +155,22 @@ abstract sealed class KeyHistory implements KeyTree.Counted {
         return first == size() ? null : from(first);
     }
 
-    /** The usual form: the older changes are in an array. */
+    /** The usual form: the older changes are in small pages, so that no put and no compaction copies many of them. */
     static sealed class Listed extends KeyHistory {
-        /** The array starts with the create revision and version of its first change; later ones are derived. */
+        /** A page starts with the create revision and version of its first change; later ones are derived. */
         private static final int BASE_WORDS = 2;
 
         /** The main revision; then the size in the upper half, and the sub revision and a bit for a delete below. */
         private static final int ENTRY_WORDS = 2;
 
+        private static final int PAGE_WORDS = 64;
+        private static final int PAGE_ENTRIES = (PAGE_WORDS - BASE_WORDS) / ENTRY_WORDS;
+        private static final int GROWTH_WORDS = 8;
+
+        /** With its header, and with two places in the array of pages. */
+        private static final int PAGE_BYTES = PAGE_WORDS * Long.BYTES + 24;
+
+        private static final int FULL_PAGES_BYTES = 48;
         private static final int OBJECT_BYTES = 56;
         private static final int ARRAY_HEADER_BYTES = 16;
         private static final int LEASE_BYTES = 24;
@@ -170,35 +179,55 @@ abstract sealed class KeyHistory implements KeyTree.Counted {
         private final long createRevision;
         private final long version;
         private final int sizeBytes;
-        private final long @Nullable [] older;
+        private final long @Nullable [] lastPage;
+        private final FullPages full;
 
-        private Listed(Change newest, long @Nullable [] older, int olderCount) {
+        /** @param skippedCount the first entries, which a compaction has removed */
+        private record FullPages(long[][] pages, int count, int skippedCount) {
+            static final FullPages NONE = new FullPages(new long[0][], 0, 0);
+
+            FullPages with(long[] page) {
+                long[][] all = count < pages.length ? pages : Arrays.copyOf(pages, 2 * count + 1);
+                all[count] = page;
+                return new FullPages(all, count + 1, skippedCount);
+            }
+        }
+
+        private Listed(Change newest, FullPages full, long @Nullable [] lastPage, int olderCount) {
             super(newest.main, newest.sub);
             this.createRevision = newest.createRevision;
             this.version = newest.version;
             this.sizeBytes = newest.sizeBytes;
-            this.older = older;
+            this.full = full;
+            this.lastPage = lastPage;
             this.olderCount = olderCount;
         }
 
-        private static Listed of(Change newest, long lease, long @Nullable [] older, int olderCount) {
-            return lease == 0 ? new Listed(newest, older, olderCount) : new Leased(newest, lease, older, olderCount);
+        private static Listed of(
+                Change newest, long lease, FullPages full, long @Nullable [] lastPage, int olderCount) {
+            return lease == 0
+                    ? new Listed(newest, full, lastPage, olderCount)
+                    : new Leased(newest, lease, full, lastPage, olderCount);
         }
 
         private Listed append(Change next, long nextLease) {
-            int start = BASE_WORDS + ENTRY_WORDS * olderCount;
-            long[] words = older;
-            if (words == null) {
-                words = new long[start + ENTRY_WORDS];
-                words[0] = createRevision;
-                words[1] = version;
+            int start = offsetOf(olderCount);
+            long[] words = lastPage;
+            FullPages nextFull = full;
+            if (words == null || start == BASE_WORDS) {
+                nextFull = words == null ? full : full.with(words);
+                words = new long[] {createRevision, version, 0, 0};
             } else if (start == words.length) {
-                words = Arrays.copyOf(words, 2 * start);
+                words = Arrays.copyOf(words, wordsFor(start + ENTRY_WORDS));
             }
             Invariant.check(words[start] == 0, "a history has at most one successor", words[start], main());
             words[start] = main();
             words[start + 1] = ((long) sizeBytes << Integer.SIZE) | ((long) sub() << 1) | (isDeleted() ? 1 : 0);
-            return of(next, nextLease, words, olderCount + 1);
+            return of(next, nextLease, nextFull, words, olderCount + 1);
+        }
+
+        private static int wordsFor(int usedCount) {
+            return usedCount == BASE_WORDS + ENTRY_WORDS ? usedCount : (usedCount + GROWTH_WORDS - 1) & -GROWTH_WORDS;
         }
 
         @Override
@@ -214,35 +243,40 @@ abstract sealed class KeyHistory implements KeyTree.Counted {
             if (isDeleteAt(index)) {
                 return new Change(mainOf(index), subOf(index), 0, 0, 0);
             }
-            int first = index;
-            while (first > 0 && !isDeleteAt(first - 1)) {
-                first--;
+            long[] page = pageOf(index);
+            int offset = offsetOf(index);
+            int first = offset;
+            while (first > BASE_WORDS && (page[first - 1] & 1) == 0) {
+                first -= ENTRY_WORDS;
             }
-            // Only the oldest generation can have lost its first changes to a compaction.
-            boolean isOldest = first == 0;
-            long created = isOldest ? words()[0] : mainOf(first);
-            long firstVersion = isOldest ? words()[1] : 1;
-            int olderSizeBytes = (int) (words()[BASE_WORDS + ENTRY_WORDS * index + 1] >>> Integer.SIZE);
-            return new Change(mainOf(index), subOf(index), created, firstVersion + index - first, olderSizeBytes);
+            long created = first == BASE_WORDS ? page[0] : page[first];
+            long olderVersion = (first == BASE_WORDS ? page[1] : 1) + (offset - first) / ENTRY_WORDS;
+            return new Change(
+                    page[offset], subOf(index), created, olderVersion, (int) (page[offset + 1] >>> Integer.SIZE));
         }
 
         @Override
         boolean isDeleteAt(int index) {
-            return index == olderCount ? isDeleted() : (words()[BASE_WORDS + ENTRY_WORDS * index + 1] & 1) == 1;
+            return index == olderCount ? isDeleted() : (pageOf(index)[offsetOf(index) + 1] & 1) == 1;
         }
 
         @Override
         long mainOf(int index) {
-            return index == olderCount ? main() : words()[BASE_WORDS + ENTRY_WORDS * index];
+            return index == olderCount ? main() : pageOf(index)[offsetOf(index)];
         }
 
         @Override
         int subOf(int index) {
-            return index == olderCount ? sub() : ((int) words()[BASE_WORDS + ENTRY_WORDS * index + 1]) >>> 1;
+            return index == olderCount ? sub() : ((int) pageOf(index)[offsetOf(index) + 1]) >>> 1;
         }
 
-        private long[] words() {
-            return Objects.requireNonNull(older, "a history with older changes has an array for them");
+        private long[] pageOf(int index) {
+            int page = (full.skippedCount + index) / PAGE_ENTRIES;
+            return page < full.count ? full.pages[page] : Objects.requireNonNull(lastPage);
+        }
+
+        private int offsetOf(int index) {
+            return BASE_WORDS + ENTRY_WORDS * ((full.skippedCount + index) % PAGE_ENTRIES);
         }
 
         @Override
@@ -262,8 +296,9 @@ abstract sealed class KeyHistory implements KeyTree.Counted {
 
         @Override
         long heapBytes() {
-            long arrayBytes = older == null ? 0 : ARRAY_HEADER_BYTES + (long) Long.BYTES * older.length;
-            return OBJECT_BYTES + arrayBytes + (lease() == 0 ? 0 : LEASE_BYTES);
+            long lastBytes = lastPage == null ? 0 : ARRAY_HEADER_BYTES + (long) Long.BYTES * lastPage.length;
+            long fullBytes = full.count == 0 ? 0 : FULL_PAGES_BYTES + (long) PAGE_BYTES * full.count;
+            return OBJECT_BYTES + lastBytes + fullBytes + (lease() == 0 ? 0 : LEASE_BYTES);
         }
 
         @Override
@@ -275,14 +310,21 @@ abstract sealed class KeyHistory implements KeyTree.Counted {
         Listed from(int first) {
             Change newest = changeAt(olderCount);
             if (first == olderCount) {
-                return of(newest, lease(), null, 0);
+                return of(newest, lease(), FullPages.NONE, null, 0);
+            }
+            int keptCount = olderCount - first;
+            int firstPage = (full.skippedCount + first) / PAGE_ENTRIES;
+            if (firstPage < full.count) {
+                long[][] pages = Arrays.copyOfRange(full.pages, firstPage, full.count);
+                FullPages rest = new FullPages(pages, pages.length, (full.skippedCount + first) % PAGE_ENTRIES);
+                return of(newest, lease(), rest, lastPage, keptCount);
             }
             Change base = changeAt(first);
-            long[] kept = new long[BASE_WORDS + ENTRY_WORDS * (olderCount - first)];
+            long[] kept = new long[wordsFor(BASE_WORDS + ENTRY_WORDS * keptCount)];
             kept[0] = base.createRevision;
             kept[1] = base.version;
-            System.arraycopy(words(), BASE_WORDS + ENTRY_WORDS * first, kept, BASE_WORDS, kept.length - BASE_WORDS);
-            return of(newest, lease(), kept, olderCount - first);
+            System.arraycopy(pageOf(first), offsetOf(first), kept, BASE_WORDS, ENTRY_WORDS * keptCount);
+            return of(newest, lease(), FullPages.NONE, kept, keptCount);
         }
     }
 
@@ -290,8 +332,8 @@ abstract sealed class KeyHistory implements KeyTree.Counted {
     private static final class Leased extends Listed {
         private final long lease;
 
-        Leased(Change newest, long lease, long @Nullable [] older, int olderCount) {
-            super(newest, older, olderCount);
+        Leased(Change newest, long lease, Listed.FullPages full, long @Nullable [] lastPage, int olderCount) {
+            super(newest, full, lastPage, olderCount);
             this.lease = lease;
         }
 

@@ -16,13 +16,15 @@ import dev.binnacle.store.storage.StorageBackend.Table;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads keys as of one revision: the index determines which keys exist, the backend contains their values. No change in
  * the tree is newer than {@code revision}.
  */
-record KeyReader(KeyTree<KeyHistory> tree, StorageBackend backend, long revision, long compactRevision) {
+record KeyReader(
+        KeyTree<KeyHistory> tree, StorageBackend backend, long revision, long compactRevision, IntConsumer meter) {
     static final byte[] SCHEDULED_COMPACT = EtcdRecordCodec.text("scheduledCompactRev");
     static final byte[] FINISHED_COMPACT = EtcdRecordCodec.text("finishedCompactRev");
     static final long NEVER_COMPACTED = -1;
@@ -31,6 +33,19 @@ record KeyReader(KeyTree<KeyHistory> tree, StorageBackend backend, long revision
     private static final int BATCH_COUNT_MIN = 16;
     private static final int BATCH_COUNT_MAX = 1024;
     private static final int BATCH_BYTES_MAX = 4 << 20;
+
+    /** What the read of a record costs, in visits of the index. */
+    private static final int WORK_PER_RECORD = 32;
+
+    private static final int BYTES_PER_WORK = 256;
+
+    KeyReader(KeyTree<KeyHistory> tree, StorageBackend backend, long revision, long compactRevision) {
+        this(tree, backend, revision, compactRevision, work -> {});
+    }
+
+    void countRead(MvccKeyValue record) {
+        meter.accept(WORK_PER_RECORD + record.value().length / BYTES_PER_WORK);
+    }
 
     /** The newest compact revision stored in the backend. */
     static long scheduledCompactRevision(StorageBackend backend) {
@@ -173,7 +188,10 @@ record KeyReader(KeyTree<KeyHistory> tree, StorageBackend backend, long revision
             }
             return;
         }
-        tree.visitFrom(range.key(), (key, history) -> range.endsAfter(key) && visitor.visit(key, history));
+        tree.visitFrom(range.key(), (key, history) -> {
+            meter.accept(1);
+            return range.endsAfter(key) && visitor.visit(key, history);
+        });
     }
 
     private boolean holds(Compare compare, KeyHistory history) {
@@ -205,6 +223,7 @@ record KeyReader(KeyTree<KeyHistory> tree, StorageBackend backend, long revision
             Invariant.check(isCompacted(at), "the backend contains every record in the index", main, sub);
             throw new CompactedException();
         }
+        countRead(record);
         return record;
     }
 }

@@ -137,7 +137,8 @@ public final class KeySpace {
         KeyReader reader = new KeyReader(state.tree.copy(), backend, state.revision, state.compactRevision);
         StoreView.Cluster cluster = new StoreView.Cluster(
                 alarms.raised(), membership.members(), membership.removed(), membership.versions(), auth.state());
-        return new StoreView(reader, state.leases.copy(), cluster, compactionHashes, appliedIndex, responseLimits);
+        return new StoreView(
+                reader, state.leases.copy(), cluster, compactionHashes, appliedIndex, heapBytes(), responseLimits);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.binnacle.store.mvcc;
 
+import dev.binnacle.store.KeyRange;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -31,6 +32,11 @@ final class KeyTree<V extends KeyTree.Counted> {
 
         /** A revision from which on {@link #wasCountedAt} equals {@link #isCounted}. */
         default long unchangedSince() {
+            return 0;
+        }
+
+        /** The revision of the newest change. */
+        default long main() {
             return 0;
         }
 
@@ -102,10 +108,7 @@ final class KeyTree<V extends KeyTree.Counted> {
 
     @Nullable
     V get(byte[] key) {
-        Node node = root;
-        while (!node.isLeaf) {
-            node = node.child(node.childIndex(key));
-        }
+        Node node = leafOf(key);
         int slot = node.find(key);
         return slot < 0 ? null : valueAt(node, slot);
     }
@@ -143,6 +146,44 @@ final class KeyTree<V extends KeyTree.Counted> {
     /** Visits entries in ascending order, starting at {@code from} (inclusive), until the visitor returns false. */
     void visitFrom(byte[] from, Visitor<V> visitor) {
         visitFrom(root, from, visitor);
+    }
+
+    /** Visits the entries of a range that have changed at or after {@code revision}, and skips nodes without any. */
+    void visitChanged(KeyRange range, long revision, Visitor<V> visitor) {
+        visitChanged(root, range, revision, visitor);
+    }
+
+    private boolean visitChanged(Node node, KeyRange range, long revision, Visitor<V> visitor) {
+        if (node.changedAt < revision) {
+            return true;
+        }
+        int first = node.isLeaf ? node.firstSlotFrom(range.key()) : node.childIndex(range.key());
+        for (int slot = first; slot < node.count; slot++) {
+            byte[] key = node.keys[slot];
+            boolean continues = node.isLeaf
+                    ? range.endsAfter(key)
+                            && (valueAt(node, slot).main() < revision || visitor.visit(key, valueAt(node, slot)))
+                    : (slot == first || range.endsAfter(key))
+                            && visitChanged(node.child(slot), range, revision, visitor);
+            if (!continues) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** This tree's own array for a key that it contains, so that another tree need not keep a copy. */
+    byte[] ownKey(byte[] key) {
+        Node leaf = leafOf(key);
+        return leaf.keys[leaf.find(key)];
+    }
+
+    private Node leafOf(byte[] key) {
+        Node node = root;
+        while (!node.isLeaf) {
+            node = node.child(node.childIndex(key));
+        }
+        return node;
     }
 
     void put(byte[] key, V value) {
@@ -211,6 +252,7 @@ final class KeyTree<V extends KeyTree.Counted> {
         }
         node.counted += change;
         node.unchangedSince = Math.max(node.unchangedSince, value.unchangedSince());
+        node.changedAt = Math.max(node.changedAt, value.main());
         return change;
     }
 
@@ -274,6 +316,7 @@ final class KeyTree<V extends KeyTree.Counted> {
         left.count += right.count;
         left.counted += right.counted;
         left.unchangedSince = Math.max(left.unchangedSince, right.unchangedSince);
+        left.changedAt = Math.max(left.changedAt, right.changedAt);
         parent.removeAt(leftIndex + 1);
     }
 
@@ -290,10 +333,13 @@ final class KeyTree<V extends KeyTree.Counted> {
     private void summarize(Node node) {
         node.counted = 0;
         node.unchangedSince = 0;
+        node.changedAt = 0;
         for (int index = 0; index < node.count; index++) {
             long since = node.isLeaf ? valueAt(node, index).unchangedSince() : node.child(index).unchangedSince;
             node.counted += node.isLeaf ? weight(valueAt(node, index)) : node.child(index).counted;
             node.unchangedSince = Math.max(node.unchangedSince, since);
+            node.changedAt =
+                    Math.max(node.changedAt, node.isLeaf ? valueAt(node, index).main() : node.child(index).changedAt);
         }
     }
 
@@ -316,6 +362,7 @@ final class KeyTree<V extends KeyTree.Counted> {
         int count;
         int counted;
         long unchangedSince; // at least that of every value below
+        long changedAt; // at least the newest change of every value below
         byte[][] keys;
         Object[] slots;
 
@@ -336,6 +383,7 @@ final class KeyTree<V extends KeyTree.Counted> {
             this.count = original.count;
             this.counted = original.counted;
             this.unchangedSince = original.unchangedSince;
+            this.changedAt = original.changedAt;
             this.keys = original.keys;
             this.sharesKeys = true;
             this.slots = Arrays.copyOf(original.slots, count);

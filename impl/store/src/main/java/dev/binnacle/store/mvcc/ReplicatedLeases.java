@@ -6,6 +6,7 @@ import dev.binnacle.store.mvcc.View.LeaseInfo;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.store.storage.StorageBackend;
 import dev.binnacle.store.storage.StorageBackend.Table;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -136,7 +137,32 @@ final class ReplicatedLeases {
     }
 
     private static LeaseInfo info(Lease lease) {
-        return new LeaseInfo(lease.leaseId, lease.grantedTtlSeconds, lease.remainingTtlSeconds, keys(lease));
+        return new LeaseInfo(lease.leaseId, lease.grantedTtlSeconds, lease.remainingTtlSeconds, new LazyKeys(lease));
+    }
+
+    /** Most readers of a lease do not want its keys, so they are listed at their first use. */
+    private static final class LazyKeys extends AbstractList<byte[]> {
+        private final Lease lease;
+        private volatile @Nullable List<byte[]> listed;
+
+        LazyKeys(Lease lease) {
+            this.lease = lease;
+        }
+
+        @Override
+        public byte[] get(int index) {
+            List<byte[]> keys = listed;
+            if (keys == null) {
+                keys = keys(lease);
+                listed = keys;
+            }
+            return keys.get(index);
+        }
+
+        @Override
+        public int size() {
+            return lease.keys.countedSize();
+        }
     }
 
     private static List<byte[]> keys(Lease lease) {

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** An immutable {@link View} that consists of copied trees and immutable lists. */
@@ -27,6 +28,7 @@ record StoreView(
         Cluster cluster,
         List<HashKv> compactionHashes,
         long appliedIndex,
+        long heapBytes,
         ResponseLimits limits)
         implements View {
     /** See {@link StoreConfig}. */
@@ -65,7 +67,7 @@ record StoreView(
     }
 
     private View with(ResponseLimits other) {
-        return new StoreView(keys, replicatedLeases, cluster, compactionHashes, appliedIndex, other);
+        return new StoreView(keys, replicatedLeases, cluster, compactionHashes, appliedIndex, heapBytes, other);
     }
 
     @Override
@@ -79,8 +81,14 @@ record StoreView(
     }
 
     @Override
-    public StoredEvents newStoredEvents(boolean hasPrevious) {
-        return new StoredEvents(keys, hasPrevious);
+    public StoredEvents events(EventFilter filter, long from, long through, long sizeBytesMax) {
+        return new StoredEvents(keys, filter, from, through, sizeBytesMax);
+    }
+
+    @Override
+    public View metered(IntConsumer meter) {
+        KeyReader metered = new KeyReader(keys.tree(), keys.backend(), revision(), compactRevision(), meter);
+        return new StoreView(metered, replicatedLeases, cluster, compactionHashes, appliedIndex, heapBytes, limits);
     }
 
     @Override
@@ -155,6 +163,7 @@ record StoreView(
     private HashKv hashAt(long at, long compacted) {
         KeyHash hash = new KeyHash(keys.tree(), at, compacted);
         keys.backend().scan(0, at, (main, sub, record) -> {
+            keys.countRead(record);
             hash.add(
                     main,
                     sub,

@@ -12,6 +12,7 @@ import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.storage.StorageBackend;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,8 +39,21 @@ public interface View {
     /** The same view, but a result of more than {@link #partSizeBytes} has {@link dev.binnacle.store.StoredKeys}. */
     View inParts();
 
-    /** An empty list for events of this view that are too large to be held in memory. */
-    StoredEvents newStoredEvents(boolean hasPrevious);
+    /**
+     * The first events of the revisions {@code from} through {@code through}, which are still to be collected.
+     *
+     * @param sizeBytesMax positive; above this size they end before the next revision
+     */
+    StoredEvents events(EventFilter filter, long from, long through, long sizeBytesMax);
+
+    /**
+     * The same view, whose reads report their work as they go. The unit is the visit of one key in the index. The meter
+     * may end a read with an exception.
+     */
+    View metered(IntConsumer meter);
+
+    /** The memory that the index of the keys and the leases take, approximately. */
+    long heapBytes();
 
     /** Reads a range; the result is a {@link Result.Range} or {@link Result.Refused}. */
     StoreResponse range(RangeQuery query);

@@ -136,7 +136,9 @@ final class WriteTxn {
                 ? KeyHistory.startingWith(new KeyHistory.Change(main, sub, main, 1, sizeBytes), lease)
                 : before.put(main, sub, lease, sizeBytes);
         state.setHistory(put.key(), before, after);
-        state.leases.move(put.key(), leaseBefore, lease);
+        if (lease != leaseBefore) {
+            state.leases.move(state.tree.ownKey(put.key()), leaseBefore, lease);
+        }
 
         append(kv);
         events.addPut(kv, put.ignoresValue());

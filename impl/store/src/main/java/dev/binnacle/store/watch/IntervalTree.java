@@ -1,15 +1,14 @@
 package dev.binnacle.store.watch;
 
 import dev.binnacle.store.KeyRange;
-import java.util.ArrayList;
+import dev.binnacle.store.mvcc.EventFilter;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the watchers of ranges that contain a key: a treap of ranges, ordered by start. Each node stores the highest
- * end in its subtree, so that finding the k watchers of a key takes O(log n + k). Watchers of the same range share a
+ * end in its subtree, so that finding the k watchers of a key takes O(log n + k). Watchers of the same filter share a
  * node. Priorities are hashes of a counter, not random numbers: the same requests build the same tree.
  */
 final class IntervalTree {
@@ -19,7 +18,7 @@ final class IntervalTree {
     private static final class Node {
         final KeyRange range;
         final long priority;
-        final List<Watcher> watchers = new ArrayList<>(1);
+        final WatcherGroup group;
 
         @Nullable
         Node left;
@@ -29,8 +28,9 @@ final class IntervalTree {
         /** The range with the highest end in this subtree. */
         KeyRange rangeWithMaxEnd;
 
-        Node(KeyRange range, long priority) {
-            this.range = range;
+        Node(EventFilter filter, long priority) {
+            this.group = new WatcherGroup(filter);
+            this.range = filter.keys();
             this.priority = priority;
             this.rangeWithMaxEnd = range;
         }
@@ -45,42 +45,42 @@ final class IntervalTree {
     }
 
     void add(Watcher watcher) {
-        Node node = find(watcher.keys);
+        Node node = find(watcher.filter);
         if (node == null) {
-            node = new Node(watcher.keys, mix(created++));
+            node = new Node(watcher.filter, mix(created++));
             root = insert(root, node);
         }
-        node.watchers.add(watcher);
+        node.group.add(watcher);
     }
 
-    void remove(Watcher watcher) {
-        Node node = find(watcher.keys);
-        if (node != null && node.watchers.remove(watcher) && node.watchers.isEmpty()) {
+    void remove(WatcherGroup group) {
+        Node node = find(group.filter);
+        if (node != null) {
             root = delete(root, node);
         }
     }
 
-    void forEach(byte[] key, Consumer<Watcher> visitor) {
+    void forEach(byte[] key, Consumer<WatcherGroup> visitor) {
         forEachContaining(root, key, visitor);
     }
 
-    private static void forEachContaining(@Nullable Node node, byte[] key, Consumer<Watcher> visitor) {
-        if (node == null || !node.rangeWithMaxEnd.endsAfter(key)) {
+    private static void forEachContaining(@Nullable Node node, byte[] key, Consumer<WatcherGroup> visitor) {
+        if (node == null || !reaches(node.rangeWithMaxEnd, key)) {
             return;
         }
         forEachContaining(node.left, key, visitor);
         if (Arrays.compareUnsigned(node.range.key(), key) <= 0) {
             if (node.range.endsAfter(key)) {
-                node.watchers.forEach(visitor);
+                visitor.accept(node.group);
             }
             forEachContaining(node.right, key, visitor);
         }
     }
 
-    private @Nullable Node find(KeyRange range) {
+    private @Nullable Node find(EventFilter filter) {
         Node node = root;
         while (node != null) {
-            int order = compare(range, node.range);
+            int order = filter.compareTo(node.group.filter);
             if (order == 0) {
                 return node;
             }
@@ -94,7 +94,7 @@ final class IntervalTree {
             return added;
         }
         Node top;
-        if (compare(added.range, node.range) < 0) {
+        if (added.group.filter.compareTo(node.group.filter) < 0) {
             Node left = insert(node.left, added);
             node.left = left;
             top = left.priority > node.priority ? rotateRight(node, left) : node;
@@ -124,7 +124,7 @@ final class IntervalTree {
         if (node == null) {
             return null;
         }
-        int order = compare(removed.range, node.range);
+        int order = removed.group.filter.compareTo(node.group.filter);
         if (order == 0) {
             return merge(node.left, node.right);
         }
@@ -152,16 +152,17 @@ final class IntervalTree {
         return high;
     }
 
-    private static int compare(KeyRange one, KeyRange other) {
-        int order = Arrays.compareUnsigned(one.key(), other.key());
-        return order != 0 ? order : compareEnds(one, other);
+    private static boolean reaches(KeyRange range, byte[] key) {
+        return range.isSingleKey() ? Arrays.compareUnsigned(key, range.key()) <= 0 : range.endsAfter(key);
     }
 
     private static int compareEnds(KeyRange one, KeyRange other) {
         if (one.isOpenEnded() || other.isOpenEnded()) {
             return Boolean.compare(one.isOpenEnded(), other.isOpenEnded());
         }
-        return Arrays.compareUnsigned(one.end(), other.end());
+        int order = Arrays.compareUnsigned(
+                one.isSingleKey() ? one.key() : one.end(), other.isSingleKey() ? other.key() : other.end());
+        return order != 0 ? order : Boolean.compare(one.isSingleKey(), other.isSingleKey());
     }
 
     private static long mix(long counter) {

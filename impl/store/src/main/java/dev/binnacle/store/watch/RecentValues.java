@@ -1,6 +1,11 @@
 package dev.binnacle.store.watch;
 
+import dev.binnacle.store.Event;
+import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.Result;
+import dev.binnacle.store.command.RangeQuery;
+import dev.binnacle.store.mvcc.View;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -46,6 +51,29 @@ final class RecentValues {
     RecentValues(long sizeBytesMax, LongSupplier nowNs) {
         this.chunkBytes = Math.toIntExact(sizeBytesMax / CHUNK_COUNT_MAX);
         this.nowNs = nowNs;
+    }
+
+    /** The state of the key before the event; null if the key did not exist or that revision is compacted. */
+    @Nullable
+    MvccKeyValue previousOf(Event event, View view) {
+        MvccKeyValue indexed = readPrevious(event, view, RangeQuery.Projection.KEYS_ONLY);
+        MvccKeyValue recent = indexed == null ? null : take(indexed);
+        return indexed == null || recent != null ? recent : readPrevious(event, view, RangeQuery.Projection.FULL);
+    }
+
+    static @Nullable MvccKeyValue readPrevious(Event event, View view, RangeQuery.Projection projection) {
+        RangeQuery query = new RangeQuery(
+                KeyRange.single(event.kv().key()),
+                event.kv().modRevision() - 1,
+                0,
+                RangeQuery.Sort.BY_KEY,
+                RangeQuery.RevisionBounds.NONE,
+                projection);
+        return !event.isCreate()
+                        && view.range(query).result() instanceof Result.Range range
+                        && !range.kvs().isEmpty()
+                ? range.kvs().get(0)
+                : null;
     }
 
     /** Adds the value if its key is new, or if its previous value would still have been in memory. */

@@ -5,9 +5,12 @@ import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.mvcc.View;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,11 +21,21 @@ import org.jspecify.annotations.Nullable;
 final class StreamState implements WatchHub.Stream {
     private static final long NO_WATCH = -1;
     private static final byte[] LOWEST_KEY = {0};
+    private static final int REMOVALS_PER_TURN = 64;
+
+    /** The first of them is served next. */
+    final WatcherList unsynced = new WatcherList();
 
     private final WatchHub hub;
     private final WatchSink sink;
     private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
     private final Deque<WatchResponse> pendingResponses = new ArrayDeque<>();
+
+    /** The watchers that have asked for a start revision, the latest last. */
+    private final NavigableSet<Watcher> byStart =
+            new TreeSet<>(Comparator.<Watcher>comparingLong(watcher -> watcher.startRevision)
+                    .thenComparingLong(watcher -> watcher.watchId));
+
     private long nextWatchId;
     private boolean isSinkFull;
     private boolean isClosed;
@@ -36,9 +49,17 @@ final class StreamState implements WatchHub.Stream {
         return watchers.values();
     }
 
-    /** Whether the sink is full. */
-    boolean isBlocked() {
-        return isSinkFull;
+    Object connection() {
+        return sink.connection();
+    }
+
+    boolean isClosed() {
+        return isClosed;
+    }
+
+    /** Whether a turn would get anything done. */
+    boolean hasWork() {
+        return isClosed ? !watchers.isEmpty() : !isSinkFull && !unsynced.isEmpty();
     }
 
     @Override
@@ -97,27 +118,32 @@ final class StreamState implements WatchHub.Stream {
                 pendingResponses.remove();
             }
         }
-        if (!isSinkFull) {
-            hub.streamUnblocked(this);
-        }
+        hub.schedule(this);
     }
 
     @Override
     public void close() {
         if (!isClosed) {
             isClosed = true;
-            watchers.values().forEach(hub::remove);
-            watchers.clear();
             pendingResponses.clear();
-            hub.streamClosed(this);
+            isSinkFull = true;
+            removeSomeWatchers();
         }
     }
 
-    /** Sends the watcher's events; returns false if the sink is full. */
-    boolean tryDeliver(Watcher watcher, long revision) {
-        return tryDeliver(watcher, new WatchResponse.Events(watcher.watchId, revision, watcher.takeBatch()));
+    /** A closed stream loses its watchers in turns. Returns the work. */
+    int removeSomeWatchers() {
+        for (int count = 0; count < REMOVALS_PER_TURN && !watchers.isEmpty(); count++) {
+            remove(watchers.values().iterator().next());
+        }
+        if (watchers.isEmpty()) {
+            hub.streamClosed(this);
+        }
+        hub.schedule(this);
+        return REMOVALS_PER_TURN;
     }
 
+    /** Sends the watcher's events; returns false if the sink is full. */
     boolean tryDeliver(Watcher watcher, WatchResponse response) {
         if (isSinkFull || !sink.offer(response)) {
             markBlocked();
@@ -155,7 +181,7 @@ final class StreamState implements WatchHub.Stream {
     /** Sends progress to watchers that requested it and have received no events since the last call. */
     void sendProgress() {
         for (Watcher watcher : watchers.values()) {
-            if (watcher.options.wantsProgress() && !watcher.hasSentEvents && !isSinkFull && isCurrent(watcher)) {
+            if (watcher.wantsProgress && !watcher.hasSentEvents && !isSinkFull && isCurrent(watcher)) {
                 respond(new WatchResponse.Progress(watcher.watchId, hub.publishedRevision()));
             }
             watcher.hasSentEvents = false;
@@ -167,14 +193,15 @@ final class StreamState implements WatchHub.Stream {
      * request.
      */
     private void sendStreamProgress() {
-        if (!isSinkFull && !watchers.isEmpty() && watchers.values().stream().allMatch(this::isCurrent)) {
+        boolean areCurrent = unsynced.isEmpty() && (byStart.isEmpty() || isCurrent(byStart.last()));
+        if (!isSinkFull && !watchers.isEmpty() && areCurrent) {
             respond(new WatchResponse.Progress(NO_WATCH, hub.publishedRevision()));
         }
     }
 
     /** Whether the watcher has received everything through the published revision and starts no later than that. */
     private boolean isCurrent(Watcher watcher) {
-        return watcher.isSynced && hub.publishedRevision() >= watcher.startRevision;
+        return !watcher.isUnsynced() && hub.publishedRevision() >= watcher.startRevision;
     }
 
     private void create(WatchRequest.Create create, long revision, AuthState rules) {
@@ -187,10 +214,12 @@ final class StreamState implements WatchHub.Stream {
             return;
         }
         Watcher watcher = new Watcher(this, assignId(create.watchId()), create, keys);
-        watcher.nextRevision = create.startRevision() == 0 ? revision + 1 : create.startRevision();
+        if (watcher.startRevision > 0) {
+            byStart.add(watcher);
+        }
         watchers.put(watcher.watchId, watcher);
         respond(new WatchResponse.Created(watcher.watchId, revision));
-        hub.add(watcher);
+        hub.place(watcher, create.startRevision() == 0 ? revision + 1 : create.startRevision());
         cancelIfForbidden(watcher, rules);
     }
 
@@ -219,7 +248,9 @@ final class StreamState implements WatchHub.Stream {
 
     private void remove(Watcher watcher) {
         watchers.remove(watcher.watchId);
+        byStart.remove(watcher);
         hub.remove(watcher);
+        hub.schedule(this);
     }
 
     /** Sends a response, or queues it behind earlier ones while the sink is full. */
@@ -231,9 +262,7 @@ final class StreamState implements WatchHub.Stream {
     }
 
     private void markBlocked() {
-        if (!isSinkFull) {
-            isSinkFull = true;
-            hub.streamBlocked(this);
-        }
+        isSinkFull = true;
+        hub.schedule(this);
     }
 }

@@ -14,4 +14,9 @@ public interface WatchSink {
     default boolean hasRoom() {
         return true;
     }
+
+    /** The sinks of one connection share its turns while they catch up. */
+    default Object connection() {
+        return this;
+    }
 }

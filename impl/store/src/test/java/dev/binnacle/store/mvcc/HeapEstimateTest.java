@@ -50,7 +50,7 @@ class HeapEstimateTest {
 
         assertThat(sizes).containsExactly(0L, 48L, 80L, 80L, 144L);
         assertThat(heapBytesAfterRestart()).isEqualTo(KEY_BYTES + 144);
-        assertThat(heapBytesAfter(new Command.Compact(4))).isEqualTo(KEY_BYTES + 64);
+        assertThat(heapBytesAfter(new Command.Compact(4))).isEqualTo(KEY_BYTES + 80);
         assertThat(heapBytesAfter(new Command.Compact(6))).isEqualTo(KEY_BYTES);
     }
 

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares every history of up to six changes with a list, before and after each compaction. */
 class KeyHistoryTest {
@@ -33,8 +35,12 @@ class KeyHistoryTest {
     }
 
     private static KeyHistory historyOf(List<Change> changes) {
-        KeyHistory history = KeyHistory.startingWith(changes.get(0), 7);
-        for (Change change : changes.subList(1, changes.size())) {
+        return extended(KeyHistory.startingWith(changes.get(0), 7), changes.subList(1, changes.size()));
+    }
+
+    private static KeyHistory extended(KeyHistory start, List<Change> changes) {
+        KeyHistory history = start;
+        for (Change change : changes) {
             history = change.isDelete()
                     ? history.delete(change.main(), change.sub())
                     : history.put(change.main(), change.sub(), 7, change.sizeBytes());
@@ -62,7 +68,7 @@ class KeyHistoryTest {
         assertThat(changes).allMatch(each -> history.contains(each.main(), each.sub()));
         assertThat(changes)
                 .noneMatch(each -> history.contains(each.main() + 1, each.sub()) || history.contains(each.main(), 0));
-        for (long revision = 1; revision <= CHANGE_COUNT_MAX + 1; revision++) {
+        for (long revision = 1; revision <= changes.get(changes.size() - 1).main() + 1; revision++) {
             int index = indexAt(changes, revision);
             boolean exists = index >= 0 && !changes.get(index).isDelete();
             assertThat(history.indexAt(revision)).isEqualTo(index);
@@ -74,7 +80,7 @@ class KeyHistoryTest {
 
     private static void assertCompactions(List<Change> changes) {
         KeyHistory history = historyOf(changes);
-        for (long revision = 1; revision <= CHANGE_COUNT_MAX + 1; revision++) {
+        for (long revision = 1; revision <= changes.get(changes.size() - 1).main() + 1; revision++) {
             int first = Math.max(0, indexAt(changes, revision));
             first += changes.get(first).isDelete() && changes.get(first).main() < revision ? 1 : 0;
             KeyHistory kept = history.compacted(revision);
@@ -96,5 +102,16 @@ class KeyHistoryTest {
         }
 
         assertThat(all).hasSize(32).allSatisfy(KeyHistoryTest::assertCompactions);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 1 << 30, 0x40201008})
+    void a_history_of_several_pages_goes_on_after_each_compaction(int deleteBits) {
+        List<Change> changes = changes(100, deleteBits);
+        assertCompactions(changes);
+        for (int revision = 2; revision < 66; revision++) {
+            KeyHistory kept = requireNonNull(historyOf(changes.subList(0, 70)).compacted(revision));
+            assertSame(extended(kept, changes.subList(70, 100)), changes.subList(70 - kept.size(), 100));
+        }
     }
 }

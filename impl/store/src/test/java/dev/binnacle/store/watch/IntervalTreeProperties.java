@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.TestCommands;
+import dev.binnacle.store.mvcc.EventFilter;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.storage.MemoryBackend;
@@ -31,21 +32,23 @@ class IntervalTreeProperties {
                 index.add(watcher);
                 watchers.add(watcher);
             } else {
-                index.remove(watchers.remove(random.nextInt(watchers.size())));
+                EventFilter removed = watchers.get(random.nextInt(watchers.size())).filter;
+                watchers.removeIf(watcher -> watcher.filter.compareTo(removed) == 0);
+                index.remove(new WatcherGroup(removed));
             }
             byte[] key = key(random);
             List<Watcher> found = new ArrayList<>();
-            index.forEach(key, found::add);
+            index.forEach(key, group -> group.forEach(found::add));
 
             Set<Watcher> expected = new HashSet<>(watchers);
-            expected.removeIf(watcher -> !watcher.keys.contains(key));
+            expected.removeIf(watcher -> !watcher.filter.keys().contains(key));
             assertThat(found).doesNotHaveDuplicates().hasSameSizeAs(expected);
             assertThat(new HashSet<>(found)).isEqualTo(expected);
         }
     }
 
     private Watcher watcher(Random random) {
-        byte[] end = random.nextInt(6) == 0 ? new byte[1] : key(random);
+        byte[] end = random.nextInt(3) == 0 ? new byte[random.nextInt(2)] : key(random);
         KeyRange keys = new KeyRange(key(random), end);
         WatchRequest.Options options = new WatchRequest.Options(false, false, false, false);
         return new Watcher(
@@ -53,6 +56,8 @@ class IntervalTreeProperties {
     }
 
     private static byte[] key(Random random) {
-        return TestCommands.bytes(String.valueOf((char) ('a' + random.nextInt(26))) + (char) random.nextInt(256));
+        return TestCommands.bytes(String.valueOf((char) ('a' + random.nextInt(26)))
+                + (char) random.nextInt(2)
+                + (char) (255 * random.nextInt(2)));
     }
 }

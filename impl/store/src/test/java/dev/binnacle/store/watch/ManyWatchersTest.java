@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ManyWatchersTest {
     private static final WatchRequest.Options NO_OPTIONS = new WatchRequest.Options(false, false, false, false);
 
-    private final WatcherIndex index = new WatcherIndex();
+    private final IntervalTree index = new IntervalTree();
     private final StreamState stream = new StreamState(
             new WatchHub(KeySpace.open(new MemoryBackend(), StoreConfig.DEFAULT).view(), () -> 0), response -> true);
 
@@ -34,7 +34,7 @@ class ManyWatchersTest {
 
     private List<Long> watchersOf(int number) {
         List<Long> ids = new ArrayList<>();
-        index.forEach(key(number), watcher -> ids.add(watcher.watchId));
+        index.forEach(key(number), group -> ids.add(group.first().watchId));
         return ids;
     }
 
@@ -55,7 +55,9 @@ class ManyWatchersTest {
                 .mapToObj(number -> add(number, new KeyRange(key(number), key(number + 1))))
                 .toList();
 
-        watchers.stream().filter(watcher -> watcher.watchId % 2 == 1).forEach(index::remove);
+        watchers.stream()
+                .filter(watcher -> watcher.watchId % 2 == 1)
+                .forEach(watcher -> index.remove(new WatcherGroup(watcher.filter)));
 
         assertThat(watchers.stream()
                         .flatMap(watcher -> watchersOf((int) watcher.watchId).stream())

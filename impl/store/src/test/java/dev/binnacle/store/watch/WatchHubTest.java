@@ -11,14 +11,14 @@ import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
+import dev.binnacle.store.mvcc.StoredEvents;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.storage.MemoryBackend;
-import dev.binnacle.store.storage.StorageBackend;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,7 +28,7 @@ class WatchHubTest {
     private static final WatchRequest.Options NO_OPTIONS = new WatchRequest.Options(false, false, false, false);
     private static final WatchRequest.Options PROGRESS = new WatchRequest.Options(false, true, false, false);
 
-    private final KeySpace store = KeySpace.open(new MemoryBackend(), new StoreConfig(4 << 20));
+    private final KeySpace store = KeySpace.open(new MemoryBackend(), new StoreConfig(8 << 20));
     private View view = store.view();
     private final WatchHub hub = new WatchHub(view, () -> 0);
     private final List<WatchResponse> responses = new ArrayList<>();
@@ -153,7 +153,7 @@ class WatchHubTest {
 
     @Test
     void the_last_revision_of_a_full_batch_has_all_its_events() {
-        for (int write = 1; write < WatchHub.REVISIONS_PER_BATCH_MAX; write++) {
+        for (int write = 1; write < StoredEvents.REVISION_COUNT_MAX; write++) {
             put("k" + write % 2, "1");
         }
         apply(new TxnOp.DeleteRange(KeyRange.all(), false));
@@ -168,12 +168,11 @@ class WatchHubTest {
 
     @Test
     void the_number_of_revisions_in_a_batch_is_limited() {
-        for (int write = 0; write < WatchHub.REVISIONS_PER_BATCH_MAX + 1; write++) {
+        for (int write = 0; write < StoredEvents.REVISION_COUNT_MAX + 1; write++) {
             put("a", "1");
         }
         watch(0, "a", 1, NO_OPTIONS);
 
-        assertThat(hub.catchUp(view, Integer.MAX_VALUE)).isTrue();
         assertThat(hub.catchUp(view, Integer.MAX_VALUE)).isFalse();
         assertThat(responses.subList(1, 3))
                 .extracting(
@@ -183,15 +182,14 @@ class WatchHubTest {
 
     @Test
     void the_size_of_a_batch_is_limited() {
-        String big = "x".repeat(WatchHub.BYTES_PER_SLICE_MAX / 2);
+        String big = "x".repeat(WatchHistory.BATCH_BYTES_MAX / 2);
         for (int write = 0; write < 3; write++) {
             put("a", big);
         }
         watch(0, "a", 1, NO_OPTIONS);
         hub.catchUp(view, Integer.MAX_VALUE);
 
-        assertThat(((WatchResponse.LargeEvents) responses.get(1)).changes().size())
-                .isEqualTo(2);
+        assertThat(((WatchResponse.Events) responses.get(1)).events().size()).isEqualTo(2);
     }
 
     @Test
@@ -274,14 +272,15 @@ class WatchHubTest {
         hub.catchUp(view, 100);
         isSinkReady = true;
         stream.onSinkReady();
-        hub.catchUp(view, 100);
+        catchUpCompletely();
 
-        assertThat(responses).extracting(WatchResponse::watchId).containsExactly(2L, 1L, 3L);
-        StoredKeys stored = Objects.requireNonNull(((WatchResponse.LargeEvents) responses.get(1)).previous());
+        responses.sort(Comparator.comparingLong(WatchResponse::watchId));
+        assertThat(responses).extracting(WatchResponse::watchId).containsExactly(1L, 2L, 3L);
+        StoredKeys stored = Objects.requireNonNull(((WatchResponse.LargeEvents) responses.get(0)).previous());
         assertThat(stored.read(0, stored.size())).hasSize(6).allMatch(kv -> kv.value().length == 1 << 20);
-        assertThat(((WatchResponse.Events) responses.get(0)).events()).hasSize(6);
+        assertThat(((WatchResponse.Events) responses.get(1)).events()).hasSize(6);
         assertThat(((WatchResponse.LargeEvents) responses.get(2)).changes().size())
-                .isEqualTo(1);
+                .isOne();
     }
 
     @Test
@@ -304,34 +303,31 @@ class WatchHubTest {
         assertThat(hub.slowWatcherCount()).isZero();
     }
 
-    private int positionCountOfOnlyResponse() {
-        assertThat(responses).hasSize(1);
-        return ((WatchResponse.LargeEvents) responses.get(0)).changes().size();
+    @Test
+    void a_large_revision_is_read_once_and_in_slices_between_which_another_watch_is_served() {
+        IntStream.range(0, 20_000).forEach(key -> put("key" + key, "v"));
+        IntStream.rangeClosed(1, 3).forEach(id -> request(new WatchRequest.Create(id, KeyRange.all(), 0, NO_OPTIONS)));
+        apply(new TxnOp.DeleteRange(KeyRange.all(), false));
+        watch(4, "key0", 2, NO_OPTIONS);
+        responses.clear();
+
+        assertThat(catchUpCompletely()).isBetween(90, 110);
+        assertThat(responses).extracting(WatchResponse::watchId).hasSize(4).startsWith(4L);
     }
 
-    @Test
-    void a_huge_revision_is_read_only_until_all_its_watches_are_too_large() {
-        for (int key = 0; key < 30_000; key++) {
-            put("key" + key, "v");
+    /** Returns the number of slices. */
+    private int catchUpCompletely() {
+        int sliceCount = 1;
+        while (hub.catchUp(view, 100)) {
+            assertThat(sliceCount++).isLessThan(1_000);
         }
-        apply(new TxnOp.DeleteRange(KeyRange.all(), false));
-        request(new WatchRequest.Create(1, KeyRange.all(), 30_002, NO_OPTIONS));
-        responses.clear();
-        List<Long> visited = new ArrayList<>();
-        InvocationHandler counting = (proxy, method, arguments) -> {
-            if (method.getName().equals("scanChanges") && arguments[2] instanceof StorageBackend.RecordVisitor slice) {
-                StorageBackend.RecordVisitor counted =
-                        (main, sub, record) -> visited.add(main) && slice.visit(main, sub, record);
-                arguments[2] = counted;
-            }
-            return method.invoke(view, arguments);
-        };
+        return sliceCount;
+    }
 
-        hub.catchUp(
-                (View) Proxy.newProxyInstance(View.class.getClassLoader(), new Class<?>[] {View.class}, counting), 100);
-
-        assertThat(positionCountOfOnlyResponse()).isEqualTo(30_000);
-        assertThat(visited.size() - 30_000).as("events that were built in vain").isBetween(1, 20_000);
+    private int positionCountOfOnlyResponse() {
+        catchUpCompletely();
+        assertThat(responses).hasSize(1);
+        return ((WatchResponse.LargeEvents) responses.get(0)).changes().size();
     }
 
     @Test

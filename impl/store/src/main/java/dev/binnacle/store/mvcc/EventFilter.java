@@ -1,0 +1,26 @@
+package dev.binnacle.store.mvcc;
+
+import dev.binnacle.store.KeyRange;
+import java.util.Arrays;
+import java.util.Comparator;
+
+/** The events that a watch wants. Watches whose filters compare as equal can share their responses. */
+public record EventFilter(KeyRange keys, boolean wantsPuts, boolean wantsDeletes, boolean wantsPrevious)
+        implements Comparable<EventFilter> {
+    private static final Comparator<EventFilter> ORDER = Comparator.<EventFilter, byte[]>comparing(
+                    filter -> filter.keys.key(), Arrays::compareUnsigned)
+            .thenComparing(filter -> filter.keys.end(), Arrays::compareUnsigned)
+            .thenComparing(EventFilter::wantsPuts)
+            .thenComparing(EventFilter::wantsDeletes)
+            .thenComparing(EventFilter::wantsPrevious);
+
+    public boolean wants(boolean isDelete) {
+        return isDelete ? wantsDeletes : wantsPuts;
+    }
+
+    /** The first key decides first. */
+    @Override
+    public int compareTo(EventFilter other) {
+        return ORDER.compare(this, other);
+    }
+}

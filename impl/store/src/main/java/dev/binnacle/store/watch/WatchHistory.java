@@ -1,0 +1,180 @@
+package dev.binnacle.store.watch;
+
+import dev.binnacle.store.Event;
+import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.mvcc.EventFilter;
+import dev.binnacle.store.mvcc.StoredEvents;
+import dev.binnacle.store.mvcc.View;
+import dev.binnacle.store.storage.EtcdRecordCodec;
+import dev.binnacle.store.watch.WatchResponse.WatchedEvent;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the history for unsynced watchers, one response at a time. It keeps the latest batches, because watchers of the
+ * same filter tend to fall behind together. Its methods return their work, in records.
+ */
+final class WatchHistory {
+    /** Above this size, a response ends before the next revision. */
+    static final int BATCH_BYTES_MAX = 512 << 10;
+
+    private static final int KEPT_COUNT_MAX = 32;
+    private static final byte[] NO_VALUE = {};
+
+    private final WatchHub hub;
+    private final RecentValues recentValues;
+    private final Deque<Batch> kept = new ArrayDeque<>(); // the newest first
+    private long keptBytes;
+    private long compactRevision;
+
+    /** The latest batch of positions. It can be large, so there is only this one, or else {@link #unfinished}. */
+    private @Nullable Batch positions;
+
+    private @Nullable Reading unfinished;
+
+    private record Reading(Watcher watcher, long from, StoredEvents stored) {}
+
+    /**
+     * All events of a filter in the revisions {@code from} through {@code through}. It keeps no view in memory.
+     *
+     * @param large replaces {@code events} if they do not fit into the memory
+     */
+    private record Batch(
+            EventFilter filter,
+            long from,
+            long through,
+            long sizeBytes,
+            List<WatchedEvent> events,
+            WatchResponse.@Nullable LargeEvents large) {
+        boolean serves(Watcher watcher) {
+            return from <= watcher.nextRevision
+                    && watcher.nextRevision <= (large == null ? through : from)
+                    && filter.compareTo(watcher.filter) == 0;
+        }
+
+        /** Null if the watcher has no events here. */
+        @Nullable
+        WatchResponse responseFor(Watcher watcher, long revision) {
+            if (large != null) {
+                return new WatchResponse.LargeEvents(watcher.watchId, revision, large.changes(), large.previous());
+            }
+            int first = watcher.nextRevision == from ? 0 : events.size();
+            while (first > 0 && events.get(first - 1).event().kv().modRevision() >= watcher.nextRevision) {
+                first--;
+            }
+            // A view of the list would keep the earlier events in memory.
+            List<WatchedEvent> own = first == 0 ? events : List.copyOf(events.subList(first, events.size()));
+            return own.isEmpty() ? null : new WatchResponse.Events(watcher.watchId, revision, own);
+        }
+    }
+
+    WatchHistory(WatchHub hub, RecentValues recentValues) {
+        this.hub = hub;
+        this.recentValues = recentValues;
+    }
+
+    void clear() {
+        kept.clear();
+        keptBytes = 0;
+        positions = null;
+        unfinished = null;
+    }
+
+    /** Begins a slice: forgets what a compaction has outdated, and goes on with a large revision. */
+    void resume(View view, int recordsMax) {
+        Reading reading = unfinished;
+        if (view.compactRevision() != compactRevision) {
+            compactRevision = view.compactRevision();
+            clear();
+            reading = reading != null && reading.from > compactRevision ? reading : null;
+        }
+        unfinished = null;
+        if (reading != null && reading.watcher.isUnsynced() && reading.watcher.nextRevision == reading.from) {
+            read(reading, view, recordsMax);
+        }
+    }
+
+    /** Gives the watcher its next response, unless that has to wait for the reading of a large revision. */
+    long serve(Watcher watcher, View view, int recordsMax) {
+        long from = watcher.nextRevision;
+        if (from < view.compactRevision()) {
+            watcher.stream.cancelCompacted(watcher, view.compactRevision());
+            return 1;
+        }
+        if (positions != null && positions.serves(watcher)) {
+            return deliver(positions, watcher);
+        }
+        for (Batch batch : kept) {
+            if (batch.serves(watcher)) {
+                return deliver(batch, watcher);
+            }
+        }
+        if (unfinished != null && unfinished.from == from && unfinished.watcher.filter.compareTo(watcher.filter) == 0) {
+            hub.place(watcher, from);
+            return 1 + recordsMax / KEPT_COUNT_MAX;
+        }
+        long sizeBytesMax = Math.min(BATCH_BYTES_MAX, 1 + WatchHub.heldBytesMax(view) / 2);
+        return read(
+                new Reading(watcher, from, view.events(watcher.filter, from, hub.publishedRevision(), sizeBytesMax)),
+                view,
+                recordsMax);
+    }
+
+    private long read(Reading reading, View view, int recordsMax) {
+        Watcher watcher = reading.watcher;
+        long work = 1L + reading.stored.collect(recordsMax);
+        if (reading.stored.heapBytes() > view.responseSizeBytesMax()) {
+            watcher.stream.cancelOversized(watcher, reading.stored.through());
+        } else if (reading.stored.isComplete()) {
+            Batch batch = keep(reading, view);
+            work += WatchHub.workOfReading(batch.sizeBytes) + deliver(batch, watcher);
+        } else {
+            hub.place(watcher, reading.from);
+            positions = null;
+            unfinished = unfinished == null ? reading : unfinished; // a second one begins again in a later turn
+        }
+        return work;
+    }
+
+    private Batch keep(Reading reading, View view) {
+        StoredEvents stored = reading.stored;
+        EventFilter filter = reading.watcher.filter;
+        long heldBytesMax = WatchHub.heldBytesMax(view);
+        if (stored.sizeBytes() > Math.max(heldBytesMax, Math.min(BATCH_BYTES_MAX, view.partSizeBytes()))) {
+            var large = new WatchResponse.LargeEvents(0, 0, stored.changes(), stored.previous());
+            positions = new Batch(filter, reading.from, stored.through(), 0, List.of(), large);
+            return positions;
+        }
+        keptBytes += stored.sizeBytes();
+        while (!kept.isEmpty() && (keptBytes > heldBytesMax || kept.size() == KEPT_COUNT_MAX)) {
+            keptBytes -= kept.removeLast().sizeBytes;
+        }
+        List<WatchedEvent> events = stored.changes().read(0, stored.changes().size()).stream()
+                .map(WatchHistory::eventOf)
+                .map(event ->
+                        new WatchedEvent(event, filter.wantsPrevious() ? recentValues.previousOf(event, view) : null))
+                .toList();
+        kept.addFirst(new Batch(filter, reading.from, stored.through(), stored.sizeBytes(), events, null));
+        return kept.getFirst();
+    }
+
+    private static Event eventOf(MvccKeyValue record) {
+        return EtcdRecordCodec.isTombstone(record)
+                ? new Event(true, new MvccKeyValue(record.key(), 0, record.modRevision(), 0, NO_VALUE, 0))
+                : new Event(false, record);
+    }
+
+    /** A watcher whose response is refused stays the next one of its stream. */
+    private long deliver(Batch batch, Watcher watcher) {
+        WatchResponse response = batch.responseFor(watcher, hub.publishedRevision());
+        if (response == null || watcher.stream.tryDeliver(watcher, response)) {
+            hub.place(watcher, batch.through + 1);
+        }
+        return WatchHub.workOfSending(
+                batch.large == null
+                        ? batch.events.size()
+                        : batch.large.changes().size());
+    }
+}
