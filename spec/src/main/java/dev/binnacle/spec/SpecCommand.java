@@ -99,6 +99,9 @@ public final class SpecCommand extends Subcommand {
             description = "With --prove: write the questions about the code as SMT-LIB. Each answer must be unsat.")
     private @Nullable Path scriptDirectory;
 
+    @Option(names = "--page", paramLabel = "<file>", description = "Write the page of the run to this file.")
+    private @Nullable Path pageFile;
+
     private final SpecTables tables = SpecTables.load();
 
     @Override
@@ -239,11 +242,18 @@ public final class SpecCommand extends Subcommand {
 
     private int checkTraces(List<Path> files) {
         try {
-            TraceCheck.TraceCheckResult result = TraceCheck.check(files);
+            TraceCheck.TraceCheckResult result = TraceCheck.check(files, pageFile);
             out().println("spec: " + result.summary());
+            if (pageFile != null) {
+                out().println("page: " + pageFile);
+            }
             return result.isAccepted() ? ExitCodes.SUCCESS : ExitCodes.FAILURE;
         } catch (IOException e) {
-            throw usageError("cannot read " + e.getMessage());
+            throw usageError("cannot "
+                    + (pageFile != null && String.valueOf(e.getMessage()).startsWith(pageFile.toString())
+                            ? "write "
+                            : "read ")
+                    + e.getMessage());
         } catch (IllegalArgumentException e) {
             throw usageError(String.valueOf(e.getMessage()));
         }

@@ -1,7 +1,11 @@
 package dev.binnacle.spec;
 
-import dev.binnacle.spec.logic.ProofModel;
-import dev.binnacle.spec.replay.TracePlayer;
+import dev.binnacle.spec.page.RunVerdict;
+import dev.binnacle.spec.page.TracePage;
+import dev.binnacle.spec.trace.ForbiddenStep;
+import dev.binnacle.spec.trace.TraceLine;
+import dev.binnacle.spec.trace.TraceMerger;
+import dev.binnacle.spec.trace.TraceTranslator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,6 +13,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Checks traces of real cores against {@code Trace.tla} and the model of the proof. */
 public final class TraceCheck {
@@ -45,6 +53,8 @@ public final class TraceCheck {
 
     private final TraceMerger.MergedTrace merged;
     private final TraceTranslator translator;
+    private final LongFunction<String> names;
+    private Optional<ForbiddenStep> forbidden = Optional.empty();
 
     /**
      * Checks the traces of a cluster.
@@ -53,7 +63,20 @@ public final class TraceCheck {
      * @throws IllegalArgumentException if a file is not a trace
      */
     public static TraceCheckResult check(List<Path> files) throws IOException {
-        return new TraceCheck(TraceMerger.read(files)).check();
+        return check(files, null);
+    }
+
+    /** As {@link #check(List)}, and writes the page of the run unless {@code pageFile} is null. */
+    static TraceCheckResult check(List<Path> files, @Nullable Path pageFile) throws IOException {
+        TraceMerger.MergedTrace merged = TraceMerger.read(files);
+        var page = new TracePage(merged.lines());
+        var check = new TraceCheck(merged, id -> "m" + page.numberOf(id));
+        TraceCheckResult result = check.check();
+        if (pageFile != null) {
+            String violation = result.isAccepted() || check.forbidden.isPresent() ? "" : result.rejectedLine();
+            Files.writeString(pageFile, page.html(new RunVerdict(violation, RunVerdict.AT_END, check.forbidden)));
+        }
+        return result;
     }
 
     /**
@@ -71,52 +94,64 @@ public final class TraceCheck {
     }
 
     private static TraceCheck of(String name, List<String> lines) {
-        return new TraceCheck(new TraceMerger.MergedTrace(TraceMerger.parse(name, lines), ""));
+        return new TraceCheck(new TraceMerger.MergedTrace(TraceMerger.parse(name, lines), ""), id -> "m" + id);
     }
 
-    private TraceCheck(TraceMerger.MergedTrace merged) {
+    private TraceCheck(TraceMerger.MergedTrace merged, LongFunction<String> names) {
         if (merged.lines().isEmpty()) {
             throw new IllegalArgumentException("the trace is empty");
         }
         this.merged = merged;
+        this.names = names;
         this.translator = new TraceTranslator(merged.lines());
     }
 
     private TraceCheckResult check() {
         TraceCheckResult played = play();
-        TlcReport report = replay();
+
+        if (played.lineCount() == 0) {
+            return played;
+        }
+        TlcReport report = replay(played.lineCount());
         int explainedCount = report.depth() - 1; // the initial state counts as well
         if (report.status() != TlcReport.TlcStatus.HOLDS || explainedCount < 0) {
             throw new IllegalStateException("TLC could not replay the trace:\n" + report.output());
         }
-        TraceCheckResult replayed = result(explainedCount, "Trace.tla", report.durationMs());
-        TraceCheckResult first = played.lineCount() < replayed.lineCount() ? played : replayed;
-        return new TraceCheckResult(
-                first.lineCount(), first.rejectedLine(), played.durationMs() + replayed.durationMs());
+        long durationMs = played.durationMs() + report.durationMs();
+        if (explainedCount < translator.steps().size() && translator.lineOf(explainedCount) < played.lineCount()) {
+            String reason =
+                    "Trace.tla cannot take the step '" + translator.steps().get(explainedCount) + "'.";
+            forbidden = Optional.of(new ForbiddenStep(translator.lineOf(explainedCount), reason));
+            return result("Trace.tla", durationMs);
+        }
+        return result("raft.proof", durationMs);
     }
 
     private TraceCheckResult play() {
         long startNs = System.nanoTime();
-        int stepCount = TracePlayer.play(ProofModel.load("raft"), translator.steps(), translator.serverCount());
-        return result(stepCount, "raft.proof", (System.nanoTime() - startNs) / 1_000_000);
+        forbidden = ForbiddenStep.firstIn(translator, names);
+        return result("raft.proof", (System.nanoTime() - startNs) / 1_000_000);
     }
 
-    private TraceCheckResult result(int explainedCount, String model, long durationMs) {
-        if (explainedCount < translator.steps().size()) {
-            int line = translator.lineOf(explainedCount);
-            String rejected = merged.lines().get(line).source() + ": no action of " + model + " explains \""
-                    + translator.steps().get(explainedCount) + "\" in: "
-                    + merged.lines().get(line);
-            return new TraceCheckResult(line, rejected, durationMs);
+    private TraceCheckResult result(String model, long durationMs) {
+        if (forbidden.isEmpty()) {
+            return new TraceCheckResult(merged.lines().size(), merged.unsentMessage(), durationMs);
         }
-        return new TraceCheckResult(merged.lines().size(), merged.unsentMessage(), durationMs);
+        TraceLine line = merged.lines().get(forbidden.get().line());
+        String rejected = line.source() + ": no action of " + model + " explains this: "
+                + forbidden.get().reason() + " The line is: " + line;
+        return new TraceCheckResult(forbidden.get().line(), rejected, durationMs);
     }
 
-    private TlcReport replay() {
+    /** Replays the lines that the model of the proof has accepted. A later one may have values that TLC cannot evaluate. */
+    private TlcReport replay(int lineCount) {
+        long stepCount = IntStream.range(0, translator.steps().size())
+                .filter(step -> translator.lineOf(step) < lineCount)
+                .count();
         try {
             Path file = Files.createTempFile("binnacle-trace", ".steps");
             try {
-                Files.write(file, translator.steps());
+                Files.write(file, translator.steps().stream().limit(stepCount).toList());
                 var tlc = new TlcRunner(
                         1, HEAP_MB, SECONDS_MAX, false, translator.steps().size() < QUICK_STEPS_MAX);
                 return tlc.run(

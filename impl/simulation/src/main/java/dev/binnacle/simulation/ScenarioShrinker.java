@@ -1,5 +1,6 @@
 package dev.binnacle.simulation;
 
+import dev.binnacle.simulation.scenario.ActionType;
 import dev.binnacle.simulation.scenario.ClusterAge;
 import dev.binnacle.simulation.scenario.ScenarioAction;
 import dev.binnacle.simulation.scenario.SimulationConfig;
@@ -7,7 +8,9 @@ import dev.binnacle.simulation.scenario.SimulationScenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Shrinks a failing scenario while it keeps failing with the same property: fewer actions (delta debugging), fewer
@@ -26,41 +29,52 @@ final class ScenarioShrinker {
             config -> config.with(
                     config.members().withVoterCount(Math.max(1, config.members().voterCount() - 1))));
 
+    /** Is asked before each run. */
+    interface Progress {
+        boolean allowsRun(int runCount, SimulationScenario smallest);
+    }
+
     private final Function<SimulationScenario, SimulationResult> runner;
-    private final int runCountMax;
+    private final Progress progress;
     private int runCount;
     private SimulationScenario smallest;
     private String property = "";
 
     private ScenarioShrinker(
-            SimulationScenario failing, int runCountMax, Function<SimulationScenario, SimulationResult> runner) {
+            SimulationScenario failing, Progress progress, Function<SimulationScenario, SimulationResult> runner) {
         this.smallest = failing;
-        this.runCountMax = runCountMax;
+        this.progress = progress;
         this.runner = runner;
     }
 
-    /** The smallest scenario found that fails as {@code failing} does. */
-    static SimulationScenario shrink(SimulationScenario failing, int runCountMax) {
-        return shrink(failing, runCountMax, Simulation::run);
-    }
-
+    /**
+     * The smallest scenario found that fails as {@code failing} does.
+     *
+     * @param failureMs when the failure showed
+     */
     static SimulationScenario shrink(
-            SimulationScenario failing, int runCountMax, Function<SimulationScenario, SimulationResult> runner) {
-        ScenarioShrinker shrinker = new ScenarioShrinker(failing, runCountMax, runner);
-        shrinker.shrink();
+            SimulationScenario failing,
+            long failureMs,
+            Progress progress,
+            Function<SimulationScenario, SimulationResult> runner) {
+        ScenarioShrinker shrinker = new ScenarioShrinker(failing, progress, runner);
+        shrinker.shrink(failureMs);
         return shrinker.smallest;
     }
 
-    private void shrink() {
+    private void shrink(long failureMs) {
         SimulationResult result = runner.apply(smallest);
         property = result.violatedProperty();
         if (property.isEmpty()) {
             throw new IllegalArgumentException("only a failing scenario can be shrunk");
         }
-        dropActionsAfterViolation(result);
+        // Later actions cannot have caused the failure, and an early end makes all further runs short.
+        tryWithout(action -> action.atMs() > failureMs);
+        tryCandidate(smallest.withFaultsMs((int) Math.min(failureMs, smallest.faultsMs())));
         boolean isSmaller = true;
-        while (isSmaller && runCount < runCountMax) {
+        while (isSmaller) {
             SimulationScenario before = smallest;
+            Stream.of(ActionType.values()).forEach(type -> tryWithout(action -> action.type() == type));
             removeActions();
             SIMPLER_CONFIGS.forEach(simplify -> tryCandidate(smallest.withConfig(simplify.apply(smallest.config()))));
             endEarlier();
@@ -68,12 +82,9 @@ final class ScenarioShrinker {
         }
     }
 
-    /** Actions after the violation cannot have caused it. */
-    private void dropActionsAfterViolation(SimulationResult result) {
-        List<ScenarioAction> before = smallest.actions().stream()
-                .filter(action -> action.atMs() <= result.endMs())
-                .toList();
-        tryCandidate(smallest.withActions(before));
+    private void tryWithout(Predicate<ScenarioAction> isRemoved) {
+        tryCandidate(smallest.withActions(
+                smallest.actions().stream().filter(isRemoved.negate()).toList()));
     }
 
     /**
@@ -100,7 +111,7 @@ final class ScenarioShrinker {
     }
 
     private void tryCandidate(SimulationScenario candidate) {
-        if (runCount < runCountMax && !candidate.equals(smallest)) {
+        if (!candidate.equals(smallest) && progress.allowsRun(runCount, smallest)) {
             runCount++;
             if (runner.apply(candidate).violatedProperty().equals(property)) {
                 smallest = candidate;

@@ -6,11 +6,17 @@ import dev.binnacle.simulation.explore.ExplorationBounds;
 import dev.binnacle.simulation.explore.Explorer;
 import dev.binnacle.simulation.scenario.ScenarioFormat;
 import dev.binnacle.simulation.scenario.SimulationScenario;
+import dev.binnacle.spec.page.RunPage;
+import dev.binnacle.spec.script.RunSearch;
+import dev.binnacle.spec.script.Script;
+import dev.binnacle.spec.script.ScriptRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -29,12 +35,14 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  binnacle simulate                   1000 seeds",
             "  binnacle simulate --minutes 10      as many seeds as fit into ten minutes",
-            "  binnacle simulate --seed 4711       replay seed 4711"
+            "  binnacle simulate --seed 4711       replay seed 4711",
+            "  binnacle simulate --script figure-8 --page run.html"
         })
 public final class SimulateCommand extends Subcommand {
     private static final long PROGRESS_EVERY_MS = 5_000;
     private static final long DEFAULT_RUN_COUNT = 1_000;
     private static final int SEEDS_PER_CORE = 16;
+    private static final long SHRINK_MS_MAX = 60_000;
 
     @Option(
             names = "--seed",
@@ -51,14 +59,15 @@ public final class SimulateCommand extends Subcommand {
     @Option(
             names = "--shrink",
             paramLabel = "<n>",
-            description = "Runs to use for shrinking a failing scenario, 0 for none (default: ${DEFAULT-VALUE}).")
-    private int shrinkRunCountMax = 500;
+            description =
+                    "Runs to use for shrinking a failing scenario, 0 for none (default: as many as fit into a minute).")
+    private @Nullable Integer shrinkRunCountMax;
 
     @Option(
             names = "--page",
             paramLabel = "<file>",
             description =
-                    "Write the timeline of a single run, or of the failed one, to this file (default: seed-N.html after a violation).")
+                    "Write the page of a single run, or of the failed one, to this file (default: seed-N.html after a violation).")
     private @Nullable Path pageFile;
 
     @Option(
@@ -66,6 +75,15 @@ public final class SimulateCommand extends Subcommand {
             paramLabel = "<file>",
             description = "Run the scenario of this file instead of seeds.")
     private @Nullable Path scenarioFile;
+
+    @Option(
+            names = "--script",
+            paramLabel = "<file>",
+            description = {
+                "Run the steps of this file on the Raft core, or those of a shipped script:",
+                "figure-7, figure-8, single-server-change, pre-vote, stale-read"
+            })
+    private @Nullable String scriptName;
 
     @Option(
             names = "--explore",
@@ -82,6 +100,8 @@ public final class SimulateCommand extends Subcommand {
             description = "Limit of states in an exploration (default: ${DEFAULT-VALUE}).")
     private int stateCountMax = 1_000_000;
 
+    private long reportMs;
+
     /** If an option is repeated, its last value counts. */
     @Override
     protected CommandLine createCommandLine() {
@@ -89,14 +109,47 @@ public final class SimulateCommand extends Subcommand {
     }
 
     @Override
-    public Integer call() throws IOException {
-        if (explorationBounds != null) {
-            return explore(explorationBounds);
+    public Integer call() {
+        try {
+            if (explorationBounds != null) {
+                return explore(explorationBounds);
+            } else if (scriptName != null) {
+                return runScript(scriptName);
+            }
+            return scenarioFile != null ? runScenario(scenarioFile) : runSeeds();
+        } catch (IOException e) {
+            throw usageError("cannot write " + e.getMessage());
         }
-        return scenarioFile != null ? runScenario(scenarioFile) : runSeeds();
     }
 
-    private int explore(String text) {
+    private int runScript(String name) throws IOException {
+        boolean isShipped = Script.SHIPPED.contains(name) && !Files.isRegularFile(Path.of(name));
+        ScriptRun run = ScriptRun.of(isShipped ? Script.shipped(name) : read(Path.of(name), Script::parse));
+        boolean isInvalid = !run.hasFailed() && !run.impossibleStep().isEmpty();
+        if (!isInvalid) {
+            run.sentences().forEach(out()::println);
+        }
+        if (pageFile != null || run.hasFailed()) {
+            writePage(run.page(), pageFileFor(name));
+        }
+        if (isInvalid) {
+            throw usageError(name + ": " + run.impossibleStep());
+        }
+        run.impossibleStep().lines().forEach(out()::println);
+        return run.hasFailed() ? ExitCodes.FAILURE : ExitCodes.SUCCESS;
+    }
+
+    private <T> T read(Path file, Function<String, T> parser) {
+        try {
+            return parser.apply(Files.readString(file));
+        } catch (IOException e) {
+            throw usageError("cannot read " + file + ": " + e);
+        } catch (IllegalArgumentException e) {
+            throw usageError(file + ": " + e.getMessage());
+        }
+    }
+
+    private int explore(String text) throws IOException {
         ExplorationBounds bounds;
         try {
             bounds = ExplorationBounds.parse(text);
@@ -104,7 +157,13 @@ public final class SimulateCommand extends Subcommand {
             throw usageError("--explore: " + e.getMessage());
         }
         Explorer.ExplorationResult result = Explorer.explore(bounds, stateCountMax, out()::println);
-        result.steps().forEach(out()::println);
+        if (result.script().isPresent()) {
+            out().print(result.script().get().text());
+            ScriptRun.of(result.script().get())
+                    .shrunk()
+                    .report(pageFileFor("exploration"))
+                    .forEach(out()::println);
+        }
         String end = result.isComplete() ? "every schedule within the bounds" : "not every schedule";
         out().println(result.stateCount() + " states, " + result.generatedCount() + " steps, depth " + result.depth()
                 + (result.violatedProperty().isEmpty()
@@ -114,17 +173,15 @@ public final class SimulateCommand extends Subcommand {
     }
 
     private int runScenario(Path file) throws IOException {
-        SimulationScenario scenario;
-        try {
-            scenario = ScenarioFormat.parse(Files.readString(file));
-        } catch (IOException e) {
-            throw usageError("cannot read " + file + ": " + e);
-        } catch (IllegalArgumentException e) {
-            throw usageError(file + ": " + e.getMessage());
-        }
+        SimulationScenario scenario = read(file, ScenarioFormat::parse);
         SimulationResult result = Simulation.run(scenario);
         out().println(result.summary());
-        writePageIfAsked(scenario);
+        result.skipped().forEach(out()::println);
+        if (!result.isOk() && shrinkRunCountMax != null) {
+            return explain(scenario, "seed-" + scenario.seed() + "-shrunk");
+        } else if (!result.isOk() || pageFile != null) {
+            writePage(scenario, pageFileFor(file.toString()));
+        }
         return result.isOk() ? ExitCodes.SUCCESS : ExitCodes.FAILURE;
     }
 
@@ -135,7 +192,7 @@ public final class SimulateCommand extends Subcommand {
         long countMax = runCountMax == null ? defaultRunCount : runCountMax;
         long durationMsMax = minutes == null ? Long.MAX_VALUE : 60_000 * minutes;
         long startMs = System.currentTimeMillis();
-        long reportMs = startMs + PROGRESS_EVERY_MS;
+        reportMs = startMs + PROGRESS_EVERY_MS;
         long runCount = 0;
         long eventCount = 0;
         while (runCount < countMax && System.currentTimeMillis() - startMs < durationMsMax) {
@@ -146,7 +203,10 @@ public final class SimulateCommand extends Subcommand {
                 runCount++;
                 eventCount += result.statistics().eventCount();
                 if (!result.isOk()) {
-                    return reportFailure(result);
+                    out().println(result.summary());
+                    out().println(result.replayCommand());
+                    return explain(
+                            result.scenario(), "seed-" + result.scenario().seed());
                 }
                 if (countMax == 1) {
                     out().println(result.summary());
@@ -154,10 +214,7 @@ public final class SimulateCommand extends Subcommand {
                     writePageIfAsked(result.scenario());
                 }
             }
-            if (System.currentTimeMillis() >= reportMs) {
-                reportMs = System.currentTimeMillis() + PROGRESS_EVERY_MS;
-                out().println(progress(runCount, eventCount, startMs));
-            }
+            reportNowAndThen(progress(runCount, eventCount, startMs));
         }
         out().println(progress(runCount, eventCount, startMs) + ", no violation");
         return ExitCodes.SUCCESS;
@@ -177,26 +234,64 @@ public final class SimulateCommand extends Subcommand {
     }
 
     private void writePage(SimulationScenario scenario, Path file) throws IOException {
-        Files.writeString(file, TimelinePage.of(RecordedRun.of(scenario)));
-        out().println("timeline: " + file);
+        RunPage page = RecordedRun.of(scenario).page();
+        page.forbiddenSentence().ifPresent(out()::println);
+        writePage(page, file);
     }
 
-    /** Prints the violation and how to replay it, and writes a shrunk scenario and its timeline. */
-    private int reportFailure(SimulationResult result) throws IOException {
-        out().println(result.summary());
-        out().println(result.replayCommand());
-        SimulationScenario failing = result.scenario();
-        SimulationScenario small = failing;
-        if (shrinkRunCountMax > 0) {
-            out().println("shrinking " + failing.actions().size() + " actions ...");
-            small = ScenarioShrinker.shrink(failing, shrinkRunCountMax);
-            Path file = Path.of("seed-" + failing.seed() + ".scenario");
-            Files.writeString(file, ScenarioFormat.format(small));
-            out().println(Simulation.run(small).summary());
-            out().println(small.actions().size() + " actions are left; replay: ./binnacle simulate --scenario " + file);
+    private void writePage(RunPage page, Path file) throws IOException {
+        Files.writeString(file, page.html());
+        out().println("page: " + file
+                + (page.shownCount() < page.stepCount()
+                        ? " (opens with " + page.shownCount() + " of " + page.stepCount() + " steps)"
+                        : ""));
+    }
+
+    private Path pageFileFor(String name) {
+        return pageFile != null
+                ? pageFile
+                : Path.of(Path.of(name).getFileName().toString().replaceFirst("\\.(script|scenario)$", "") + ".html");
+    }
+
+    /** Writes a short run that fails, and its page: a script if the core alone fails, and otherwise a scenario. */
+    private int explain(SimulationScenario failing, String name) throws IOException {
+        if (shrinkRunCountMax != null && shrinkRunCountMax <= 0) {
+            writePage(failing, pageFileFor(name));
+            return ExitCodes.FAILURE;
         }
-        writePage(small, pageFile == null ? Path.of("seed-" + failing.seed() + ".html") : pageFile);
+        long endMs = System.currentTimeMillis() + SHRINK_MS_MAX;
+        RecordedRun recorded = RecordedRun.of(failing);
+        recorded.forbidden().ifPresent(step -> out().println("The model forbids a step of it: " + step.reason()));
+        Optional<ScriptRun> ofCore = recorded.mayShowUnsafeCore() ? RunSearch.find(out()::println) : Optional.empty();
+        SimulationScenario small = ofCore.isPresent() && shrinkRunCountMax == null ? failing : shrink(recorded, endMs);
+        Path file = Files.writeString(Path.of(name + ".scenario"), ScenarioFormat.format(small));
+        out().println("The scenario has " + small.actions().size() + " actions; replay: ./binnacle simulate --scenario "
+                + file);
+        if (ofCore.isPresent()) {
+            ofCore.get().report(pageFileFor(name)).forEach(out()::println);
+        } else {
+            writePage(small, pageFileFor(name));
+        }
         return ExitCodes.FAILURE;
+    }
+
+    private SimulationScenario shrink(RecordedRun recorded, long endMs) {
+        SimulationScenario failing = recorded.result().scenario();
+        out().println("shrinking " + failing.actions().size() + " actions ...");
+        ScenarioShrinker.Progress progress = (runCount, smallest) -> {
+            reportNowAndThen("  " + smallest.actions().size() + " actions are left after " + runCount + " runs");
+            return shrinkRunCountMax == null ? System.currentTimeMillis() < endMs : runCount < shrinkRunCountMax;
+        };
+        SimulationScenario small = ScenarioShrinker.shrink(failing, recorded.failureMs(), progress, Simulation::run);
+        out().println(Simulation.run(small).summary());
+        return small;
+    }
+
+    private void reportNowAndThen(String line) {
+        if (System.currentTimeMillis() >= reportMs) {
+            reportMs = System.currentTimeMillis() + PROGRESS_EVERY_MS;
+            out().println(line);
+        }
     }
 
     private static String progress(long runCount, long eventCount, long startMs) {

@@ -21,6 +21,7 @@ import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.simulation.scenario.SimulationScenario;
 import dev.binnacle.spec.invariant.CheckedInvariants;
 import dev.binnacle.spec.invariant.InvariantChecker;
+import dev.binnacle.spec.invariant.InvariantViolation;
 import dev.binnacle.statemachine.members.ClusterMember;
 import java.math.BigInteger;
 import java.util.Collection;
@@ -155,7 +156,7 @@ public final class Simulation {
             WaitDetector.supervise(events, this::runPhases);
             lastCheck.run();
         } catch (RuntimeException | AssertionError e) {
-            violation = e; // a violation, a failed invariant of the core, or a bug that would stop a member
+            violation = withNames(e); // a violation, a failed invariant of the core, or a bug that would stop a member
         }
         InvariantChecker invariants = state.invariants();
         var figures = new SimulationResult.Statistics(
@@ -164,7 +165,22 @@ public final class Simulation {
                 invariants.electionCount(),
                 invariants.servedReadCount(),
                 Set.copyOf(cluster.clients().judgedProperties()));
-        return new SimulationResult(scenario, figures, invariants.hash(), events.nowMs(), violation);
+        return new SimulationResult(
+                scenario, figures, invariants.hash(), events.nowMs(), timeline().skipped(), violation);
+    }
+
+    private Timeline timeline() {
+        return cluster.context().timeline();
+    }
+
+    /** Calls the members as the scenario and the page do. */
+    private Throwable withNames(Throwable failure) {
+        String text = InvariantViolation.describe(failure);
+        String named = timeline().withNames(text);
+        String property = InvariantViolation.propertyOf(failure);
+        return named.equals(text)
+                ? failure
+                : new InvariantViolation(property, named.substring(property.length() + 2)).initCause(failure);
     }
 
     private void runPhases() {
@@ -185,6 +201,9 @@ public final class Simulation {
                     }
                 }));
         deadlines.runUntil(scenario.faultsMs());
+        scenario.actions().stream()
+                .filter(action -> action.atMs() > scenario.faultsMs() && action.type() != ActionType.BACK_UP)
+                .forEach(action -> timeline().skip(action, "it comes after faults-ms=" + scenario.faultsMs()));
         deadlines.await(
                 "Progress",
                 PROMISE_MS_MAX,
@@ -291,9 +310,10 @@ public final class Simulation {
     }
 
     private String memberStates() {
-        return withMachineNumbers(cluster.members().keySet().stream()
-                .map(machine -> "m" + machine.number() + " "
-                        + machine.raftStatus().map(RaftStatus::toString).orElse("is down"))
-                .collect(Collectors.joining("; ")));
+        return timeline()
+                .withNames(cluster.members().keySet().stream()
+                        .map(machine -> "m" + machine.number() + " "
+                                + machine.raftStatus().map(RaftStatus::toString).orElse("is down"))
+                        .collect(Collectors.joining("; ")));
     }
 }

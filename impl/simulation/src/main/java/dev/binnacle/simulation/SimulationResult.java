@@ -2,6 +2,7 @@ package dev.binnacle.simulation;
 
 import dev.binnacle.simulation.scenario.SimulationScenario;
 import dev.binnacle.spec.invariant.InvariantViolation;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param hash equal for equal runs
  * @param endMs virtual time at the end, or at the violation
+ * @param skipped one sentence for each action that did not take place
  * @param violation null if every property held
  */
 public record SimulationResult(
@@ -17,6 +19,7 @@ public record SimulationResult(
         Statistics statistics,
         long hash,
         long endMs,
+        List<String> skipped,
         @Nullable Throwable violation) {
 
     /**
@@ -41,12 +44,11 @@ public record SimulationResult(
 
     /** One line with the result and the figures that identify the run. */
     public String summary() {
-        boolean isInvariantViolation = violation instanceof InvariantViolation;
-        String verdict =
-                violation == null ? "holds" : isInvariantViolation ? violation.getMessage() : violation.toString();
+        String verdict = violation == null ? "holds" : InvariantViolation.describe(violation);
         return "seed " + scenario.seed() + ": " + verdict + " (" + statistics.eventCount() + " events, "
                 + statistics.chosenCount() + " entries chosen, " + statistics.electionCount() + " elections, hash "
-                + Long.toHexString(hash) + ")";
+                + Long.toHexString(hash) + ")"
+                + (skipped.isEmpty() || !isOk() ? "" : ", but skipped " + skipped.size() + " of its actions");
     }
 
     /** The command that replays the run. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.binnacle.simulation.scenario.ScenarioAction;
 import dev.binnacle.simulation.scenario.SimulationScenario;
 import dev.binnacle.spec.invariant.InvariantViolation;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -39,10 +40,12 @@ class ScenarioShrinkerTest {
 
     @Test
     void a_scenario_that_fails_differently_is_not_accepted() {
-        SimulationScenario small = ScenarioShrinker.shrink(GENERATED, 500, scenario -> {
-            boolean isWhole = scenario.actions().size() == GENERATED.actions().size();
-            return outcome(scenario, new InvariantViolation(isWhole ? "ElectionSafety" : "Progress", "broken"));
-        });
+        SimulationScenario small =
+                ScenarioShrinker.shrink(GENERATED, Long.MAX_VALUE, (count, smallest) -> count < 500, scenario -> {
+                    boolean isWhole =
+                            scenario.actions().size() == GENERATED.actions().size();
+                    return outcome(scenario, new InvariantViolation(isWhole ? "ElectionSafety" : "Progress", "broken"));
+                });
 
         assertThat(small.actions()).isEqualTo(GENERATED.actions());
     }
@@ -60,13 +63,19 @@ class ScenarioShrinkerTest {
     private static SimulationScenario shrink(Predicate<SimulationScenario> fails) {
         return ScenarioShrinker.shrink(
                 GENERATED,
-                2_000,
+                Long.MAX_VALUE,
+                (count, smallest) -> count < 2_000,
                 scenario ->
                         outcome(scenario, fails.test(scenario) ? new InvariantViolation("Progress", "broken") : null));
     }
 
     private static SimulationResult outcome(SimulationScenario scenario, @Nullable Throwable violation) {
         return new SimulationResult(
-                scenario, new SimulationResult.Statistics(0, 0, 0, 0, Set.of()), 0, scenario.faultsMs(), violation);
+                scenario,
+                new SimulationResult.Statistics(0, 0, 0, 0, Set.of()),
+                0,
+                scenario.faultsMs(),
+                List.of(),
+                violation);
     }
 }

@@ -59,7 +59,7 @@ class SimulateCommandTest {
 
         assertThat(run("--scenario", file.toString())).isZero();
 
-        assertThat(out.toString(UTF_8).trim()).isEqualTo(Simulation.run(4).summary());
+        assertThat(out.toString(UTF_8)).startsWith(Simulation.run(4).summary());
     }
 
     @Test
@@ -102,6 +102,8 @@ class SimulateCommandTest {
         assertThat(run("--scenario", scenario.toString(), "--page", page.toString()))
                 .isZero();
 
-        assertThat(page).content().contains("<th>m3</th>", "wipe member=2", "to m2: ", "this member has lost data");
+        assertThat(page)
+                .content()
+                .contains("gets 'wipe member=2", "from m2 (term ", "\"response\"", "this member has lost data");
     }
 }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,8 +127,8 @@ public final class InvariantChecker {
         if (serve.index() < chosenThen) {
             reportViolation(
                     "ReadsLinearizable",
-                    "read " + serve.readId() + " may run at index " + serve.index() + " although " + chosenThen
-                            + " entries were chosen when it was requested");
+                    nameOf(member) + " answers a read at index " + serve.index() + ", although entry " + chosenThen
+                            + " was committed before the read began");
         }
     }
 
@@ -183,18 +184,25 @@ public final class InvariantChecker {
         for (Entry entry : persist.entries()) {
             long previousTerm = member.referenceLog().termAt(entry.index() - 1);
             if (previousTerm == ReferenceLog.UNKNOWN_TERM) {
-                reportViolation("LogMatching", "member " + member.id() + " has a gap before " + entry);
+                reportViolation("LogMatching", nameOf(member) + " has a gap before " + textOf(entry));
             }
             KnownEntry current = new KnownEntry(entry, previousTerm);
             KnownEntry known = knownEntries.putIfAbsent(new EntryId(entry.index(), entry.term()), current);
             if (known != null && !isSame(known, current)) {
-                reportViolation("LogMatching", "member " + member.id() + " holds " + current + ", another " + known);
+                reportViolation(
+                        "LogMatching",
+                        nameOf(member) + " has " + textOf(entry)
+                                + (previousTerm == known.previousTerm()
+                                        ? " with another content than another log"
+                                        : " after an entry of term " + previousTerm
+                                                + ", but another log has it after one of term "
+                                                + known.previousTerm()));
             }
             if (entry.index() <= chosenIndex()
                     && chosenAt(entry.index()).term() != entry.term()
                     && member.durableLog()
                             .holds(entry.index(), chosenAt(entry.index()).term())) {
-                reportViolation("DurableQuorum", "member " + member.id() + " overwrites a chosen entry by " + entry);
+                reportViolation("DurableQuorum", nameOf(member) + " overwrites a committed entry by " + textOf(entry));
             }
         }
     }
@@ -223,8 +231,9 @@ public final class InvariantChecker {
             if (member.referenceLog().termAt(commitIndex) != chosenTerm) {
                 reportViolation(
                         "StateMachineSafety",
-                        "member " + member.id() + " commits entry " + commitIndex + " of term "
-                                + member.referenceLog().termAt(commitIndex) + ", chosen was term " + chosenTerm);
+                        nameOf(member) + " commits entry " + commitIndex + " of term "
+                                + member.referenceLog().termAt(commitIndex)
+                                + ", but the entry that was committed there has term " + chosenTerm);
             }
         }
         if (status.role() == RoleName.LEADER) {
@@ -244,7 +253,7 @@ public final class InvariantChecker {
     private void checkConjuncts(MemberView member) {
         MemberConjuncts.violatedBy(member)
                 .ifPresent(name -> reportViolation(
-                        name, "member " + member.id() + ": " + member.status() + ", on disk " + member.durableLog()));
+                        name, nameOf(member) + ": " + member.status() + ", on disk " + member.durableLog()));
     }
 
     /**
@@ -257,8 +266,9 @@ public final class InvariantChecker {
         if (index > knownIndex) {
             reportViolation(
                     "NoCommitFromLaterTerm",
-                    "member " + member.id() + " takes entry " + index + " for committed in " + hardState
-                            + ", but up to this term only entry " + knownIndex + " was committed");
+                    nameOf(member) + " takes entry " + index
+                            + " for committed while the term in its memory or on its disk is " + hardState.term()
+                            + ", but the leaders up to that term have committed only up to index " + knownIndex);
         }
     }
 
@@ -274,8 +284,7 @@ public final class InvariantChecker {
     private void checkProof(MemberView member, RaftStatus status) {
         if (checked.includesProof()) {
             raftInvariant.check(member, status).ifPresent(violation -> {
-                throw new InvariantViolation(
-                        violation.conjunct(), "member " + member.id() + ": " + violation.description());
+                throw new InvariantViolation(violation.conjunct(), nameOf(member) + ": " + violation.description());
             });
         }
     }
@@ -285,17 +294,17 @@ public final class InvariantChecker {
         long index = chosenIndex() + 1L;
         if (index <= member.referenceLog().baseIndex()
                 || index > member.referenceLog().lastIndex()) {
-            reportViolation(
-                    "StateMachineSafety",
-                    "member " + member.id() + " commits entry " + index + ", which its log lacks");
+            reportViolation("StateMachineSafety", nameOf(member) + " commits entry " + index + ", which its log lacks");
             return false;
         }
         Entry entry = member.referenceLog().entryAt(index);
         if (!isOnMajority(entry, membershipBefore) && !isOnMajority(entry, status.membership())) {
             reportViolation(
                     "DurableQuorum",
-                    "member " + member.id() + " (" + status.role() + ") commits " + entry + ", which no majority of "
-                            + membershipBefore.voters() + " has on disk");
+                    nameOf(member) + " commits " + textOf(entry) + ", which no majority of the voters "
+                            + membershipBefore.voters().stream()
+                                    .map(id -> "m" + id)
+                                    .collect(Collectors.joining(" ")) + " has on disk");
         }
         chosen.add(entry);
         chosenCountByTerm.put(status.hardState().term(), index);
@@ -335,20 +344,25 @@ public final class InvariantChecker {
         HardState durable = member.durableLog().hardState();
         if (message instanceof Message.VoteReply reply && reply.isGranted() && !reply.isPreVote()) {
             if (durable.term() != reply.term() || durable.votedFor() != reply.to()) {
-                reportViolation("PromisesAreDurable", reply + " before the disk has it: " + durable);
+                reportViolation(
+                        "PromisesAreDurable",
+                        nameOf(member) + " sends its vote of term " + reply.term() + " to m" + reply.to()
+                                + " before its disk has that vote");
             }
             Long earlier = votes.putIfAbsent(new VoterTerm(member.id(), reply.term()), reply.to());
             if (earlier != null && earlier != reply.to()) {
                 reportViolation(
                         "ElectionSafety",
-                        "member " + member.id() + " votes for " + earlier + " and for " + reply.to() + " in term "
+                        nameOf(member) + " votes for m" + earlier + " and for m" + reply.to() + " in term "
                                 + reply.term());
             }
         } else if (message instanceof Message.AppendReply reply && reply.isAccepted()) {
             if (member.durableLog().lastIndex() < reply.index() || durable.term() < reply.term()) {
                 reportViolation(
                         "PromisesAreDurable",
-                        reply + " but the disk ends at " + member.durableLog().lastIndex() + " with " + durable);
+                        nameOf(member) + " acknowledges the entries up to " + reply.index() + " in term " + reply.term()
+                                + ", but its disk has term " + durable.term() + " and the entries up to "
+                                + member.durableLog().lastIndex());
             }
         }
     }
@@ -365,7 +379,8 @@ public final class InvariantChecker {
         Long other = leaderByTerm.putIfAbsent(transition.term(), member.id());
         if (other != null) {
             reportViolation(
-                    "ElectionSafety", "members " + other + " and " + member.id() + " lead term " + transition.term());
+                    "ElectionSafety",
+                    "m" + other + " and " + nameOf(member) + " are both elected in term " + transition.term());
         }
         Map.Entry<Long, Long> earlier = chosenCountByTerm.lowerEntry(transition.term());
         if (earlier == null) {
@@ -377,8 +392,8 @@ public final class InvariantChecker {
         if (!isInSnapshot && member.referenceLog().termAt(index) != chosenTerm) {
             reportViolation(
                     "LeaderCompleteness",
-                    "member " + member.id() + " leads term " + transition.term() + " without entry " + index
-                            + " of term " + chosenTerm + ", chosen by term " + earlier.getKey());
+                    nameOf(member) + " leads term " + transition.term() + " without entry " + index + " of term "
+                            + chosenTerm + ", which was committed in term " + earlier.getKey());
         }
     }
 
@@ -389,19 +404,19 @@ public final class InvariantChecker {
         Entry known = entry.index() <= chosenIndex() ? chosenAt(entry.index()) : entry;
         if (known.term() != entry.term()) {
             reportViolation(
-                    "StateMachineSafety", "member " + member.id() + " applies " + entry + ", chosen was " + known);
+                    "StateMachineSafety",
+                    nameOf(member) + " applies " + textOf(entry) + ", but " + textOf(known) + " was committed");
         }
         if (member.durableLog().lastIndex() < entry.index()) {
             reportViolation(
-                    "PromisesAreDurable",
-                    "member " + member.id() + " applies entry " + entry.index() + " that its disk lacks");
+                    "PromisesAreDurable", nameOf(member) + " applies entry " + entry.index() + " that its disk lacks");
         }
         checkCommitted(member, entry.index(), member.durableLog().hardState());
         Long others = digestByIndex.putIfAbsent(entry.index(), digest);
         if (others != null && others != digest) {
             reportViolation(
                     "StateMachineSafety",
-                    "entry " + entry.index() + " has another effect on member " + member.id() + " than on others");
+                    "entry " + entry.index() + " has another effect on " + nameOf(member) + " than on others");
         }
         addToHash(entry.index(), digest);
     }
@@ -427,8 +442,7 @@ public final class InvariantChecker {
         String others = stateByPosition.putIfAbsent(at, state);
         if (others != null && !others.equals(state)) {
             reportViolation(
-                    "StateMachineSafety",
-                    "at " + at + " member " + member.id() + " has " + state + ", others " + others);
+                    "StateMachineSafety", "at " + at + " " + nameOf(member) + " has " + state + ", others " + others);
         }
         addToHash(member.id(), state.hashCode());
     }
@@ -437,7 +451,7 @@ public final class InvariantChecker {
     public void onMembershipChanged(MemberView member, Output.MembershipChanged changed) {
         Membership known = membershipByIndex.putIfAbsent(changed.index(), changed.membership());
         if (known != null && !known.equals(changed.membership())) {
-            reportViolation("StateMachineSafety", "member " + member.id() + " has " + changed + ", others " + known);
+            reportViolation("StateMachineSafety", nameOf(member) + " has " + changed + ", others " + known);
         }
     }
 
@@ -446,6 +460,14 @@ public final class InvariantChecker {
         if (checked.includesProperties()) {
             throw new InvariantViolation(property, detail);
         }
+    }
+
+    private static String nameOf(MemberView member) {
+        return "m" + member.id();
+    }
+
+    private static String textOf(Entry entry) {
+        return "entry " + entry.index() + " of term " + entry.term();
     }
 
     private void addToHash(long one, long other) {

@@ -26,11 +26,11 @@ public final class ReferenceLog {
         return baseIndex;
     }
 
-    long lastIndex() {
+    public long lastIndex() {
         return baseIndex + entries.size();
     }
 
-    long termAt(long index) {
+    public long termAt(long index) {
         if (index == baseIndex) {
             return baseTerm;
         }

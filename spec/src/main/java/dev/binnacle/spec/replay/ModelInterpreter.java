@@ -16,7 +16,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Takes steps of a model with concrete values. It shares only the parsed file with the solver. */
 public final class ModelInterpreter {
@@ -29,6 +31,13 @@ public final class ModelInterpreter {
 
     /** The facts that an update adds or deletes, once the parameters are known. */
     private record CompiledUpdate(Update update, Query query, int[] positions) {}
+
+    /**
+     * The first guard of an action that cannot hold together with those before it.
+     *
+     * @param values of the parameters that are given, or that the earlier guards have
+     */
+    record Obstacle(Action action, Formula guard, Map<Variable, Integer> values) {}
 
     private final ProofModel model;
     private final Interpretation state;
@@ -102,6 +111,29 @@ public final class ModelInterpreter {
         return isPossible;
     }
 
+    /** Why {@link #take} returns false for these arguments. */
+    Optional<Obstacle> obstacleTo(String name, Map<String, Integer> arguments) {
+        Action action = Objects.requireNonNull(model.actions().get(name), name);
+        Map<Variable, Integer> values = new LinkedHashMap<>();
+        arguments.forEach((parameter, value) -> values.put(variable(action, parameter), value));
+        List<Variable> known = List.copyOf(values.keySet());
+        int[] given = values.values().stream().mapToInt(Integer::intValue).toArray();
+        List<Formula> guards = closedGuardsOf(action);
+        Set<Variable> wanted = new LinkedHashSet<>();
+        for (int i = 0; i < guards.size(); i++) {
+            wanted.addAll(guards.get(i).freeVariables());
+            Query search = new QueryCompiler(model.vocabulary()).compile(known, wanted, guards.subList(0, i + 1));
+            Predicate<int[]> keep = found -> {
+                wanted.forEach(variable -> values.put(variable, found[search.position(variable)]));
+                return true;
+            };
+            if (!search.find(state, keep, given)) {
+                return Optional.of(new Obstacle(action, action.guards().get(i), values));
+            }
+        }
+        return Optional.empty();
+    }
+
     /** The values of the parameters, given or found. */
     List<Integer> parametersOfLastStep() {
         return parametersOfLastStep;
@@ -117,6 +149,10 @@ public final class ModelInterpreter {
     private Query compile(Action action, Set<String> given) {
         List<Variable> known =
                 given.stream().map(name -> variable(action, name)).toList();
+        return new QueryCompiler(model.vocabulary()).compile(known, action.parameters(), closedGuardsOf(action));
+    }
+
+    private static List<Formula> closedGuardsOf(Action action) {
         List<Formula> guards = new ArrayList<>();
         for (Formula guard : action.guards()) {
             // A guard holds for all values of variables that are not parameters.
@@ -124,7 +160,7 @@ public final class ModelInterpreter {
             others.removeAll(action.parameters());
             guards.add(others.isEmpty() ? guard : new Formula.ForAll(others, guard));
         }
-        return new QueryCompiler(model.vocabulary()).compile(known, action.parameters(), guards);
+        return guards;
     }
 
     private List<CompiledUpdate> compile(List<Update> all, List<Variable> parameters) {

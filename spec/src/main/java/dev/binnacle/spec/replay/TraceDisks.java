@@ -24,11 +24,13 @@ final class TraceDisks {
     }
 
     private final TracedModel model;
+    private final int[] confirmedTerms;
     private final List<Deque<Survivor>> survivors = new ArrayList<>();
     private final List<List<Write>> writes = new ArrayList<>();
 
     TraceDisks(TracedModel model, List<TraceStep> steps, int serverCount) {
         this.model = model;
+        this.confirmedTerms = new int[serverCount];
         for (int server = 0; server < serverCount; server++) {
             survivors.add(new ArrayDeque<>());
             writes.add(new ArrayList<>());
@@ -58,11 +60,26 @@ final class TraceDisks {
         for (Write write : writes.get(server)) {
             if (write.id() <= id) {
                 lastIndex = Math.max(lastIndex, write.lastIndex());
+                confirmedTerms[server] = Math.max(confirmedTerms[server], write.term());
                 hasHardState |= write.term() == model.termOf(server) && write.vote() == model.voteOf(server);
             }
         }
         writes.get(server).removeIf(write -> write.id() <= id);
-        return (!hasHardState || writeHardState(server)) && (lastIndex < 0 || writeLog(server, lastIndex));
+        return (!hasHardState || writeHardState(server)) && (lastIndex < 0 || confirmLog(server, lastIndex));
+    }
+
+    /** The model cannot write a term that memory has left, so the entries of that term wait for the next term. */
+    private boolean confirmLog(int server, int lastIndex) {
+        int writable = lastIndex;
+        while (writable > 0
+                && model.logTermAt(server, writable) > model.diskTermOf(server)
+                && model.logTermAt(server, writable) <= confirmedTerms[server]) {
+            writable--;
+        }
+        if (writable < lastIndex) {
+            writes.get(server).add(new Write(0, Write.NO_TERM, TracedModel.NONE, lastIndex));
+        }
+        return writeLog(server, writable);
     }
 
     private boolean writeHardState(int server) {

@@ -7,17 +7,27 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 
 /**
  * Plays the trace of real cores with the actions of the proof's model. Each step must be possible, each message must be
  * one that the model may have sent, and after each line the state must be that of the member.
  */
 public final class TracePlayer {
+    private static final ProofModel RAFT = ProofModel.load("raft");
     private static final int FOLLOWER = 1;
     private static final int PRE_CANDIDATE = 2;
     private static final int CANDIDATE = 3;
     private static final int LEADER = 4;
+
+    /**
+     * A step that the model cannot take.
+     *
+     * @param position the number of steps before it
+     */
+    public record Refusal(int position, String reason) {}
 
     /** A read, or a round of requests without one. */
     private record Read(int number, int index, Set<Integer> servers) {}
@@ -33,6 +43,7 @@ public final class TracePlayer {
     private final Set<Integer> restoring = new HashSet<>();
     private int readCount;
     private int position;
+    private String remark = ""; // explains why the rest of the current line may be refused
 
     private TracePlayer(ProofModel model, List<TraceStep> steps, int serverCount) {
         this.steps = steps;
@@ -45,14 +56,21 @@ public final class TracePlayer {
      * Plays the steps of a trace.
      *
      * @param steps in the format of {@code TraceTranslator}
-     * @return the number of steps before the first that is not possible
+     * @param names of the servers, which are numbered from 0
+     * @return the first step that is not possible
      */
-    public static int play(ProofModel model, List<String> steps, int serverCount) {
-        var player = new TracePlayer(model, steps.stream().map(TraceStep::parse).toList(), serverCount);
-        while (player.position < steps.size() && player.play(player.steps.get(player.position))) {
+    public static Optional<Refusal> play(List<String> steps, int serverCount, IntFunction<String> names) {
+        var player = new TracePlayer(RAFT, steps.stream().map(TraceStep::parse).toList(), serverCount);
+        for (TraceStep step : player.steps) {
+            player.model.forgetObstacle();
+            if (!player.play(step)) {
+                return Optional.of(
+                        new Refusal(player.position, new RefusalText(player.model, names).of(step) + player.remark));
+            }
+            player.remark = step.action().equals("state") ? "" : player.remark;
             player.position++;
         }
-        return player.position;
+        return Optional.empty();
     }
 
     private boolean play(TraceStep step) {
@@ -63,7 +81,7 @@ public final class TracePlayer {
             case "pre-candidate", "step-down" -> model.take("StepDown", "s", server);
             case "candidate" -> becomeCandidate(server);
             case "update-term" -> updateTerm(server, step.argument(0));
-            case "leader" -> model.take("BecomeLeader", "s", server) && append(server, false);
+            case "leader" -> becomeLeader(server);
             case "grant-vote" -> grantVote(server, step.argument(0) - 1, step.argument(1));
             case "put" -> appendAll(server, step.argument(0));
             case "put-change" -> append(server, true);
@@ -112,6 +130,12 @@ public final class TracePlayer {
         return model.take("BecomeCandidate", "s", server, "u", model.termOf(server) + 1);
     }
 
+    private boolean becomeLeader(int server) {
+        boolean isElected = model.take("BecomeLeader", "s", server);
+        remark = isElected ? " A new leader appends one empty entry of its term." : "";
+        return isElected && append(server, false);
+    }
+
     private boolean grantVote(int server, int candidate, int lastIndex) {
         disks.beforeHardStateChanges(server);
         return model.take("GrantVote", "s", server, "c", candidate, "n", world.indexOf(lastIndex));
@@ -142,6 +166,9 @@ public final class TracePlayer {
         int leaderCommit = world.indexOf(step.argument(5));
         boolean isMatch = model.logTermAt(server, previous) == step.argument(2) || step.argument(1) == 0;
         if (joining.contains(server) || restoring.contains(server) || !isMatch) {
+            remark = isMatch
+                    ? " A member takes no entries while it waits for a snapshot or restores one."
+                    : " A member takes no entries unless its log has the previous entry of the request, with the same term.";
             return true; // the member takes no entries; its state shows that
         }
         for (int index = previous + 1; index <= last; index++) {

@@ -4,6 +4,8 @@ import dev.binnacle.spec.logic.ProofModel;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The model of Raft in the state of a trace, with the variables of each server by their names. */
 final class TracedModel {
@@ -12,6 +14,8 @@ final class TracedModel {
     private final TraceWorld world;
     private final ModelInterpreter interpreter;
     private final Map<String, FactTable.Index> indexes = new HashMap<>();
+
+    private Supplier<Optional<ModelInterpreter.Obstacle>> obstacle = Optional::empty;
 
     TracedModel(ProofModel model, TraceWorld world) {
         this.world = world;
@@ -28,7 +32,18 @@ final class TracedModel {
         for (int i = 0; i < parameters.length; i += 2) {
             values.put((String) parameters[i], (Integer) parameters[i + 1]);
         }
-        return interpreter.take(action, values);
+        boolean isTaken = interpreter.take(action, values);
+        obstacle = isTaken ? Optional::empty : () -> interpreter.obstacleTo(action, values);
+        return isTaken;
+    }
+
+    /** Why the newest step was not taken; empty if it was. */
+    Optional<ModelInterpreter.Obstacle> obstacle() {
+        return obstacle.get();
+    }
+
+    void forgetObstacle() {
+        obstacle = Optional::empty;
     }
 
     boolean holds(String relation, int... columns) {

@@ -63,6 +63,13 @@ public final class TracedConsensus implements Consensus {
         stepOutputs.forEach(outputs);
     }
 
+    /** The line of an input that has had no output, such as one at which a core has thrown an exception. */
+    public static String lineWithoutOutputs(long memberId, Input input, RaftStatus status) {
+        var line = new TraceFormat(memberId);
+        input.deliver(line);
+        return line.finish(status);
+    }
+
     private void writeLine(TraceFormat line) {
         lines.accept(line.finish(core.status()));
     }

@@ -15,17 +15,20 @@ import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
 import dev.binnacle.simulation.machine.ReplicatedState;
+import dev.binnacle.simulation.machine.SimulationContext;
 import dev.binnacle.simulation.scenario.ClusterAge;
 import dev.binnacle.spec.invariant.InvariantViolation;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.translation.ProtoReader;
 import io.grpc.Status;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,29 +36,44 @@ import org.jspecify.annotations.Nullable;
  * checks it.
  */
 final class ClientHistory {
+    private static final Pattern INTERVAL = Pattern.compile("\\((\\d+)(?: to (\\d+))? ns");
+
     private final HistoryBuilder builder = new HistoryBuilder();
     private final Map<Long, EtcdRequest> unanswered = new TreeMap<>();
     private final RevisionShift shift;
-    private long instant;
+    private final SimulationContext context;
+    private final List<Long> timesMs = new ArrayList<>(List.of(0L)); // by instant
+    private final Map<Long, Integer> clients = new HashMap<>(); // by the instant of the call
 
     /** For the checker, the key with which an aged cluster starts is its first write. */
-    ClientHistory(ClusterAge age) {
+    ClientHistory(ClusterAge age, SimulationContext context) {
+        this.context = context;
         this.shift = new RevisionShift(Math.max(0, age.revision() - 2));
     }
 
     /** The next point in time. No two are equal, so that the real-time order of events is always defined. */
-    long nextInstant() {
-        return ++instant;
+    private long nextInstant() {
+        timesMs.add(context.events().nowMs());
+        return timesMs.size() - 1L;
+    }
+
+    /** Returns the time of the next call, whose client has the same number in a violation and on the page. */
+    long begin(Object request) {
+        long instant = nextInstant();
+        clients.put(instant, context.timeline().announceCall(request));
+        return instant;
     }
 
     /** Returns the time of the call, which identifies it. */
     long invoke(EtcdRequest request) {
-        unanswered.put(nextInstant(), request);
+        long instant = begin(request);
+        unanswered.put(instant, request);
         return instant;
     }
 
     /** @param response null if the call has failed */
     void complete(long invokedAt, @Nullable EtcdResponse response, Status status) {
+        context.timeline().withdrawCall();
         EtcdRequest request = Objects.requireNonNull(unanswered.get(invokedAt));
         EtcdResponse result = response == null ? ProtoReader.refusal(status).orElse(null) : response;
         if (result != null) {
@@ -71,7 +89,7 @@ final class ClientHistory {
     }
 
     private void add(long invokedAt, Shape shape) {
-        builder.addDistinct((int) invokedAt, invokedAt, nextInstant(), shape);
+        builder.addDistinct(clients.getOrDefault(invokedAt, 0), invokedAt, nextInstant(), shape);
     }
 
     private void addUnanswered(long invokedAt, EtcdRequest request) {
@@ -116,7 +134,15 @@ final class ClientHistory {
                 HistorySource.of("simulation", "simulation").withModel("etcd").withClock(true));
         EtcdFinding finding = RevisionChecker.check(history).finding();
         if (finding.verdict() != Verdict.LINEARIZABLE) {
-            throw new InvariantViolation("Linearizable", String.join(" ", finding.sentences()));
+            throw new InvariantViolation("Linearizable", withVirtualTimes(String.join(" ", finding.sentences())));
         }
+    }
+
+    /** The checker takes the instants for nanoseconds. */
+    private String withVirtualTimes(String text) {
+        return INTERVAL.matcher(text)
+                .replaceAll(interval -> "(" + timesMs.get(Integer.parseInt(interval.group(1)))
+                        + (interval.group(2) == null ? "" : " to " + timesMs.get(Integer.parseInt(interval.group(2))))
+                        + " ms");
     }
 }

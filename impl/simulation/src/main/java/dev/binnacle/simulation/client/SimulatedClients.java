@@ -6,6 +6,7 @@ import dev.binnacle.simulation.machine.EventQueue;
 import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.machine.ReplicatedState;
 import dev.binnacle.simulation.machine.SimulationContext;
+import dev.binnacle.simulation.machine.Timeline;
 import dev.binnacle.simulation.scenario.ScenarioAction;
 import dev.binnacle.simulation.scenario.ScenarioGenerator;
 import dev.binnacle.simulation.scenario.SimulationConfig;
@@ -28,6 +29,7 @@ public final class SimulatedClients {
 
     private final SimulationConfig config;
     private final EventQueue events;
+    private final Timeline timeline;
     private final ReplicatedState state;
     private final SimulationRandom random;
     private final Majorities majorities;
@@ -44,10 +46,11 @@ public final class SimulatedClients {
     public SimulatedClients(
             SimulationScenario scenario, SimulationContext context, SimulationRandom random, Majorities majorities) {
         this.events = context.events();
+        this.timeline = context.timeline();
         this.state = context.state();
         this.random = random;
         this.majorities = majorities;
-        this.history = new ClientHistory(scenario.config().age());
+        this.history = new ClientHistory(scenario.config().age(), context);
         this.keys = new KeyValueClient(history, state);
         this.leases = new LeaseClient(keys, events, state, scenario);
         this.locks = new LockClient(leases, events, state);
@@ -100,9 +103,9 @@ public final class SimulatedClients {
             case COMPACT -> keys.compact(machine, first);
             case WATCH -> watch(machine, Caller.ROOT, key, action.argument(2), status -> {});
             case GRANT_LEASE -> leases.grant(machine, first);
-            case REVOKE_LEASE -> withLease(first, lease -> leases.revoke(machine, lease));
-            case KEEP_ALIVE -> withLease(first, lease -> leases.keepAlive(machine, lease));
-            case TIME_TO_LIVE -> withLease(first, lease -> leases.timeToLive(machine, lease));
+            case REVOKE_LEASE -> withLease(action, lease -> leases.revoke(machine, lease));
+            case KEEP_ALIVE -> withLease(action, lease -> leases.keepAlive(machine, lease));
+            case TIME_TO_LIVE -> withLease(action, lease -> leases.timeToLive(machine, lease));
             case LOCK -> locks.lock(machine, first);
             case CAMPAIGN -> locks.campaign(machine, first);
             case ADMINISTER_USERS -> auth.administer(machine, first);
@@ -125,9 +128,12 @@ public final class SimulatedClients {
         }
     }
 
-    private void withLease(long age, LongConsumer request) {
+    private void withLease(ScenarioAction action, LongConsumer request) {
+        long age = action.argument(1);
         if (leases.lease(age) > 0) {
             request.accept(leases.lease(age));
+        } else {
+            timeline.skip(action, "there is no such lease");
         }
     }
 

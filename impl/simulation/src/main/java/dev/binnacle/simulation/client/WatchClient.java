@@ -38,7 +38,8 @@ final class WatchClient {
         this.random = random;
         this.key = key;
         this.startRevision = startRevision;
-        this.invokedAt = history.nextInstant();
+        this.invokedAt =
+                history.begin("watch from " + key + (startRevision == 0 ? "" : " since revision " + startRevision));
     }
 
     void open(Machine machine, Caller caller, Consumer<Status> onClose) {

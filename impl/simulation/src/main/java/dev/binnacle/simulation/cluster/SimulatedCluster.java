@@ -37,6 +37,7 @@ public final class SimulatedCluster implements Majorities {
     private final SimulatedClients clients;
     private final List<Machine> machines = new ArrayList<>();
     private final Map<Machine, Long> unreachedUntilMs = new HashMap<>();
+    private final Map<Machine, ScenarioAction> delayedCrashes = new LinkedHashMap<>();
     private boolean isChangingMembers;
     private boolean hasLostData;
 
@@ -235,16 +236,23 @@ public final class SimulatedCluster implements Majorities {
         ActionType type = action.type();
         Optional<Machine> target =
                 type.argumentNames().contains("member") ? find(action.argument(0)) : Optional.empty();
-        context.timeline()
-                .add(
-                        context.events().nowMs(),
-                        target.map(Machine::number).orElse(Timeline.CLUSTER),
-                        type.isFault() ? Timeline.Kind.FAULT : Timeline.Kind.ACTION,
-                        action::text);
+        String obstacle = obstacleTo(action, target);
+        if (!obstacle.isEmpty()) {
+            context.timeline().skip(action, obstacle);
+        } else if (type.isFault()) {
+            context.timeline()
+                    .add(
+                            context.events().nowMs(),
+                            target.map(Machine::number).orElse(Timeline.CLUSTER),
+                            Timeline.Kind.FAULT,
+                            () -> (target.isPresent() ? "gets '" : "The cluster gets '") + action.text() + "'");
+        }
         if (type == ActionType.CRASH || type == ActionType.STOP) {
             clients.beforeMemberLeaves();
         } else if (type == ActionType.HANG_DISK) {
             target.ifPresent(clients::beforeDiskHangs);
+        } else if (type == ActionType.CRASH_DURING_STEP || type == ActionType.CRASH_DURING_WRITE) {
+            target.ifPresent(machine -> delayedCrashes.put(machine, action));
         }
         clients.beforeAction(action, target);
         switch (type) {
@@ -260,6 +268,36 @@ public final class SimulatedCluster implements Majorities {
                     }
                 });
         }
+    }
+
+    /** Why the action has no effect now; empty if nothing is known to prevent it. */
+    private String obstacleTo(ScenarioAction action, Optional<Machine> target) {
+        ActionType type = action.type();
+        for (int position = 0; position < action.arguments().size(); position++) {
+            long number = action.argument(position);
+            if (action.namesMember(position) && find(number).isEmpty()) {
+                return number == ScenarioAction.LEADER ? "there is no leader" : "there is no member m" + number;
+            }
+        }
+        if (type == ActionType.SLOW_LINK && !config.isPhysical()) {
+            return "only the links of a physical run have a speed";
+        } else if (type == ActionType.FAIL_BACKUP && !context.backup().isUsed()) {
+            return "the scenario has no action back-up";
+        }
+        return target.map(machine -> obstacleAt(machine, type)).orElse("");
+    }
+
+    private String obstacleAt(Machine machine, ActionType type) {
+        if (type.losesData()) {
+            return obstacleToLoss(machine);
+        } else if (type.isFault()) {
+            return machine.isDown() && (type == ActionType.CRASH || type == ActionType.STOP)
+                    ? "the member is down"
+                    : "";
+        } else if (!machine.acceptsCalls() || !hasClients(machine)) {
+            return "no client reaches the member";
+        }
+        return type.changesMembers() && hasLostData ? "a run that has lost data does not change the membership" : "";
     }
 
     private void impairLink(ScenarioAction action) {
@@ -353,11 +391,18 @@ public final class SimulatedCluster implements Majorities {
         }
     }
 
+    private void ifTolerable(Machine machine, Runnable loss) {
+        if (obstacleToLoss(machine).isEmpty()) {
+            hasLostData = true;
+            loss.run();
+        }
+    }
+
     /**
      * Only a minority loses data, and only if the others have met it before and know that the last healing has ended. A
      * run either loses data or changes the membership, because a change can take the majority away.
      */
-    private void ifTolerable(Machine machine, Runnable loss) {
+    private String obstacleToLoss(Machine machine) {
         Map<Machine, ClusterMember> members = members();
         ClusterMember victim = members.get(machine);
         List<Machine> voters = voters();
@@ -371,10 +416,14 @@ public final class SimulatedCluster implements Majorities {
                 .allMatch(other -> other == machine
                         || other.hasLostData()
                         || other.knowsCommitOf(context.state().promotionIndex()));
-        if (isKnown && isHealingOver && !isChangingMembers && 2 * intactCount > members.size()) {
-            hasLostData = true;
-            loss.run();
+        if (!isKnown) {
+            return "not all members have met this one yet";
+        } else if (2 * intactCount <= members.size()) {
+            return "the simulation destroys data only on a minority";
+        } else if (!isHealingOver) {
+            return "not all members know that the previous healing has ended";
         }
+        return isChangingMembers ? "a run that changes the membership loses no data" : "";
     }
 
     private void sendRequest(ScenarioAction action, Machine machine) {
@@ -391,12 +440,19 @@ public final class SimulatedCluster implements Majorities {
                             members().keySet().stream().map(Machine::number).toList())
                     .filter(numbers -> numbers.contains(number)));
             clients.addMember(machine, joiner.peerUrl(), action.type() == ActionType.ADD_LEARNER);
+        } else {
+            context.timeline().skip(action, "the simulation has no further machine");
         }
     }
 
     /** Ends all faults. */
     public void heal() {
-        context.timeline().add(context.events().nowMs(), Timeline.CLUSTER, Timeline.Kind.FAULT, () -> "all faults end");
+        context.timeline().add(context.events().nowMs(), Timeline.CLUSTER, Timeline.Kind.FAULT, () -> "All faults end");
+        delayedCrashes.forEach((machine, action) -> {
+            if (machine.awaitsCrash()) {
+                context.timeline().skip(action, "the faults ended before that output or write");
+            }
+        });
         clients.stopProbing();
         context.network().heal();
         context.backup().heal();

@@ -12,7 +12,6 @@ import dev.binnacle.simulation.machine.Caller;
 import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.machine.ReplicatedState;
 import dev.binnacle.simulation.machine.SimulationContext;
-import dev.binnacle.simulation.machine.Timeline;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.spec.invariant.InvariantViolation;
 import io.grpc.MethodDescriptor;
@@ -176,7 +175,7 @@ final class ClientSession {
     <Q, R> OpenCall<Q, R> open(Endpoint endpoint, MethodDescriptor<Q, R> method) {
         Machine machine = endpoint.machine();
         require(machine.acceptsCalls(), () -> "m" + machine.number() + " accepts calls");
-        context.timeline().add(nowMs(), machine.number(), Timeline.Kind.ACTION, method::getFullMethodName);
+
         return new OpenCall<>(opener, machine, method, endpoint.caller());
     }
 

@@ -1,13 +1,15 @@
 package dev.binnacle.simulation.explore;
 
-import dev.binnacle.simulation.explore.ExploredCluster.ScheduledStep;
 import dev.binnacle.spec.invariant.InvariantViolation;
+import dev.binnacle.spec.script.Script;
+import dev.binnacle.spec.script.Step;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,14 +30,14 @@ public final class Explorer {
 
     /** A state, represented by its predecessor and the step from there. */
     private record ExplorationNode(
-            @Nullable ExplorationNode previous, @Nullable ScheduledStep step, int depth) {}
+            @Nullable ExplorationNode previous, @Nullable Step step, int depth) {}
 
     /**
      * The result of an exploration.
      *
      * @param isComplete whether every schedule within the bounds was covered
      * @param violatedProperty empty if every property held
-     * @param steps a description of the schedule that violates it
+     * @param script the schedule that violates it
      */
     public record ExplorationResult(
             long stateCount,
@@ -43,7 +45,7 @@ public final class Explorer {
             int depth,
             boolean isComplete,
             String violatedProperty,
-            List<String> steps) {}
+            Optional<Script> script) {}
 
     private Explorer(ExplorationBounds bounds, int stateCountMax, Consumer<String> progress) {
         this.bounds = bounds;
@@ -69,7 +71,7 @@ public final class Explorer {
         while (!frontier.isEmpty() && seen.size() < stateCountMax) {
             ExplorationNode node = frontier.remove();
             depth = node.depth();
-            for (ScheduledStep nextStep : clusterAt(node).enabledSteps()) {
+            for (Step nextStep : clusterAt(node).enabledSteps()) {
                 ExplorationNode next = new ExplorationNode(node, nextStep, node.depth() + 1);
                 ExplorationResult broken = visit(next);
                 if (broken != null) {
@@ -77,7 +79,7 @@ public final class Explorer {
                 }
             }
         }
-        return new ExplorationResult(seen.size(), generatedCount, depth, frontier.isEmpty(), "", List.of());
+        return new ExplorationResult(seen.size(), generatedCount, depth, frontier.isEmpty(), "", Optional.empty());
     }
 
     private @Nullable ExplorationResult visit(ExplorationNode next) {
@@ -89,11 +91,10 @@ public final class Explorer {
             }
             return null;
         } catch (RuntimeException | AssertionError broken) {
-            String message = String.valueOf(broken.getMessage());
+
             String property = InvariantViolation.propertyOf(broken);
-            List<String> steps = new ArrayList<>(steps(next));
-            steps.add(message);
-            return new ExplorationResult(seen.size(), generatedCount, next.depth(), false, property, steps);
+            Optional<Script> script = Optional.of(ExploredCluster.scriptOf(bounds, pathTo(next)));
+            return new ExplorationResult(seen.size(), generatedCount, next.depth(), false, property, script);
         }
     }
 
@@ -110,27 +111,15 @@ public final class Explorer {
         return cluster;
     }
 
-    private static List<ScheduledStep> pathTo(ExplorationNode node) {
-        List<ScheduledStep> path = new ArrayList<>();
+    private static List<Step> pathTo(ExplorationNode node) {
+        List<Step> path = new ArrayList<>();
         for (ExplorationNode current = node; current != null; current = current.previous()) {
-            ScheduledStep nextStep = current.step();
+            Step nextStep = current.step();
             if (nextStep != null) {
                 path.add(nextStep);
             }
         }
         Collections.reverse(path);
         return path;
-    }
-
-    private List<String> steps(ExplorationNode node) {
-        List<String> steps = new ArrayList<>();
-        ExploredCluster cluster = new ExploredCluster(bounds);
-        for (ScheduledStep nextStep : pathTo(node)) {
-            steps.add(cluster.describe(nextStep));
-            if (steps.size() < node.depth()) {
-                cluster.execute(nextStep);
-            }
-        }
-        return steps;
     }
 }

@@ -112,7 +112,7 @@ public final class Machine {
         if (process != ended) {
             return;
         }
-        note("the process ends with code " + reason.exitCode());
+        note("ends with code " + reason.exitCode());
         Throwable cause = reason.cause();
         if (isLosingPower) {
             losePower(downMs);
@@ -405,7 +405,12 @@ public final class Machine {
 
     /** Only while it {@link #acceptsCalls}. */
     public <Q, R> ClientCall<Q> call(MethodDescriptor<Q, R> method, Caller caller, ClientCall.Listener<R> listener) {
-        return clientPort().call(method, caller, listener);
+        return context.timeline()
+                .call(
+                        this,
+                        method.getFullMethodName(),
+                        listener,
+                        each -> clientPort().call(method, caller, each));
     }
 
     /** Reads the metrics, and the pages of the peer port. Only while it {@link #acceptsCalls}. */
@@ -474,7 +479,11 @@ public final class Machine {
     }
 
     private boolean isHindered() {
-        return isPaused() || isStoreStalled() || hasDiskFault || outputsUntilCrash + forcesUntilCrash > 0;
+        return isPaused() || isStoreStalled() || hasDiskFault || awaitsCrash();
+    }
+
+    public boolean awaitsCrash() {
+        return outputsUntilCrash + forcesUntilCrash > 0;
     }
 
     public boolean isDown() {

@@ -2,7 +2,7 @@ package dev.binnacle.simulation.machine;
 
 import dev.binnacle.raft.Message;
 
-/** A Raft message in a few words, for the timeline. */
+/** A Raft message in a few words, for a violation. */
 final class MessageText {
     private MessageText() {}
 

@@ -38,6 +38,7 @@ final class ObservedServer implements MemberView {
 
     Consensus start(SimulatedProcess process, RaftConfig config, RecoveredLog recovered, long appliedIndex) {
         id = config.memberId();
+        context.timeline().nameServer(id, process.machine().number());
         restoringIndex = 0;
         referenceLog = new ReferenceLog(recovered.snapshot(), recovered.entries());
         Consensus started =
@@ -47,7 +48,11 @@ final class ObservedServer implements MemberView {
             return started;
         }
         core = started;
-        Consumer<Input> shadow = context.shadows().start(config, recovered, appliedIndex);
+        var contents = new LogContents(recovered.hardState(), recovered.snapshot(), recovered.entries());
+        Consumer<Input> shadow = context.timeline()
+                .recorder()
+                .startCore(process.machine().number(), config, contents, appliedIndex)
+                .andThen(context.shadows().start(config, recovered, appliedIndex));
         context.events().check(() -> invariants.onStart(this));
         return new Consensus() {
             @Override
@@ -129,6 +134,7 @@ final class ObservedServer implements MemberView {
             referenceLog.append(persist.entries());
             invariants.onPersist(this, persist);
         } else if (output instanceof Output.Send send) {
+            context.timeline().recorder().onSent(send.message());
             invariants.onSend(this, send.message());
         } else if (output instanceof Output.ServeRead serve) {
             invariants.onServeRead(this, new Output.ServeRead(readKey(serve.readId()), serve.index()));

@@ -244,14 +244,7 @@ final class SimulatedTransport implements Transport {
         SimulatedTransport target = peer == null || !isOpen ? null : peer.remote;
         Message message = peer == null || target == null ? null : peer.passing(original, target.number);
         if (target != null && message != null) {
-            process.machine()
-                    .context()
-                    .timeline()
-                    .add(
-                            events.nowMs(),
-                            number,
-                            Timeline.Kind.MESSAGE,
-                            () -> "to m" + target.number + ": " + MessageText.of(message));
+
             process.machine().requireNoForgottenServer(target.process.machine(), message);
             // The core would append a duplicated proposal twice. Real connections never duplicate anything.
             boolean isProposal =

@@ -74,12 +74,6 @@ final class SocketTransport {
     private void observe(Message message) {
         SimulationContext context = process.machine().context();
         context.network().traffic().onReceived(process.machine(), message);
-        context.timeline()
-                .add(
-                        context.events().nowMs(),
-                        process.machine().number(),
-                        Timeline.Kind.MESSAGE,
-                        () -> "from m" + context.state().numberOf(message.from()) + ": " + MessageText.of(message));
     }
 
     private interface Interceptor {

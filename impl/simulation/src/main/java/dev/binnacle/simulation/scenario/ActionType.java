@@ -4,8 +4,8 @@ import java.util.List;
 
 /**
  * The actions on a cluster, with their names and arguments in a {@link SimulationScenario}'s file. An action that is
- * not possible at its time (such as a crash of a member that is down) does nothing, so that any subset of a scenario is
- * also valid.
+ * not possible at its time (such as a crash of a member that is down) is skipped, so that any subset of a scenario is
+ * also valid. The result names each skipped action.
  *
  * <p>{@code member} is the member that the action concerns; there and in {@code from} and {@code to}, 0 is the current
  * leader, and -1 is every member.

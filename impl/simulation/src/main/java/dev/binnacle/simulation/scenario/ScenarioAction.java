@@ -36,6 +36,11 @@ public record ScenarioAction(long atMs, ActionType type, List<Long> arguments) {
         return arguments.get(position);
     }
 
+    public boolean namesMember(int position) {
+        return type == ActionType.REPORT_UNREACHABLE
+                || MEMBERS.contains(type.argumentNames().get(position));
+    }
+
     public boolean namesAll(int position) {
         return argument(position) == ALL
                 && MEMBERS.contains(type.argumentNames().get(position));
@@ -49,7 +54,7 @@ public record ScenarioAction(long atMs, ActionType type, List<Long> arguments) {
     }
 
     /** The action as a line of a scenario file. */
-    String line() {
+    public String line() {
         return "at " + atMs + " " + text();
     }
 
@@ -91,6 +96,9 @@ public record ScenarioAction(long atMs, ActionType type, List<Long> arguments) {
     }
 
     private static long parseArgument(ActionType type, String name, String value) {
+        if (MEMBERS.contains(name) && value.matches("m[1-9]")) {
+            return Long.parseLong(value.substring(1));
+        }
         List<String> words = wordsOf(type, name);
         if (!words.isEmpty() && !value.matches("[-+]?\\d+")) {
             return ScenarioFields.positionOf(name, value, words);

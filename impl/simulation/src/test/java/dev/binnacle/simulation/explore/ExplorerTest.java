@@ -3,6 +3,7 @@ package dev.binnacle.simulation.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.spec.script.Script;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +27,7 @@ class ExplorerTest {
                 Explorer.explore(ExplorationBounds.parse(bounds), STATE_COUNT_MAX, line -> {});
 
         assertThat(result.violatedProperty())
-                .as(String.join("\n", result.steps()))
+                .as(result.script().map(Script::text).orElse(""))
                 .isEmpty();
         assertThat(result.isComplete()).isTrue();
     }

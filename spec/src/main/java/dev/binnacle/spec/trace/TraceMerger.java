@@ -1,4 +1,4 @@
-package dev.binnacle.spec;
+package dev.binnacle.spec.trace;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,17 +15,17 @@ import java.util.stream.Stream;
  * line that receives a message comes after a line that sends it. Any such order is valid, because the specification
  * does not depend on the order of independent steps.
  */
-final class TraceMerger {
+public final class TraceMerger {
     /**
      * A merged trace. {@code unsentMessage} describes the first received message that no line sends; empty if there is
      * none.
      */
-    record MergedTrace(List<TraceLine> lines, String unsentMessage) {}
+    public record MergedTrace(List<TraceLine> lines, String unsentMessage) {}
 
     private TraceMerger() {}
 
     /** Reads traces. Each file has the lines of one member, or of several members in their order. */
-    static MergedTrace read(List<Path> files) throws IOException {
+    public static MergedTrace read(List<Path> files) throws IOException {
         List<List<TraceLine>> traces = new ArrayList<>();
         for (Path file : files) {
             traces.add(parse(file.getFileName().toString(), Files.readAllLines(file)));
@@ -33,7 +33,7 @@ final class TraceMerger {
         return merge(traces);
     }
 
-    static List<TraceLine> parse(String source, List<String> texts) {
+    public static List<TraceLine> parse(String source, List<String> texts) {
         List<TraceLine> lines = new ArrayList<>();
         for (int i = 0; i < texts.size(); i++) {
             lines.add(TraceLine.parse(source + ":" + (i + 1), texts.get(i)));

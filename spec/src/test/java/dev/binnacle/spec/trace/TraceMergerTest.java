@@ -1,4 +1,4 @@
-package dev.binnacle.spec;
+package dev.binnacle.spec.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,12 +1,15 @@
-package dev.binnacle.spec;
+package dev.binnacle.spec.trace;
 
+import dev.binnacle.spec.replay.TracePlayer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -15,10 +18,11 @@ import java.util.stream.Stream;
  *
  * <p>A wrong translation cannot make an invalid trace valid: TLC then finds no matching action and rejects the line.
  */
-final class TraceTranslator {
+public final class TraceTranslator {
     /** Outputs without a counterpart in Raft.tla, which does not model rejected requests. */
     private static final Set<String> IGNORED_OUTPUTS = Set.of("read-failed", "proposals-dropped", "change-dropped");
 
+    private static final int NUMBER_MAX = 1_000_000_000;
     private static final String ROLE_CANDIDATE = "CANDIDATE";
     private static final String ROLE_LEADER = "LEADER";
 
@@ -44,7 +48,7 @@ final class TraceTranslator {
     private boolean usesPreVote;
     private int lineIndex;
 
-    TraceTranslator(List<TraceLine> lines) {
+    public TraceTranslator(List<TraceLine> lines) {
         lines.forEach(this::addServers);
         for (TraceLine line : lines) {
             write(line);
@@ -79,26 +83,36 @@ final class TraceTranslator {
                 .toArray();
     }
 
-    List<String> steps() {
+    public List<String> steps() {
         return steps;
     }
 
     /** The index of the line that the step with this index belongs to. */
-    int lineOf(int step) {
+    public int lineOf(int step) {
         return lineOfStep.get(step);
     }
 
-    int serverCount() {
+    public int serverCount() {
         return servers.size();
     }
 
     /** At least 1. */
-    long termMax() {
+    public long termMax() {
         return Math.max(1, termMax);
     }
 
-    boolean usesPreVote() {
+    public boolean usesPreVote() {
         return usesPreVote;
+    }
+
+    /**
+     * Plays the steps with the model of the proof, up to the first that it cannot take.
+     *
+     * @param names of the members, by the ids of their servers
+     */
+    public Optional<TracePlayer.Refusal> play(LongFunction<String> names) {
+        List<Long> ids = List.copyOf(servers.keySet());
+        return TracePlayer.play(steps, ids.size(), server -> names.apply(ids.get(server)));
     }
 
     // ---- lines
@@ -115,6 +129,10 @@ final class TraceTranslator {
     private String text(TraceLine line, String action, Object... arguments) {
         StringBuilder text = new StringBuilder(action).append(' ').append(serverOf(line.member()));
         for (Object argument : arguments) {
+            if (Math.abs(Long.parseLong(argument.toString())) > NUMBER_MAX) {
+                throw new IllegalArgumentException(
+                        line.source() + ": the models count only up to " + NUMBER_MAX + ", not to " + argument);
+            }
             text.append(' ').append(argument);
         }
         return text.toString();
@@ -487,7 +505,11 @@ final class TraceTranslator {
     private void sendVote(TraceLine line, List<String> message) {
         boolean isGranted = Boolean.parseBoolean(message.get(4));
         boolean isPreVote = Boolean.parseBoolean(message.get(5));
-        if (isGranted && isPreVote) {
+        if (isGranted
+                && isPreVote
+                && !(line.isReceipt() && line.message().get(0).equals("vote-request"))) {
+            step(line, "pre-vote-without-request"); // not the name of any action
+        } else if (isGranted && isPreVote) {
             List<String> request = line.message();
             step(line, "grant-pre-vote", serverOf(message.get(3)), request.get(4), request.get(5), message.get(1));
         } else if (isGranted) {

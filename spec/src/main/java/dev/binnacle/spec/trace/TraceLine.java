@@ -1,21 +1,21 @@
-package dev.binnacle.spec;
+package dev.binnacle.spec.trace;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
 /**
- * One line of a trace. {@code dev.binnacle.raft.trace.TraceFormat} defines its words.
+ * One line of a trace. {@link TraceGrammar} defines its words.
  *
  * @param source file and line, for messages
  * @param input name and fields of the input
  * @param outputs name and fields of each output
  * @param state the fields after {@code =}: role, term, vote, commit index, last index, leader
  */
-record TraceLine(String source, long member, List<String> input, List<List<String>> outputs, List<String> state) {
-    private static final int STATE_WORD_COUNT = 6;
-
-    static TraceLine parse(String source, String text) {
+public record TraceLine(
+        String source, long member, List<String> input, List<List<String>> outputs, List<String> state) {
+    /** @throws IllegalArgumentException if the text is not a valid line, with its source and the reason */
+    public static TraceLine parse(String source, String text) {
         int equals = text.lastIndexOf(" = ");
         if (equals < 0) {
             throw new IllegalArgumentException(source + ": not a line of a trace: it has no ' = ' part: " + text);
@@ -26,8 +26,10 @@ record TraceLine(String source, long member, List<String> input, List<List<Strin
         }
         List<String> state = Arrays.asList(text.substring(equals + 3).split(" ", -1));
         List<String> first = parts.get(0);
-        if (first.size() < 2 || state.size() != STATE_WORD_COUNT) {
-            throw new IllegalArgumentException(source + ": not a line of a trace: " + text);
+        try {
+            TraceGrammar.check(first, parts.subList(1, parts.size()), state);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(source + ": " + e.getMessage() + ". The line is: " + text, e);
         }
         return new TraceLine(
                 source,
@@ -37,20 +39,20 @@ record TraceLine(String source, long member, List<String> input, List<List<Strin
                 state);
     }
 
-    String kind() {
+    public String kind() {
         return input.get(0);
     }
 
-    boolean isStart() {
+    public boolean isStart() {
         return kind().equals("start");
     }
 
-    boolean isReceipt() {
+    public boolean isReceipt() {
         return kind().equals("receive");
     }
 
     /** Name and fields of the received message. */
-    List<String> message() {
+    public List<String> message() {
         return input.subList(1, input.size());
     }
 

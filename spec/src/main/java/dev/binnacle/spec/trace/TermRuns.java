@@ -1,11 +1,21 @@
-package dev.binnacle.spec;
+package dev.binnacle.spec.trace;
+
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Terms of consecutive entries in the format of a trace: {@code 3x2,1x4} is three entries of term 2 and one of term 4.
  *
  * @param lastTerm term of the last entry, 0 for none
  */
-record TermRuns(long count, long lastTerm) {
+public record TermRuns(long count, long lastTerm) {
+    /** One for each term. */
+    public static List<TermRuns> split(String text) {
+        return text.equals("-")
+                ? List.of()
+                : Stream.of(text.split(",", -1)).map(TermRuns::of).toList();
+    }
+
     static TermRuns of(String text) {
         if (text.equals("-")) {
             return new TermRuns(0, 0);

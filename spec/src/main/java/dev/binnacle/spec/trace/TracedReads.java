@@ -1,4 +1,4 @@
-package dev.binnacle.spec;
+package dev.binnacle.spec.trace;
 
 import java.util.HashMap;
 import java.util.List;

@@ -1,0 +1,163 @@
+package dev.binnacle.spec.script;
+
+import dev.binnacle.spec.invariant.InvariantViolation;
+import dev.binnacle.spec.page.RunPage;
+import dev.binnacle.spec.page.RunVerdict;
+import dev.binnacle.spec.script.ScriptedNetwork.Packet;
+import dev.binnacle.spec.script.Step.Verb;
+import dev.binnacle.spec.trace.ForbiddenStep;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A script that was played on the core, and judged by Raft's properties, the model and its own expectations. */
+public final class ScriptRun {
+    /** Members that exchange more messages than this, without a timeout, never settle. */
+    private static final int DELIVERY_COUNT_MAX = 10_000;
+
+    private final Script script;
+    private final Trial trial;
+    private final List<String> unmet = new ArrayList<>();
+    private final Optional<ForbiddenStep> forbidden;
+    private int firstUnmetEvent = RunVerdict.AT_END;
+    private String impossible = "";
+
+    /** The run goes on after an unmet expectation, so that it shows the harm that follows. */
+    private ScriptRun(Script script) {
+        this.script = script;
+        this.trial = new Trial(script.settings(), true);
+        for (int i = 0;
+                i < script.steps().size()
+                        && impossible.isEmpty()
+                        && trial.violation().isEmpty();
+                i++) {
+            take(script.steps().get(i), "line " + script.lineNumbers().get(i));
+        }
+        this.forbidden = trial.forbiddenStep();
+    }
+
+    public static ScriptRun of(Script script) {
+        return new ScriptRun(script);
+    }
+
+    private void take(Step step, String place) {
+        String obstacle = trial.cluster().obstacleTo(step);
+        if (!obstacle.isEmpty()) {
+            impossible =
+                    place + ": '" + step + "' is impossible, because " + obstacle + ". These steps are possible:\n  "
+                            + String.join("\n  ", trial.cluster().possibleSteps());
+            return;
+        }
+        switch (step.verb()) {
+            case EXPECT -> expect(step, place);
+            case SETTLE -> moveAll(Verb.DELIVER, step.members(), place);
+            case CLEAR -> moveAll(Verb.DROP, step.members(), place);
+            default -> trial.tryStep(step);
+        }
+    }
+
+    private void expect(Step step, String place) {
+        String subject = step.words().get(0);
+        String expected = String.join(" ", step.words().subList(1, step.words().size()));
+        String actual = trial.cluster().member(step.member()).valueOf(subject);
+        if (!actual.equals(expected)) {
+            addUnmet(place + " expects '" + subject + " " + expected + "' of m" + step.member() + ", but it has '"
+                    + subject + " " + actual + "'");
+        }
+    }
+
+    private void addUnmet(String sentence) {
+        firstUnmetEvent =
+                Math.min(firstUnmetEvent, trial.cluster().recorder().events().size() - 1);
+        unmet.add("Expectation: " + sentence);
+    }
+
+    private void moveAll(Verb verb, List<Integer> group, String place) {
+        ScriptedNetwork network = trial.cluster().network();
+        for (int count = 0; count < DELIVERY_COUNT_MAX; count++) {
+            Optional<Packet> oldest = network.packets().stream()
+                    .filter(packet -> group.isEmpty() || (group.contains(packet.from()) && group.contains(packet.to())))
+                    .findFirst();
+            if (oldest.isEmpty() || trial.violation().isPresent()) {
+                return;
+            }
+            trial.tryStep(network.stepFor(verb, oldest.get()));
+        }
+        addUnmet(place + " expects the members to settle, but they have exchanged " + DELIVERY_COUNT_MAX + " messages");
+    }
+
+    Trial trial() {
+        return trial;
+    }
+
+    /** Whether it violates a property, or takes a step that the model forbids. */
+    boolean isUnsafe() {
+        return trial.violation().isPresent() || forbidden.isPresent();
+    }
+
+    public boolean hasFailed() {
+        return isUnsafe() || !unmet.isEmpty();
+    }
+
+    /** The step at which the script stopped, with the possible ones; empty if it had no impossible step. */
+    public String impossibleStep() {
+        return impossible;
+    }
+
+    /** The shortest run found that is unsafe in the same way; this one if it is safe. */
+    public ScriptRun shrunk() {
+        return isUnsafe() ? of(ScriptShrinker.shrink(trial).script()) : this;
+    }
+
+    public RunPage page() {
+        String sentence =
+                trial.violation().map(InvariantViolation::describe).orElse(unmet.isEmpty() ? "" : unmet.get(0));
+        var verdict = new RunVerdict(
+                sentence, trial.violation().isPresent() ? RunVerdict.AT_END : firstUnmetEvent, forbidden);
+        return new RunPage(trial.cluster().recorder().events(), id -> (int) id, verdict, script.text());
+    }
+
+    /** The result, for the console. */
+    public List<String> sentences() {
+        RunPage page = page();
+        List<String> lines = new ArrayList<>();
+        lines.add("This run of " + page.stepCount() + (page.stepCount() == 1 ? " step " : " steps ") + outcome() + ".");
+        trial.violation().map(InvariantViolation::describe).ifPresent(lines::add);
+        lines.addAll(unmet);
+        page.forbiddenSentence().ifPresent(lines::add);
+        return lines;
+    }
+
+    private String outcome() {
+        if (trial.violation().isPresent()) {
+            return switch (trial.property()) {
+                case "LeaderCompleteness" -> "loses a write";
+                case "ReadsLinearizable" -> "reads stale data";
+                default ->
+                    trial.violation().get() instanceof InvariantViolation
+                            ? "violates " + trial.property()
+                            : "ends with an exception";
+            };
+        } else if (forbidden.isPresent()) {
+            return "leaves the model, although it violates no property";
+        }
+        return unmet.isEmpty()
+                ? "keeps Raft's properties, follows the model and meets its expectations"
+                : "does not meet its expectations";
+    }
+
+    /** Writes the page, and the script beside it. Returns the lines for the console. */
+    public List<String> report(Path pageFile) throws IOException {
+        Path scriptFile =
+                pageFile.resolveSibling(pageFile.getFileName().toString().replaceFirst("\\.html$", "") + ".script");
+        Files.writeString(pageFile, page().html());
+        Files.writeString(scriptFile, script.text());
+        List<String> lines = sentences();
+        lines.add("page: " + pageFile);
+        lines.add("replay: ./binnacle simulate --script " + scriptFile);
+        return lines;
+    }
+}
