@@ -77,12 +77,17 @@ public final class EtcdServices implements AutoCloseable {
         this.readExecutor = new ReadExecutor(environment);
         this.passwordHasher = new PasswordHasher(authentication.bcryptCost(), environment);
         member.onAuthChange(authentication.tokenProvider()::onApplied);
+        member.onAuthSnapshot(authentication.tokenProvider()::onSnapshot);
         LeaderMonitor leaderMonitor =
                 new LeaderMonitor(member, streamingCalls, environment.timer(), config.electionTimeout());
         ServiceContext context = createContext(config.limits());
         MemberMetrics.register(registry, member, context.commandRunner(), leaderMonitor);
         MethodFactory methods = new MethodFactory(
-                new CallPreconditions(member, metrics, new Authenticator(member, authentication), leaderMonitor),
+                new CallPreconditions(
+                        member,
+                        metrics,
+                        new Authenticator(member, authentication, environment.clockNs()),
+                        leaderMonitor),
                 metrics,
                 streamingCalls,
                 config.limits().messageBytesMax(),

@@ -6,6 +6,7 @@ import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.MemberApi.WatchStreamHandle;
 import dev.binnacle.node.apply.StoreMetrics;
 import dev.binnacle.node.apply.StoreObserver;
+import dev.binnacle.node.auth.AuthChanges;
 import dev.binnacle.node.compaction.RevisionCompactor;
 import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.node.space.SpaceLimits;
@@ -18,6 +19,8 @@ import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreResponse;
+import dev.binnacle.store.auth.AuthState;
+import dev.binnacle.store.auth.Login;
 import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.View;
@@ -37,7 +40,8 @@ record LocalMember(
         Watches watches,
         RevisionCompactor compactor,
         Leadership leadership,
-        StoreMetrics metrics)
+        StoreMetrics metrics,
+        AuthChanges authChanges)
         implements MemberApi {
 
     @Override
@@ -99,6 +103,11 @@ record LocalMember(
     }
 
     @Override
+    public CommandReplicator authReplicator(Login login) {
+        return (command, callback) -> authChanges.replicate(login, command, callback);
+    }
+
+    @Override
     public void linearizableView(ResponseCallback<View> callback) {
         node.read((view, failure) -> {
             metrics.countReadIndex(failure);
@@ -146,6 +155,16 @@ record LocalMember(
     @Override
     public void awaitCompaction(long revision, ResponseCallback<Boolean> callback) {
         compactor.await(revision, callback);
+    }
+
+    @Override
+    public void onAuthSnapshot(BiConsumer<AuthState, AuthState> listener) {
+        node.store().addObserver(new StoreObserver() {
+            @Override
+            public void snapshotInstalled(View installed) {
+                listener.accept(view().authState(), installed.authState());
+            }
+        });
     }
 
     @Override

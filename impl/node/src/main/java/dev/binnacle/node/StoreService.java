@@ -2,6 +2,7 @@ package dev.binnacle.node;
 
 import dev.binnacle.backup.journal.ChangeJournal;
 import dev.binnacle.node.apply.StoreMetrics;
+import dev.binnacle.node.auth.AuthChanges;
 import dev.binnacle.node.backup.MemberBackup;
 import dev.binnacle.node.compaction.RevisionCompactor;
 import dev.binnacle.node.corruption.CorruptionChecks;
@@ -44,6 +45,7 @@ final class StoreService implements Service {
         // Each feature registers itself. Observers of the store are called in this order.
         Leases leases = new Leases(context);
         Watches watches = new Watches(context);
+        AuthChanges authChanges = new AuthChanges(context);
         RevisionCompactor compactor = new RevisionCompactor(context);
         this.space = SpaceLimits.register(context, environment.files());
         this.maintenance = new Maintenance(context, space::quotaBytes);
@@ -62,7 +64,8 @@ final class StoreService implements Service {
                 watches,
                 compactor,
                 replica.leadership(),
-                metrics);
+                metrics,
+                authChanges);
     }
 
     @Override

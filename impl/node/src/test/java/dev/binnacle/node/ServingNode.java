@@ -2,6 +2,7 @@ package dev.binnacle.node;
 
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.node.apply.StoreMetrics;
+import dev.binnacle.node.auth.AuthChanges;
 import dev.binnacle.node.compaction.RevisionCompactor;
 import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.node.leases.Leases;
@@ -25,7 +26,8 @@ public record ServingNode(BareNode node, MemberApi member) {
                 new Watches(context),
                 new RevisionCompactor(context),
                 new Leadership(node.replica),
-                new StoreMetrics(context.metrics(), context.store()));
+                new StoreMetrics(context.metrics(), context.store()),
+                new AuthChanges(context));
         node.start();
         node.inbox.proposals.clear();
         return new ServingNode(node, member);

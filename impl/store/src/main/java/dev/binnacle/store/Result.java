@@ -141,8 +141,11 @@ public sealed interface Result {
         }
     }
 
-    /** @param token to be sent with later requests of the user */
-    record Token(String user, String token) implements Result {}
+    /**
+     * @param token to be sent with later requests of the user
+     * @param passwordId of the password with which the user has logged in
+     */
+    record Token(String user, String token, String passwordId) implements Result {}
 
     /** Success without a value. */
     record Done() implements Result {}

@@ -26,6 +26,8 @@ public enum StoreError {
     AUTH_NOT_ENABLED,
     AUTH_OLD_REVISION,
     INVALID_AUTH_MANAGEMENT,
+    /** Never the result of a command: tokens do not enter the log with the requests that they accompany. */
+    INVALID_AUTH_TOKEN,
 
     /** The exception: it depends on the memory of the member, and the command has taken effect. */
     RESPONSE_TOO_LARGE

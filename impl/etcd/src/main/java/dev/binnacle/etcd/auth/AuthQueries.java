@@ -16,15 +16,14 @@ import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.UnaryCall;
 import dev.binnacle.etcd.service.ResponseMapper;
 import dev.binnacle.etcd.service.ServiceContext;
-import dev.binnacle.statemachine.request.ResponseCallback;
+import dev.binnacle.etcd.token.Credentials;
 import dev.binnacle.store.AuthRole;
 import dev.binnacle.store.AuthUser;
 import dev.binnacle.store.KeyRange;
-import dev.binnacle.store.Principal;
 import dev.binnacle.store.StoreError;
-import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.mvcc.View;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Reads users and roles. Root may read all of them, other users only themselves and their own roles. */
 public final class AuthQueries {
@@ -52,9 +51,8 @@ public final class AuthQueries {
 
     void getUser(AuthUserGetRequest request, UnaryCall<AuthUserGetResponse> call) {
         member.linearizableView(call.<View>onResult(view -> {
-            Principal principal = call.principal(view.authState());
             AuthUser user = view.authState().user(request.getName());
-            if (failIfRefused(view.authState(), principal, request.getName().equals(principal.user()), call)) {
+            if (!call.admitsIn(view, rootOr(view, request.getName()::equals))) {
                 return;
             }
             if (user == null) {
@@ -70,11 +68,12 @@ public final class AuthQueries {
 
     void getRole(AuthRoleGetRequest request, UnaryCall<AuthRoleGetResponse> call) {
         member.linearizableView(call.<View>onResult(view -> {
-            Principal principal = call.principal(view.authState());
-            AuthUser requester = view.authState().user(principal.user());
-            boolean isOwn = requester != null && requester.roles().contains(request.getRole());
+            Predicate<String> hasRole = name -> {
+                AuthUser requester = view.authState().user(name);
+                return requester != null && requester.roles().contains(request.getRole());
+            };
             AuthRole role = view.authState().role(request.getRole());
-            if (failIfRefused(view.authState(), principal, isOwn, call)) {
+            if (!call.admitsIn(view, rootOr(view, hasRole))) {
                 return;
             }
             if (role == null) {
@@ -93,7 +92,7 @@ public final class AuthQueries {
     }
 
     void listUsers(AuthUserListRequest request, UnaryCall<AuthUserListResponse> call) {
-        member.linearizableView(ifRoot(call, view -> {
+        member.linearizableView(call.onView(view -> {
             AuthUserListResponse.Builder response =
                     AuthUserListResponse.newBuilder().setHeader(responseMapper.header(view.revision()));
             view.authState().users().forEach(user -> response.addUsers(user.name()));
@@ -102,7 +101,7 @@ public final class AuthQueries {
     }
 
     void listRoles(AuthRoleListRequest request, UnaryCall<AuthRoleListResponse> call) {
-        member.linearizableView(ifRoot(call, view -> {
+        member.linearizableView(call.onView(view -> {
             AuthRoleListResponse.Builder response =
                     AuthRoleListResponse.newBuilder().setHeader(responseMapper.header(view.revision()));
             view.authState().roles().forEach(role -> response.addRoles(role.name()));
@@ -110,18 +109,10 @@ public final class AuthQueries {
         }));
     }
 
-    private static ResponseCallback<View> ifRoot(UnaryCall<?> call, UnaryCall.ResultHandler<View> next) {
-        return call.<View>onResult(view -> {
-            if (!failIfRefused(view.authState(), call.principal(view.authState()), false, call)) {
-                next.handle(view);
-            }
-        });
-    }
-
-    private static boolean failIfRefused(AuthState authState, Principal principal, boolean isOwn, UnaryCall<?> call) {
-        Optional<StoreError> error = isOwn ? Optional.empty() : authState.checkRoot(principal);
-        error.map(EtcdErrors::of).ifPresent(call::fail);
-        return error.isPresent();
+    private static Credentials.Requirement rootOr(View view, Predicate<String> isOwner) {
+        return principal -> isOwner.test(principal.user())
+                ? Optional.empty()
+                : view.authState().checkRoot(principal);
     }
 
     private static Permission permissionMessage(dev.binnacle.store.Permission permission) {

@@ -27,6 +27,7 @@ import dev.binnacle.etcd.api.AuthUserRevokeRoleResponse;
 import dev.binnacle.etcd.api.ResponseHeader;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.InvalidRequestException;
+import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.MethodFactory;
 import dev.binnacle.etcd.rpc.UnaryCall;
 import dev.binnacle.etcd.service.CommandRunner;
@@ -36,6 +37,7 @@ import dev.binnacle.etcd.service.ServiceContext;
 import dev.binnacle.store.Permission;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.command.AuthCommand;
+import dev.binnacle.store.command.Command;
 import io.grpc.ServerServiceDefinition;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -49,11 +51,13 @@ import java.util.function.Function;
 public final class AuthService {
     private static final byte[] NO_PASSWORD = {};
 
+    private final MemberApi member;
     private final ResponseMapper responseMapper;
     private final CommandRunner commandRunner;
     private final PasswordHasher passwordHasher;
 
     public AuthService(ServiceContext context, PasswordHasher passwordHasher) {
+        this.member = context.member();
         this.responseMapper = context.responseMapper();
         this.commandRunner = context.commandRunner();
         this.passwordHasher = passwordHasher;
@@ -221,8 +225,12 @@ public final class AuthService {
     /** May be called on any thread. */
     private <R> void runCommand(
             AuthCommand command, Message request, UnaryCall<R> call, Function<ResponseHeader, R> response) {
+        Command proposed = call.withPrincipal(command);
         commandRunner.run(
-                call.withPrincipal(command),
+                proposed instanceof Command.Authenticated
+                        ? member.authReplicator(call.credentials().login())
+                        : member.replicator(),
+                proposed,
                 request.getSerializedSize(),
                 call.onStoreResult(
                         Result.Done.class,

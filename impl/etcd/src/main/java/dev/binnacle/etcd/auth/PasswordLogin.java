@@ -10,9 +10,9 @@ import dev.binnacle.etcd.service.ResponseMapper;
 import dev.binnacle.etcd.service.ServiceContext;
 import dev.binnacle.etcd.token.TokenProvider;
 import dev.binnacle.store.AuthUser;
-import dev.binnacle.store.Principal;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreError;
+import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.mvcc.View;
 import io.grpc.Status;
@@ -58,9 +58,8 @@ public final class PasswordLogin {
             } else if (user.hasNoPassword()) {
                 call.fail(EtcdErrors.NO_PASSWORD_USER);
             } else {
-                Principal principal =
-                        new Principal(user.name(), view.authState().revision());
-                checkPassword(user, request, call, () -> issueToken(principal, request, call, attempt));
+
+                checkPassword(user, request, call, () -> issueToken(view.authState(), request, call, attempt));
             }
         }));
     }
@@ -76,14 +75,14 @@ public final class PasswordLogin {
     }
 
     /**
-     * Issues a token. The password was checked at the auth revision of {@code principal}; if users or roles have
+     * Issues a token. The password was checked in {@code rules}; if users or roles have
      * changed since, the login is repeated.
      */
     private void issueToken(
-            Principal principal, AuthenticateRequest request, UnaryCall<AuthenticateResponse> call, int attempt) {
+            AuthState rules, AuthenticateRequest request, UnaryCall<AuthenticateResponse> call, int attempt) {
         Optional<String> signed;
         try {
-            signed = tokenProvider.issue(principal);
+            signed = tokenProvider.issue(request.getName(), rules);
         } catch (IllegalStateException e) {
             call.fail(Status.UNKNOWN.withDescription(e.getMessage()));
             return;
@@ -92,8 +91,7 @@ public final class PasswordLogin {
             sendToken(signed.get(), member.view().revision(), call);
             return;
         }
-        AuthCommand assignment =
-                new AuthCommand.AssignToken(principal.user(), principal.authRevision(), randomTokenPrefix());
+        AuthCommand assignment = new AuthCommand.AssignToken(request.getName(), rules.revision(), randomTokenPrefix());
         commandRunner.run(assignment, 0, call.onResult(storeResponse -> {
             boolean isOutdated = storeResponse.result() instanceof Result.Refused refused
                     && refused.error() == StoreError.AUTH_OLD_REVISION;

@@ -12,12 +12,14 @@ import dev.binnacle.etcd.rpc.UnaryCall;
 import dev.binnacle.etcd.service.ReadExecutor;
 import dev.binnacle.etcd.service.ResponseMapper;
 import dev.binnacle.etcd.service.ServiceContext;
-import dev.binnacle.etcd.token.VerifiedIdentity;
+import dev.binnacle.etcd.token.Credentials;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.Result;
+import dev.binnacle.store.StoreError;
 import dev.binnacle.store.StoreResponse;
+import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.command.RangeQuery.Projection;
 import dev.binnacle.store.command.RangeQuery.RevisionBounds;
@@ -26,7 +28,10 @@ import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.watch.WatchRequest;
 import dev.binnacle.store.watch.WatchResponse.WatchedEvent;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the leader of an election once, or observes all its leaders. */
@@ -43,18 +48,21 @@ public final class ElectionObserver {
 
     /** Sends the leader as of {@code view} or later. */
     void sendLeader(ByteString name, View view, UnaryCall<LeaderResponse> call) {
+        Credentials caller = call.credentials();
+        Function<View, Optional<StoreError>> check = newest -> caller.checkRead(newest, KeyQueue.keyRange(name));
         readExecutor.runInPool(
                 call,
-                () -> call.handleStoreResponse(queryLeader(name, view), Result.Range.class, (revision, found) -> {
-                    if (found.kvs().isEmpty()) {
-                        call.fail(EtcdErrors.ELECTION_NO_LEADER);
-                    } else {
-                        call.send(response(revision, found.kvs().get(0)));
-                    }
-                }));
+                () -> call.handleStoreResponse(
+                        queryLeader(name, view, check), Result.Range.class, (revision, found) -> {
+                            if (found.kvs().isEmpty()) {
+                                call.fail(EtcdErrors.ELECTION_NO_LEADER);
+                            } else {
+                                call.send(response(revision, found.kvs().get(0)));
+                            }
+                        }));
     }
 
-    private StoreResponse queryLeader(ByteString name, View view) {
+    private StoreResponse queryLeader(ByteString name, View view, Function<View, Optional<StoreError>> check) {
         RangeQuery query = new RangeQuery(
                 KeyQueue.keyRange(name),
                 0,
@@ -62,7 +70,12 @@ public final class ElectionObserver {
                 new Sort(Sort.Target.CREATE, false),
                 RevisionBounds.NONE,
                 Projection.FULL);
-        return KvService.readNewest(member, view, newest -> newest.range(query));
+        return KvService.readNewest(
+                member,
+                view,
+                newest -> check.apply(newest)
+                        .map(error -> new StoreResponse(newest.revision(), new Result.Refused(error)))
+                        .orElseGet(() -> newest.range(query)));
     }
 
     private LeaderResponse response(long revision, MvccKeyValue leader) {
@@ -81,6 +94,7 @@ public final class ElectionObserver {
     private final class ObserveCall {
         private final StreamingCall<LeaderResponse> stream;
         private ByteString name = ByteString.EMPTY;
+        private Predicate<AuthState> mayRead = rules -> false;
         private @Nullable InternalWatch watch;
         private @Nullable Runnable pausedStep;
 
@@ -91,23 +105,29 @@ public final class ElectionObserver {
 
         void start(LeaderRequest request) {
             name = request.getName();
-            stream.authenticate(identity -> member.linearizableView((view, failure) -> {
+            stream.authenticate(caller -> member.linearizableView((view, failure) -> {
                 if (view != null) {
-                    stream.onEventLoop(() -> start(identity, view));
+                    stream.onEventLoop(() -> start(caller, view));
                 } else {
                     stream.closeAsync(EtcdErrors.of(failure == null ? RequestFailure.STOPPED : failure));
                 }
             }));
         }
 
-        private void start(VerifiedIdentity identity, View view) {
-            KeyQueue.checkPermission(identity, name, view).ifPresentOrElse(stream::close, () -> readLeader(view));
+        private void start(Credentials caller, View view) {
+            Optional<StoreError> error = caller.checkRead(view, KeyQueue.keyRange(name));
+            mayRead = caller.login().mayRead(KeyQueue.keyRange(name));
+            error.map(EtcdErrors::of).ifPresentOrElse(stream::close, () -> readLeader(view));
+        }
+
+        private Optional<StoreError> checkRead(View view) {
+            return mayRead.test(view.authState()) ? Optional.empty() : Optional.of(StoreError.PERMISSION_DENIED);
         }
 
         private void readLeader(View view) {
             try {
                 readExecutor.execute(() -> {
-                    StoreResponse storeResponse = queryLeader(name, view);
+                    StoreResponse storeResponse = queryLeader(name, view, this::checkRead);
                     stream.onEventLoop(() -> onLeaderRead(storeResponse));
                 });
             } catch (RejectedExecutionException e) {
@@ -140,7 +160,7 @@ public final class ElectionObserver {
 
         private void watch(
                 long revision, KeyRange keys, WatchRequest.Options options, InternalWatch.WatchEventListener listener) {
-            watch = InternalWatch.after(revision, keys, options, member, stream, listener);
+            watch = InternalWatch.open(InternalWatch.after(revision, keys, options, mayRead), member, stream, listener);
         }
 
         private void onEvents(long revision, List<WatchedEvent> events) {

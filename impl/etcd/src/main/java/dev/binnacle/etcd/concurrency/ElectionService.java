@@ -30,7 +30,6 @@ import dev.binnacle.store.mvcc.View;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * etcd's Election service. The oldest key under the election's name belongs to the leader; its value is what the leader
@@ -139,13 +138,8 @@ public final class ElectionService {
     }
 
     private void leader(LeaderRequest request, UnaryCall<LeaderResponse> call) {
-        context.member().linearizableView(call.<View>onResult(view -> {
-            Optional<Status> error = KeyQueue.checkPermission(call.identity(), request.getName(), view);
-            if (error.isPresent()) {
-                call.fail(error.get());
-            } else {
-                electionObserver.sendLeader(request.getName(), view, call);
-            }
-        }));
+        context.member()
+                .linearizableView(
+                        call.<View>onResult(view -> electionObserver.sendLeader(request.getName(), view, call)));
     }
 }

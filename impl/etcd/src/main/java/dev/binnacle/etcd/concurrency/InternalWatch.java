@@ -1,15 +1,19 @@
 package dev.binnacle.etcd.concurrency;
 
+import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.MemberApi.WatchStreamHandle;
 import dev.binnacle.etcd.rpc.StreamingCall;
 import dev.binnacle.store.KeyRange;
+import dev.binnacle.store.StoreError;
+import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.watch.WatchRequest.Create;
 import dev.binnacle.store.watch.WatchRequest.Options;
 import dev.binnacle.store.watch.WatchResponse;
 import dev.binnacle.store.watch.WatchSink;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 /**
  * A watch that the server opens on behalf of a call. Events arrive on the event loop of the call's connection, one
@@ -43,22 +47,25 @@ final class InternalWatch implements WatchSink, AutoCloseable {
         this.storeStream = member.openWatchStream(this);
     }
 
-    /** Watches {@code keys} from {@code revision + 1} on. Called on the event loop of the connection. */
-    static InternalWatch after(
-            long revision,
-            KeyRange keys,
-            Options options,
-            MemberApi member,
-            StreamingCall<?> call,
-            WatchEventListener listener) {
+    /** The request for a watch of {@code keys} from {@code revision + 1} on. */
+    static Create after(long revision, KeyRange keys, Options options, Predicate<AuthState> mayRead) {
+        return new Create(ANY_ID, keys, revision + 1, options, mayRead);
+    }
+
+    /** Called on the event loop of the connection. The call ends when its client may no longer read. */
+    static InternalWatch open(Create create, MemberApi member, StreamingCall<?> call, WatchEventListener listener) {
         InternalWatch watch = new InternalWatch(member, call, listener);
-        watch.storeStream.request(new Create(ANY_ID, keys, revision + 1, options));
+        watch.storeStream.request(create);
         return watch;
     }
 
     @Override
     public boolean offer(WatchResponse response) {
         if (response instanceof WatchResponse.Created) {
+            return true;
+        }
+        if (response instanceof WatchResponse.Canceled canceled && canceled.isForbidden()) {
+            call.closeAsync(EtcdErrors.of(StoreError.PERMISSION_DENIED));
             return true;
         }
         if (!isBusy.compareAndSet(false, true)) {

@@ -11,11 +11,10 @@ import dev.binnacle.etcd.service.CommandRunner;
 import dev.binnacle.etcd.service.ReadExecutor;
 import dev.binnacle.etcd.service.ServiceContext;
 import dev.binnacle.etcd.service.ServiceEnvironment;
-import dev.binnacle.etcd.token.VerifiedIdentity;
+import dev.binnacle.etcd.token.Credentials;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.MvccKeyValue;
-import dev.binnacle.store.Permission;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreError;
 import dev.binnacle.store.StoreResponse;
@@ -34,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -97,27 +97,17 @@ public final class KeyQueue {
      * removed.
      */
     void acquire(StreamingCall<?> call, QueueRequest request, AcquiredCallback callback) {
-        call.authenticate(identity -> {
-            Optional<Status> error = checkPermission(identity, request.name, member.view());
+        call.authenticate(caller -> {
+            Optional<Status> error =
+                    caller.checkRead(member.view(), keyRange(request.name)).map(EtcdErrors::of);
             if (error.isPresent()) {
                 call.close(error.get());
                 return;
             }
-            QueuedCall queuedCall = new QueuedCall(call, identity, request, callback);
+            QueuedCall queuedCall = new QueuedCall(call, caller, request, callback);
             call.onClose(queuedCall::cleanUp);
             queuedCall.start();
         });
-    }
-
-    /**
-     * Checks the permission to read the queue once, as for a watch. The permission to write is checked when the put is
-     * applied.
-     */
-    static Optional<Status> checkPermission(VerifiedIdentity identity, ByteString name, View view) {
-        AuthState authState = view.authState();
-        return authState
-                .checkPermission(identity.principalAt(authState), Permission.toRead(keyRange(name)))
-                .map(EtcdErrors::of);
     }
 
     /**
@@ -147,19 +137,21 @@ public final class KeyQueue {
     /** One call. Owned by the event loop of its connection. */
     private final class QueuedCall {
         private final StreamingCall<?> call;
-        private final VerifiedIdentity identity;
+        private final Credentials caller;
         private final QueueRequest request;
         private final AcquiredCallback callback;
+        private final Predicate<AuthState> mayRead;
         /** The command that removes what this call has put; null if there is nothing to remove. */
         private @Nullable Command cleanup;
 
         private @Nullable InternalWatch watch;
 
-        QueuedCall(StreamingCall<?> call, VerifiedIdentity identity, QueueRequest request, AcquiredCallback callback) {
+        QueuedCall(StreamingCall<?> call, Credentials caller, QueueRequest request, AcquiredCallback callback) {
             this.call = call;
-            this.identity = identity;
+            this.caller = caller;
             this.request = request;
             this.callback = callback;
+            this.mayRead = caller.login().mayRead(keyRange(request.name));
         }
 
         void start() {
@@ -210,7 +202,7 @@ public final class KeyQueue {
         private void runCommand(Command command, UnaryCall.StoreResultHandler<Result> next) {
             int requestBytes = request.name.size() + request.value.size();
             commandRunner.run(
-                    identity.withPrincipal(command),
+                    caller.withPrincipal(command),
                     requestBytes,
                     (storeResponse, failure) -> call.onEventLoop(() -> {
                         if (storeResponse == null) {
@@ -226,7 +218,12 @@ public final class KeyQueue {
         private void readPosition(QueuedKey queuedKey) {
             try {
                 readExecutor.execute(() -> {
-                    QueuePosition position = QueuePosition.of(queuedKey, keyRange(request.name), member.view());
+                    View view = member.view();
+                    if (!mayRead.test(view.authState())) {
+                        call.closeAsync(EtcdErrors.of(StoreError.PERMISSION_DENIED));
+                        return;
+                    }
+                    QueuePosition position = QueuePosition.of(queuedKey, keyRange(request.name), view);
                     call.onEventLoop(() -> onPosition(queuedKey, position));
                 });
             } catch (RejectedExecutionException e) {
@@ -248,10 +245,9 @@ public final class KeyQueue {
                 if (cleanup == null) {
                     cleanup = deletion(queuedKey); // no earlier call with this key has succeeded, so none relies on it
                 }
-                watch = InternalWatch.after(
-                        position.revision,
-                        KeyRange.single(predecessor.key()),
-                        InternalWatch.DELETES,
+                watch = InternalWatch.open(
+                        InternalWatch.after(
+                                position.revision, KeyRange.single(predecessor.key()), InternalWatch.DELETES, mayRead),
                         member,
                         call,
                         (revision, events) -> {

@@ -7,6 +7,7 @@ import dev.binnacle.etcd.http.SharedPortNegotiator;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.store.StoreError;
 import io.grpc.Attributes;
+import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
@@ -14,6 +15,8 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.SocketAddress;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +31,7 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> implements HttpExchange.Exch
     private final HttpExchange exchange;
     private final JsonRequestReader<?> requestReader;
     private final JsonResponseWriter responseWriter;
+    private final @Nullable SocketAddress remote;
     private Listener<Q> handler = new Listener<>() {};
     private int requestedCount;
     private boolean isDelivering = true; // until the handler is set
@@ -39,7 +43,9 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> implements HttpExchange.Exch
             ServerMethodDefinition<Q, R> method,
             JsonRequestReader<?> requestReader,
             HttpExchange exchange,
-            JsonResponseWriter responseWriter) {
+            JsonResponseWriter responseWriter,
+            @Nullable SocketAddress remote) {
+        this.remote = remote;
         this.method = method;
         this.requestReader = requestReader;
         this.exchange = exchange;
@@ -166,6 +172,7 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> implements HttpExchange.Exch
     @Override
     public Attributes getAttributes() {
         return Attributes.newBuilder()
+                .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, remote)
                 .set(SharedPortNegotiator.EVENT_LOOP, exchange.eventLoop())
                 .set(SharedPortNegotiator.UNREAD_BYTES, exchange.unreadBytes())
                 .set(SharedPortNegotiator.IS_JSON, true)

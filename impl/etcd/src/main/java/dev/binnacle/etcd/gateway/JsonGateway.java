@@ -126,7 +126,13 @@ public final class JsonGateway implements HttpService {
                     Status.UNIMPLEMENTED.withDescription("Method not found: " + method.getFullMethodName()));
         } else {
             JsonRequestReader<?> requestReader = new JsonRequestReader<>(method, request.body(), isWebSocket);
-            new JsonCall<>(definition, requestReader, exchange, responseWriter).start(metadata(request));
+            new JsonCall<>(
+                            definition,
+                            requestReader,
+                            exchange,
+                            responseWriter,
+                            request.client().address())
+                    .start(metadata(request));
         }
     }
 

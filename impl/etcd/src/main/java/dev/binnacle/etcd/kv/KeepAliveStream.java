@@ -3,7 +3,7 @@ package dev.binnacle.etcd.kv;
 import dev.binnacle.etcd.api.LeaseKeepAliveRequest;
 import dev.binnacle.etcd.api.LeaseKeepAliveResponse;
 import dev.binnacle.etcd.rpc.StreamingCall;
-import dev.binnacle.etcd.token.VerifiedIdentity;
+import dev.binnacle.etcd.token.Credentials;
 import io.grpc.Status;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -19,7 +19,7 @@ final class KeepAliveStream implements StreamingCall.RequestListener<LeaseKeepAl
 
     /** Renews a lease and completes {@code renewal}. */
     interface Renewer {
-        void renew(long leaseId, VerifiedIdentity identity, Renewal renewal);
+        void renew(long leaseId, Credentials caller, Renewal renewal);
     }
 
     private final StreamingCall<LeaseKeepAliveResponse> stream;
@@ -40,9 +40,9 @@ final class KeepAliveStream implements StreamingCall.RequestListener<LeaseKeepAl
         isNextRequested = false;
         Renewal renewal = new Renewal();
         pending.add(renewal);
-        stream.authenticate((identity, error) -> {
+        stream.authenticate((caller, error) -> {
             if (error == null) {
-                renewer.renew(request.getID(), identity, renewal);
+                renewer.renew(request.getID(), caller, renewal);
             } else {
                 renewal.fail(error);
             }

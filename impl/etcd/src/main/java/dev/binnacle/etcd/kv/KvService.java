@@ -197,7 +197,7 @@ public final class KvService {
      * read it.
      */
     private static Optional<StoreResponse> checkPermission(View view, UnaryCall<?> call, TxnOp operation) {
-        return view.checkPermission(call.principal(view.authState()), operation)
+        return call.checkPermission(view, operation)
                 .map(error -> new StoreResponse(view.revision(), new Result.Refused(error)));
     }
 

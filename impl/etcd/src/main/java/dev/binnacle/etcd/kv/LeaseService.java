@@ -21,11 +21,10 @@ import dev.binnacle.etcd.service.CommandRunner;
 import dev.binnacle.etcd.service.RequestMapper;
 import dev.binnacle.etcd.service.ResponseMapper;
 import dev.binnacle.etcd.service.ServiceContext;
-import dev.binnacle.etcd.token.VerifiedIdentity;
+import dev.binnacle.etcd.token.Credentials;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.Permission;
-import dev.binnacle.store.Principal;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreError;
 import dev.binnacle.store.auth.AuthState;
@@ -35,9 +34,12 @@ import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.mvcc.View.LeaseInfo;
 import dev.binnacle.store.request.LeaseTimes;
 import io.grpc.ServerServiceDefinition;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** etcd's Lease service. */
 public final class LeaseService {
@@ -112,57 +114,61 @@ public final class LeaseService {
                                 .build())));
     }
 
-    /** Checks the permission {@code kind} for all keys of a lease. An unknown lease has no keys and passes. */
-    private static Optional<StoreError> checkPermission(
-            Principal principal, Permission.Kind kind, View view, long leaseId) {
-        LeaseInfo lease = view.authState().isEnabled() ? view.lease(leaseId) : null;
-        return lease == null ? Optional.empty() : checkPermission(principal, kind, view.authState(), lease);
+    /**
+     * As in etcd, root needs no permission for the keys of a lease, so the revision of its signed token does not
+     * matter.
+     */
+    private static Credentials.Requirement toAccess(Permission.Kind kind, View view, Supplier<Stream<byte[]>> keys) {
+        AuthState rules = view.authState();
+        return principal -> rules.checkRoot(principal).isEmpty()
+                ? Optional.empty()
+                : keys.get()
+                        .map(key -> rules.checkPermission(principal, new Permission(kind, KeyRange.single(key))))
+                        .flatMap(Optional::stream)
+                        .findFirst();
     }
 
-    private static Optional<StoreError> checkPermission(
-            Principal principal, Permission.Kind kind, AuthState authState, LeaseInfo lease) {
-        return lease.keys().stream()
-                .map(key -> authState.checkPermission(principal, new Permission(kind, KeyRange.single(key))))
-                .flatMap(Optional::stream)
-                .findFirst();
+    /** An unknown lease has no keys. */
+    private static List<byte[]> keysOf(long leaseId, View view) {
+        LeaseInfo lease = view.lease(leaseId);
+        return lease == null ? List.of() : lease.keys();
     }
 
-    private void timeToLive(LeaseTimeToLiveRequest request, UnaryCall<LeaseTimeToLiveResponse> call)
-            throws InvalidRequestException {
+    /** The keys come from the leader. They are judged in a state that has the same keys, or in a later one. */
+    private void timeToLive(LeaseTimeToLiveRequest request, UnaryCall<LeaseTimeToLiveResponse> call) {
         long leaseId = request.getID();
-        View view = member.view();
-        if (request.getKeys()) {
-            throwIfRefused(checkPermission(call.principal(view.authState()), Permission.Kind.READ, view, leaseId));
-        }
         member.leases().leaseTimeToLive(leaseId, request.getKeys(), call.<LeaseTimes>onResult(times -> {
+            View own = member.view();
+            if (times.keys().isEmpty()
+                    || Arrays.deepEquals(
+                            times.keys().toArray(), keysOf(leaseId, own).toArray())) {
+                sendTimes(leaseId, times, own, call);
+            } else {
+                member.linearizableView(call.<View>onResult(view -> sendTimes(leaseId, times, view, call)));
+            }
+        }));
+    }
+
+    private void sendTimes(long leaseId, LeaseTimes times, View view, UnaryCall<LeaseTimeToLiveResponse> call) {
+        if (call.admitsIn(view, toAccess(Permission.Kind.READ, view, times.keys()::stream))) {
             LeaseTimeToLiveResponse.Builder response = LeaseTimeToLiveResponse.newBuilder()
-                    .setHeader(responseMapper.header(member.view().revision()))
+                    .setHeader(responseMapper.header(view.revision()))
                     .setID(leaseId)
                     .setTTL(times.ttlSeconds())
                     .setGrantedTTL(times.grantedTtlSeconds());
             times.keys().forEach(key -> response.addKeys(ResponseMapper.bytes(key)));
             call.send(response.build());
-        }));
-    }
-
-    private static void throwIfRefused(Optional<StoreError> error) throws InvalidRequestException {
-        if (error.isPresent()) {
-            throw new InvalidRequestException(EtcdErrors.of(error.get()));
         }
     }
 
     /** As in etcd, the list is refused if the caller may not read every key attached to a lease. */
-    private void leases(LeaseLeasesRequest request, UnaryCall<LeaseLeasesResponse> call)
-            throws InvalidRequestException {
-        View view = member.view();
-        if (view.authState().isEnabled()) {
-            Principal principal = call.principal(view.authState());
-            throwIfRefused(view.leases().stream()
-                    .map(lease -> checkPermission(principal, Permission.Kind.READ, view.authState(), lease))
-                    .flatMap(Optional::stream)
-                    .findFirst());
-        }
+    private void leases(LeaseLeasesRequest request, UnaryCall<LeaseLeasesResponse> call) {
         member.leases().leaseIds(call.<List<Long>>onResult(ids -> {
+            View view = member.view();
+            Supplier<Stream<byte[]>> keys = () -> view.leases().stream().flatMap(lease -> lease.keys().stream());
+            if (!call.admitsIn(view, toAccess(Permission.Kind.READ, view, keys))) {
+                return;
+            }
             LeaseLeasesResponse.Builder response =
                     LeaseLeasesResponse.newBuilder().setHeader(responseMapper.header(view.revision()));
             ids.forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
@@ -170,10 +176,10 @@ public final class LeaseService {
         }));
     }
 
-    private void renew(long leaseId, VerifiedIdentity identity, KeepAliveStream.Renewal renewal) {
+    private void renew(long leaseId, Credentials caller, KeepAliveStream.Renewal renewal) {
         View view = member.view();
         Optional<StoreError> error =
-                checkPermission(identity.principalAt(view.authState()), Permission.Kind.WRITE, view, leaseId);
+                caller.check(view, toAccess(Permission.Kind.WRITE, view, () -> keysOf(leaseId, view).stream()));
         if (error.isPresent()) {
             renewal.fail(EtcdErrors.of(error.get()));
             return;

@@ -12,7 +12,7 @@ import dev.binnacle.etcd.service.ReadExecutor;
 import dev.binnacle.etcd.service.ResponseMapper;
 import dev.binnacle.etcd.service.ServiceContext;
 import dev.binnacle.etcd.service.WaitingReads;
-import dev.binnacle.etcd.token.VerifiedIdentity;
+import dev.binnacle.etcd.token.Credentials;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.CompactedException;
 import dev.binnacle.store.KeyRange;
@@ -103,11 +103,11 @@ public final class RangeStreamHandler {
             boolean isSerializable = request.getSerializable();
             try {
                 RangeQuery query = query(request);
-                stream.authenticate(identity -> {
+                stream.authenticate(caller -> {
                     if (isSerializable) {
-                        start(identity, query, context.member().view());
+                        start(caller, query, context.member().view());
                     } else {
-                        context.member().linearizableView((view, failure) -> start(identity, query, view, failure));
+                        context.member().linearizableView((view, failure) -> start(caller, query, view, failure));
                     }
                 });
             } catch (InvalidRequestException e) {
@@ -115,20 +115,20 @@ public final class RangeStreamHandler {
             }
         }
 
-        private void start(VerifiedIdentity identity, RangeQuery query, View view) {
-            Optional<StoreError> error = view.checkPermission(identity.principalAt(view.authState()), query);
+        private void start(Credentials caller, RangeQuery query, View view) {
+            Optional<StoreError> error = caller.checkRead(view, query.keys());
             if (error.isPresent()) {
                 stream.close(EtcdErrors.of(error.get()));
             } else {
                 context.member().countRanges(1);
-                read(new RangeCursor(identity, view, query));
+                read(new RangeCursor(caller, view, query));
             }
         }
 
         private void start(
-                VerifiedIdentity identity, RangeQuery query, @Nullable View view, @Nullable RequestFailure failure) {
+                Credentials caller, RangeQuery query, @Nullable View view, @Nullable RequestFailure failure) {
             if (view != null) {
-                stream.onEventLoop(() -> start(identity, query, view));
+                stream.onEventLoop(() -> start(caller, query, view));
             } else if (failure != null) {
                 stream.closeAsync(EtcdErrors.of(failure));
             }
@@ -190,7 +190,7 @@ public final class RangeStreamHandler {
                 boolean isViewCompacted = refused.error() == StoreError.COMPACTED
                         && newest.compactRevision() > cursor.view.compactRevision();
                 if (isViewCompacted && cursor.sentCount == 0) {
-                    start(cursor.identity, cursor.fullQuery, newest); // as KvService.readNewest
+                    start(cursor.caller, cursor.fullQuery, newest); // as KvService.readNewest
                 } else {
                     stream.close(EtcdErrors.of(refused.error()));
                 }
@@ -234,7 +234,7 @@ public final class RangeStreamHandler {
      * ReadExecutor}.
      */
     private static final class RangeCursor {
-        private final VerifiedIdentity identity;
+        private final Credentials caller;
         private final View view;
         private final RangeQuery fullQuery;
         private byte[] nextKey;
@@ -244,8 +244,8 @@ public final class RangeStreamHandler {
         private boolean isDone;
         private Result.@Nullable Range sorted; // the whole range, if it is not sorted by key
 
-        RangeCursor(VerifiedIdentity identity, View view, RangeQuery fullQuery) {
-            this.identity = identity;
+        RangeCursor(Credentials caller, View view, RangeQuery fullQuery) {
+            this.caller = caller;
             this.view = view;
             this.fullQuery = fullQuery;
             this.nextKey = fullQuery.keys().key();

@@ -80,7 +80,7 @@ public final class WriteAdmission {
     private static boolean overwrites(View view, UnaryCall<?> call, PutRequest put) {
         byte[] key = put.getKey().toByteArray();
         TxnOp.Put write = new TxnOp.Put(key, new byte[0], 0, false, false, false);
-        if (view.checkPermission(call.principal(view.authState()), write).isPresent()
+        if (call.checkPermission(view, write).isPresent()
                 || !(view.range(RangeQuery.single(key)).result() instanceof Result.Range range)
                 || range.kvs().isEmpty()) {
             return false;

@@ -82,7 +82,7 @@ public final class ClusterService {
 
     private void list(MemberListRequest request, UnaryCall<MemberListResponse> call) {
         if (request.getLinearizable()) {
-            member.linearizableView(call.<View>onResult(view -> sendList(view, call)));
+            member.linearizableView(call.onView(view -> sendList(view, call)));
         } else {
             sendList(member.view(), call);
         }

@@ -69,7 +69,7 @@ final class DowngradeHandler {
 
     private void ifAllowed(
             ClusterVersion target, UnaryCall<DowngradeResponse> call, UnaryCall.ResultHandler<View> next) {
-        member.linearizableView(call.<View>onResult(view -> {
+        member.linearizableView(call.onView(view -> {
             Matcher cluster = VERSION.matcher(view.clusterVersion());
             if (!cluster.matches()) {
                 call.fail(EtcdErrors.NO_CLUSTER_VERSION);

@@ -69,7 +69,7 @@ public final class MaintenanceService {
     private void alarm(AlarmRequest request, UnaryCall<AlarmResponse> call) {
         switch (request.getAction()) {
             case GET ->
-                member.linearizableView(call.<View>onResult(view -> sendAlarms(
+                member.linearizableView(call.onView(view -> sendAlarms(
                         view.revision(),
                         member.alarms().stream()
                                 .filter(alarm -> matches(request, alarm))
@@ -169,6 +169,9 @@ public final class MaintenanceService {
 
     private void hashKv(HashKVRequest request, UnaryCall<HashKVResponse> call) {
         View view = member.view();
+        if (!call.admitsIn(view)) {
+            return;
+        }
         readExecutor.runInPool(call, () -> {
             long startNs = System.nanoTime();
             View.HashKv hash = view.hashKv(request.getRevision());

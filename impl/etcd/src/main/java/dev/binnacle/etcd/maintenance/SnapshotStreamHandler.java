@@ -11,7 +11,9 @@ import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.StreamingCall;
 import dev.binnacle.etcd.rpc.UnreadResponses;
 import dev.binnacle.etcd.service.ReadExecutor;
+import dev.binnacle.etcd.token.Credentials;
 import dev.binnacle.statemachine.request.RequestFailure;
+import dev.binnacle.store.mvcc.View;
 import io.grpc.Status;
 import java.io.IOException;
 import java.security.MessageDigest;
@@ -83,18 +85,24 @@ final class SnapshotStreamHandler {
 
         @Override
         public void onHalfClose() {
-            stream.authenticate(identity -> {
+            stream.authenticate(caller -> {
                 if (buffers.tryAdd(COPY_BYTES)) {
-                    member.maintenance().copyDatabase(this::start);
+                    member.maintenance().copyDatabase((copy, failure) -> start(caller, copy, failure));
                 } else {
                     stream.close(EtcdErrors.TOO_MANY_REQUESTS);
                 }
             });
         }
 
-        private void start(@Nullable DatabaseCopy copy, @Nullable RequestFailure failure) {
+        private void start(Credentials caller, @Nullable DatabaseCopy copy, @Nullable RequestFailure failure) {
             if (copy != null) {
-                stream.onEventLoop(() -> continueOrPause(new SnapshotCursor(copy, buffers)));
+                stream.onEventLoop(() -> {
+                    View view = member.view(); // the copy can be newer than the state in which the call was admitted
+                    caller.check(view, view.authState()::checkRoot)
+                            .map(EtcdErrors::of)
+                            .ifPresent(stream::close);
+                    continueOrPause(new SnapshotCursor(copy, buffers));
+                });
             } else if (failure != null) {
                 buffers.release();
                 stream.closeAsync(EtcdErrors.of(failure));

@@ -1,35 +1,25 @@
 package dev.binnacle.etcd.rpc;
 
-import dev.binnacle.etcd.api.AuthGrpc;
-import dev.binnacle.etcd.api.ClusterGrpc;
-import dev.binnacle.etcd.api.ElectionGrpc;
-import dev.binnacle.etcd.api.KVGrpc;
-import dev.binnacle.etcd.api.LeaseGrpc;
-import dev.binnacle.etcd.api.LockGrpc;
-import dev.binnacle.etcd.api.MaintenanceGrpc;
-import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.http.SharedPortNegotiator;
+import dev.binnacle.etcd.rpc.MethodAccess.Moment;
 import dev.binnacle.etcd.token.AuthenticationConfig;
+import dev.binnacle.etcd.token.Credentials;
 import dev.binnacle.etcd.token.TokenProvider;
 import dev.binnacle.etcd.token.VerifiedIdentity;
-import dev.binnacle.statemachine.request.RequestFailure;
-import dev.binnacle.store.Principal;
-import dev.binnacle.store.StoreError;
+import dev.binnacle.store.AuthUser;
 import dev.binnacle.store.auth.AuthState;
+import dev.binnacle.store.mvcc.View;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.Status;
-import io.grpc.health.v1.HealthGrpc;
-import java.util.Arrays;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authenticates callers by token or certificate and checks whether they may call a method at all. Permissions for keys
- * are checked later. While authentication is disabled, every caller is anonymous and passes.
+ * Admits calls: it reads their {@link Credentials}, waits for the state that {@link MethodAccess} names, and checks
+ * there whether the caller may use the method at all.
  */
 public final class Authenticator {
     private static final Metadata.Key<String> TOKEN_HEADER = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
@@ -41,100 +31,76 @@ public final class Authenticator {
 
     private static final String BEARER_PREFIX = "Bearer ";
 
-    private static final Set<String> PUBLIC_METHODS =
-            fullNames(AuthGrpc.getAuthenticateMethod(), AuthGrpc.getAuthStatusMethod());
-
-    /**
-     * Methods for every user. Changes of users and roles check their permission when they are applied. All methods not
-     * listed here or in {@link #PUBLIC_METHODS} need root.
-     */
-    private static final Set<String> USER_METHODS = fullNames(
-            KVGrpc.getRangeMethod(),
-            KVGrpc.getRangeStreamMethod(),
-            KVGrpc.getPutMethod(),
-            KVGrpc.getDeleteRangeMethod(),
-            KVGrpc.getTxnMethod(),
-            WatchGrpc.getWatchMethod(),
-            LeaseGrpc.getLeaseGrantMethod(),
-            LeaseGrpc.getLeaseRevokeMethod(),
-            LeaseGrpc.getLeaseKeepAliveMethod(),
-            LeaseGrpc.getLeaseTimeToLiveMethod(),
-            LeaseGrpc.getLeaseLeasesMethod(),
-            ClusterGrpc.getMemberListMethod(),
-            MaintenanceGrpc.getStatusMethod(),
-            MaintenanceGrpc.getAlarmMethod(),
-            LockGrpc.getLockMethod(),
-            LockGrpc.getUnlockMethod(),
-            ElectionGrpc.getCampaignMethod(),
-            ElectionGrpc.getProclaimMethod(),
-            ElectionGrpc.getLeaderMethod(),
-            ElectionGrpc.getObserveMethod(),
-            ElectionGrpc.getResignMethod(),
-            AuthGrpc.getUserGetMethod(),
-            AuthGrpc.getRoleGetMethod());
-
     private final MemberApi member;
     private final TokenProvider tokenProvider;
     private final boolean authenticatesByCertificate;
+    private final AuditLog auditLog;
 
-    public Authenticator(MemberApi member, AuthenticationConfig authentication) {
+    public Authenticator(MemberApi member, AuthenticationConfig authentication, LongSupplier clockNs) {
+        this.auditLog = new AuditLog(clockNs);
         this.member = member;
         this.tokenProvider = authentication.tokenProvider();
         this.authenticatesByCertificate = authentication.authenticatesByCertificate();
     }
 
-    private static Set<String> fullNames(MethodDescriptor<?, ?>... methods) {
-        return Arrays.stream(methods).map(MethodDescriptor::getFullMethodName).collect(Collectors.toUnmodifiableSet());
+    AuditLog auditLog() {
+        return auditLog;
     }
 
-    /** Receives the identity of the caller, or the error of a rejected call. */
-    @FunctionalInterface
-    public interface AuthenticationCallback {
-        void accept(VerifiedIdentity identity, @Nullable Status error);
+    /** The users and roles as far as this member has applied them. */
+    AuthState rules() {
+        return member.view().authState();
     }
 
-    /** Whether authentication is enabled, as far as this member has applied. */
-    boolean isRequired() {
-        return member.view().authState().isEnabled();
+    /**
+     * Whether a call must be admitted. Once the user root exists, authentication may be enabled in an entry that this
+     * member has not applied yet, and nothing else would judge a change of the members.
+     */
+    boolean isRequired(MethodDescriptor<?, ?> method) {
+        AuthState rules = rules();
+        return rules.isEnabled()
+                || (rules.user(AuthUser.ROOT) != null && MethodAccess.of(method).right() == MethodAccess.Right.ROOT);
     }
 
-    /** Calls back at once or, if the token may be newer than this member's state, later on a thread of the member. */
-    void authenticate(ServerCall<?, ?> call, Metadata headers, AuthenticationCallback callback) {
-        String method = call.getMethodDescriptor().getFullMethodName();
-        AuthState authState = member.view().authState();
-        if (!authState.isEnabled() || isPublic(call.getMethodDescriptor())) {
-            callback.accept(VerifiedIdentity.ANONYMOUS, null);
+    Credentials credentials(ServerCall<?, ?> call, Metadata headers) {
+        String commonName = authenticatesByCertificate && !headers.containsKey(GATEWAY_HEADER)
+                ? call.getAttributes().get(SharedPortNegotiator.COMMON_NAME)
+                : null;
+        return new Credentials(tokenProvider, token(headers), commonName == null ? "" : commonName);
+    }
+
+    /** Calls back with OK or the refusal, at once or on a thread of the member. */
+    void admit(MethodDescriptor<?, ?> method, Credentials caller, Consumer<Status> callback) {
+        MethodAccess access = MethodAccess.of(method);
+        if (access.right() == MethodAccess.Right.NONE) {
+            callback.accept(Status.OK);
             return;
         }
-        String token = token(headers);
-        if (token == null) {
-            authorize(certificateIdentity(call, headers, authState), method, authState, callback);
+        View own = member.view();
+        Moment moment = momentFor(access.moment(), caller.identityIn(own), own.authState());
+        if (moment == Moment.OWN || (moment == Moment.CURRENT_IF_LED && member.leaderId() == 0)) {
+            callback.accept(judge(access, caller, own));
             return;
         }
-        Optional<VerifiedIdentity> identity = tokenProvider.authenticate(token, authState.revision());
-        if (identity.isEmpty()
-                && tokenProvider.mayBeAssignedLater(token, member.view().appliedIndex())) {
-            // A member issues a token after applying its assignment, so a linearizable view contains the assignment.
-            member.linearizableView((view, failure) -> {
-                if (view == null) {
-                    callback.accept(
-                            VerifiedIdentity.ANONYMOUS,
-                            EtcdErrors.of(failure == null ? RequestFailure.STOPPED : failure));
-                } else {
-                    AuthState newerState = view.authState();
-                    authorizeIfKnown(
-                            tokenProvider.authenticate(token, newerState.revision()), method, newerState, callback);
-                }
-            });
-        } else {
-            authorizeIfKnown(identity, method, authState, callback);
-        }
+        member.linearizableView((view, failure) -> callback.accept(
+                failure != null && moment == Moment.CURRENT
+                        ? EtcdErrors.of(failure)
+                        : judge(access, caller, member.view())));
     }
 
-    /** All methods of the health service are public. */
-    private static boolean isPublic(MethodDescriptor<?, ?> method) {
-        return PUBLIC_METHODS.contains(method.getFullMethodName())
-                || HealthGrpc.SERVICE_NAME.equals(method.getServiceName());
+    /** A refusal waits for the current state if that could lift it. A token that has ended stays so. */
+    private static Moment momentFor(Moment ofMethod, VerifiedIdentity identity, AuthState rules) {
+        if (identity.error() != null && rules.isEnabled()) {
+            return identity.mayBeValidLater() ? Moment.CURRENT : Moment.OWN;
+        }
+        if (ofMethod == Moment.OF_ANSWER) {
+            return rules.checkAuthenticated(identity.principal()).isPresent() ? Moment.CURRENT_IF_LED : Moment.OWN;
+        }
+        return ofMethod;
+    }
+
+    private static Status judge(MethodAccess access, Credentials caller, View view) {
+        return access.check(caller, view).map(EtcdErrors::of).orElse(Status.OK);
     }
 
     private static @Nullable String token(Metadata headers) {
@@ -143,30 +109,5 @@ public final class Authenticator {
             token = headers.get(AUTHORIZATION_HEADER);
         }
         return token != null && token.startsWith(BEARER_PREFIX) ? token.substring(BEARER_PREFIX.length()) : token;
-    }
-
-    private VerifiedIdentity certificateIdentity(ServerCall<?, ?> call, Metadata headers, AuthState authState) {
-        String commonName = call.getAttributes().get(SharedPortNegotiator.COMMON_NAME);
-        return authenticatesByCertificate && commonName != null && !headers.containsKey(GATEWAY_HEADER)
-                ? new VerifiedIdentity(new Principal(commonName, authState.revision()), true)
-                : VerifiedIdentity.ANONYMOUS;
-    }
-
-    private static void authorizeIfKnown(
-            Optional<VerifiedIdentity> identity, String method, AuthState authState, AuthenticationCallback callback) {
-        if (identity.isPresent()) {
-            authorize(identity.get(), method, authState, callback);
-        } else {
-            callback.accept(VerifiedIdentity.ANONYMOUS, EtcdErrors.INVALID_AUTH_TOKEN);
-        }
-    }
-
-    private static void authorize(
-            VerifiedIdentity identity, String method, AuthState authState, AuthenticationCallback callback) {
-        Principal principal = identity.principalAt(authState);
-        Optional<StoreError> error = USER_METHODS.contains(method)
-                ? authState.checkAuthenticated(principal)
-                : authState.checkRoot(principal);
-        callback.accept(identity, error.map(EtcdErrors::of).orElse(null));
     }
 }

@@ -39,7 +39,6 @@ public final class EtcdErrors {
     /** etcd sends UNKNOWN, because it does not map this error to its intended code, RESOURCE_EXHAUSTED. */
     public static final Status TOO_MANY_REQUESTS = status(Status.UNKNOWN, "etcdserver: too many requests");
 
-    static final Status INVALID_AUTH_TOKEN = status(Status.UNAUTHENTICATED, "etcdserver: invalid auth token");
     public static final Status PERMISSION_NOT_GIVEN =
             status(Status.INVALID_ARGUMENT, "etcdserver: permission not given");
     /** bcrypt uses only the first 72 bytes of a password. */
@@ -201,6 +200,7 @@ public final class EtcdErrors {
             case PERMISSION_DENIED -> status(Status.PERMISSION_DENIED, "etcdserver: permission denied");
             case AUTH_FAILED ->
                 status(Status.INVALID_ARGUMENT, "etcdserver: authentication failed, invalid user ID or password");
+            case INVALID_AUTH_TOKEN -> status(Status.UNAUTHENTICATED, "etcdserver: invalid auth token");
             case AUTH_NOT_ENABLED -> status(Status.FAILED_PRECONDITION, "etcdserver: authentication is not enabled");
             case AUTH_OLD_REVISION -> status(Status.INVALID_ARGUMENT, "etcdserver: revision of auth store is old");
             case INVALID_AUTH_MANAGEMENT -> status(Status.INVALID_ARGUMENT, "etcdserver: invalid auth management");

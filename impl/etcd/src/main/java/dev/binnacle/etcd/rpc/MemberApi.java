@@ -5,6 +5,8 @@ import dev.binnacle.statemachine.request.RequestWaits;
 import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.Result;
+import dev.binnacle.store.auth.AuthState;
+import dev.binnacle.store.auth.Login;
 import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.request.CommandReplicator;
@@ -40,6 +42,11 @@ public interface MemberApi {
     // ---- replicated commands and linearizable reads
 
     CommandReplicator replicator();
+
+    /**
+     * For changes of users and roles. It refuses one with AUTH_OLD_REVISION if {@code login} has ended before its turn.
+     */
+    CommandReplicator authReplicator(Login login);
 
     /** Provides a view that contains every write acknowledged before this call (ReadIndex, Raft thesis §6.4). */
     void linearizableView(ResponseCallback<View> callback);
@@ -114,6 +121,9 @@ public interface MemberApi {
      * command's callback. Called once.
      */
     void onAuthChange(BiConsumer<AuthCommand, Result> listener);
+
+    /** Sets the listener for the users and roles before and after each snapshot that is installed. Called once. */
+    default void onAuthSnapshot(BiConsumer<AuthState, AuthState> listener) {}
 
     /**
      * Why this member should get no clients although it runs, for the health checks; empty if there is no such reason.

@@ -44,7 +44,12 @@ public final class MethodFactory {
         return ServerMethodDefinition.create(
                 withSizeLimit(method),
                 new UnaryCallHandler<>(
-                        preconditions, metrics.forMethod(method), responseMemory, isAllowedOnLearner, handler));
+                        preconditions,
+                        metrics.forMethod(method),
+                        responseMemory,
+                        isAllowedOnLearner,
+                        handler,
+                        AuditLog.covers(method)));
     }
 
     /** A method that learners reject. */

@@ -3,7 +3,7 @@ package dev.binnacle.etcd.rpc;
 import dev.binnacle.etcd.direct.PartWriter;
 import dev.binnacle.etcd.http.ClientMemory;
 import dev.binnacle.etcd.http.SharedPortNegotiator;
-import dev.binnacle.etcd.token.VerifiedIdentity;
+import dev.binnacle.etcd.token.Credentials;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
@@ -12,6 +12,7 @@ import io.netty.util.concurrent.EventExecutor;
 import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,13 +61,23 @@ public final class StreamingCall<R> {
     }
 
     /**
-     * Authenticates the caller and passes the identity to {@code next} on the event loop. Ends the stream if the caller
-     * may not call this method.
+     * Authenticates the caller and passes its credentials to {@code next} on the event loop. Ends the stream if the
+     * caller may not call this method.
      */
-    public void authenticate(Consumer<VerifiedIdentity> next) {
-        authenticate((identity, error) -> {
+    public void authenticate(Consumer<Credentials> next) {
+        authenticate((caller, error) -> {
+            if (AuditLog.covers(serverCall.getMethodDescriptor())) {
+                authenticator
+                        .auditLog()
+                        .record(
+                                serverCall,
+                                caller.login().user(),
+                                null,
+                                error == null,
+                                error == null ? Status.OK : error);
+            }
             if (error == null) {
-                next.accept(identity);
+                next.accept(caller);
             } else {
                 close(error);
             }
@@ -75,15 +86,24 @@ public final class StreamingCall<R> {
 
     /**
      * Authenticates the caller for handlers that respond to a rejection themselves. Calls back immediately while
-     * authentication is disabled.
+     * authentication is disabled, unless a token suggests that this member is behind.
      */
-    public void authenticate(Authenticator.AuthenticationCallback callback) {
-        if (authenticator.isRequired()) {
-            authenticator.authenticate(
-                    serverCall, headers, (identity, error) -> onEventLoop(() -> callback.accept(identity, error)));
+    public void authenticate(AuthenticationCallback callback) {
+        Credentials caller = authenticator.credentials(serverCall, headers);
+        if (caller.hasToken() || authenticator.isRequired(serverCall.getMethodDescriptor())) {
+            authenticator.admit(
+                    serverCall.getMethodDescriptor(),
+                    caller,
+                    status -> onEventLoop(() -> callback.accept(caller, status.isOk() ? null : status)));
         } else {
-            callback.accept(VerifiedIdentity.ANONYMOUS, null);
+            callback.accept(caller, null);
         }
+    }
+
+    /** Receives the credentials of the caller, and the error if the call is rejected. */
+    @FunctionalInterface
+    public interface AuthenticationCallback {
+        void accept(Credentials caller, @Nullable Status error);
     }
 
     /** Runs {@code task} once when the stream ends for any reason. */

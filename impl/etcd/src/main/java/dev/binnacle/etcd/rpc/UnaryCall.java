@@ -3,17 +3,20 @@ package dev.binnacle.etcd.rpc;
 import com.google.protobuf.MessageLite;
 import dev.binnacle.etcd.direct.PartWriter;
 import dev.binnacle.etcd.http.ClientMemory;
-import dev.binnacle.etcd.token.VerifiedIdentity;
+import dev.binnacle.etcd.token.Credentials;
 import dev.binnacle.statemachine.request.ResponseCallback;
-import dev.binnacle.store.Principal;
 import dev.binnacle.store.Result;
+import dev.binnacle.store.StoreError;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.command.Command;
+import dev.binnacle.store.command.TxnOp;
+import dev.binnacle.store.mvcc.View;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.netty.util.concurrent.EventExecutor;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -28,6 +31,9 @@ import org.slf4j.LoggerFactory;
 public final class UnaryCall<R> {
     private static final Logger LOG = LoggerFactory.getLogger(UnaryCall.class);
 
+    /** Bounds the repetitions of a command that changes of users or roles overtake. */
+    private static final int ATTEMPTS_MAX = 10;
+
     private final ServerCall<?, R> serverCall;
     private final EventExecutor eventLoop;
     private final MethodMetrics metrics;
@@ -37,9 +43,26 @@ public final class UnaryCall<R> {
     private @Nullable Object request; // for the log of slow calls
     private boolean isResponseCounted; // set before the result is passed to the event loop
     private volatile boolean isClosed; // written by the event loop
-    private VerifiedIdentity identity = VerifiedIdentity.ANONYMOUS; // set before the handler is called
+    private final Authenticator authenticator;
+    private final Metadata headers;
+    private @Nullable Credentials credentials; // null until a state has required them
 
-    UnaryCall(ServerCall<?, R> serverCall, EventExecutor eventLoop, MethodMetrics metrics, ClientMemory memory) {
+    // owned by the event loop
+    private @Nullable Runnable handler; // null once the call has ended
+    private @Nullable AuthState rulesOfAttempt;
+    private int attemptCount;
+    private boolean isAdmitted;
+    private @Nullable Object auditedRequest; // null once it is logged
+
+    UnaryCall(
+            ServerCall<?, R> serverCall,
+            EventExecutor eventLoop,
+            MethodMetrics metrics,
+            ClientMemory memory,
+            Authenticator authenticator,
+            Metadata headers) {
+        this.authenticator = authenticator;
+        this.headers = headers;
         this.memory = new UnreadResponses(memory, serverCall, eventLoop, () -> {});
         this.partWriters = WholeMessageWriter.sourceFor(serverCall);
         this.serverCall = serverCall;
@@ -51,33 +74,91 @@ public final class UnaryCall<R> {
         request = message;
     }
 
-    /** Authenticates the caller and, if it may call this method, runs {@code next} on the event loop. */
-    void authenticate(Authenticator authenticator, Metadata headers, Runnable next) {
-        authenticator.authenticate(serverCall, headers, (authenticated, error) -> {
-            if (error == null) {
-                onEventLoop(() -> {
-                    identity = authenticated;
-                    next.run();
-                });
-            } else {
-                fail(error);
+    /** Runs {@code next} on the event loop if the caller may use this method. */
+    void start(boolean isAudited, Runnable next) {
+        handler = next;
+        auditedRequest = isAudited ? request : null;
+        attempt(next);
+    }
+
+    private void attempt(Runnable next) {
+        attemptCount++;
+        rulesOfAttempt = authenticator.rules();
+        if (!authenticator.isRequired(serverCall.getMethodDescriptor())) {
+            isAdmitted = true;
+            next.run();
+            return;
+        }
+        authenticator.admit(
+                serverCall.getMethodDescriptor(),
+                credentials(),
+                status -> onEventLoop(() -> {
+                    isAdmitted = status.isOk();
+                    if (isAdmitted) {
+                        next.run();
+                    } else {
+                        fail(status);
+                    }
+                }));
+    }
+
+    /**
+     * A command has had no effect if it was judged by other rules than those of its entry. The new rules then decide.
+     */
+    private boolean tryRepeat(Result result) {
+        boolean isOvertaken = result instanceof Result.Refused refused
+                && (refused.error() == StoreError.AUTH_OLD_REVISION || refused.error() == StoreError.USER_EMPTY)
+                && authenticator.rules() != rulesOfAttempt;
+        Runnable next = handler;
+        if (!isOvertaken || next == null || isClosed || attemptCount == ATTEMPTS_MAX) {
+            return false;
+        }
+        attempt(next);
+        return true;
+    }
+
+    public Credentials credentials() {
+        if (credentials == null) {
+            credentials = authenticator.credentials(serverCall, headers);
+        }
+        return credentials;
+    }
+
+    /** The error if the caller may not execute the operation in {@code view}, otherwise empty. */
+    public Optional<StoreError> checkPermission(View view, TxnOp operation) {
+        return view.authState().isEnabled()
+                ? credentials().check(view, principal -> view.checkPermission(principal, operation))
+                : Optional.empty();
+    }
+
+    /** Fails the call unless the caller may use this method in {@code view}. Returns whether it may. */
+    public boolean admitsIn(View view) {
+        return !view.authState().isEnabled()
+                || passes(MethodAccess.of(serverCall.getMethodDescriptor()).check(credentials(), view));
+    }
+
+    /** As {@link #admitsIn(View)}, for a request that needs more. */
+    public boolean admitsIn(View view, Credentials.Requirement requirement) {
+        return !view.authState().isEnabled() || passes(credentials().check(view, requirement));
+    }
+
+    private boolean passes(Optional<StoreError> error) {
+        error.map(EtcdErrors::of).ifPresent(this::fail);
+        return error.isEmpty();
+    }
+
+    /** As {@link #onResult}, for a view in which the caller must be allowed to use this method. */
+    public ResponseCallback<View> onView(ResultHandler<View> next) {
+        return onResult(view -> {
+            if (admitsIn(view)) {
+                next.handle(view);
             }
         });
     }
 
-    /** The caller's identity; anonymous while authentication is disabled. */
-    public VerifiedIdentity identity() {
-        return identity;
-    }
-
-    /** The caller as of these users and roles; anonymous while authentication is disabled. */
-    public Principal principal(AuthState authState) {
-        return identity.principalAt(authState);
-    }
-
     /** Adds the caller to the command. While authentication is enabled, commands without a caller are rejected. */
     public Command withPrincipal(Command command) {
-        return identity.withPrincipal(command);
+        return credentials == null ? command : credentials.withPrincipal(command);
     }
 
     /** Runs a long task on {@code executor}. The call fails if the task throws or the executor is full. */
@@ -172,7 +253,11 @@ public final class UnaryCall<R> {
 
     /** As {@link #onResult} for responses of the store: an error in the response fails the call. */
     public <T extends Result> ResponseCallback<StoreResponse> onStoreResult(Class<T> type, StoreResultHandler<T> next) {
-        ResponseCallback<StoreResponse> onEventLoop = onResult(response -> handleStoreResponse(response, type, next));
+        ResponseCallback<StoreResponse> onEventLoop = onResult(response -> {
+            if (!tryRepeat(response.result())) {
+                handleStoreResponse(response, type, next);
+            }
+        });
         return (response, failure) -> {
             // Counted here, because the store can create responses faster than the event loop writes them.
             if (response == null || memory.tryAdd(response.result().sizeBytes())) {
@@ -216,6 +301,13 @@ public final class UnaryCall<R> {
 
     /** Returns false if the call has already ended. */
     private boolean markClosed(@Nullable Object response, long responseSizeBytes, Status status) {
+        handler = null;
+        if (auditedRequest != null) { // also if the client has left
+            authenticator
+                    .auditLog()
+                    .record(serverCall, credentials().login().user(), auditedRequest, isAdmitted, status);
+            auditedRequest = null;
+        }
         if (isClosed) {
             memory.release();
             return false;

@@ -24,13 +24,16 @@ public final class UnaryCallHandler<Q, R> implements ServerCallHandler<ReceivedM
     private final ClientMemory responseMemory;
     private final Predicate<Q> isAllowedOnLearner;
     private final UnaryRequestHandler<Q, R> handler;
+    private final boolean isAudited;
 
     UnaryCallHandler(
             CallPreconditions preconditions,
             MethodMetrics metrics,
             ClientMemory responseMemory,
             Predicate<Q> isAllowedOnLearner,
-            UnaryRequestHandler<Q, R> handler) {
+            UnaryRequestHandler<Q, R> handler,
+            boolean isAudited) {
+        this.isAudited = isAudited;
         this.preconditions = preconditions;
         this.metrics = metrics;
         this.responseMemory = responseMemory;
@@ -43,7 +46,9 @@ public final class UnaryCallHandler<Q, R> implements ServerCallHandler<ReceivedM
         metrics.countStarted();
         EventExecutor eventLoop = Objects.requireNonNull(call.getAttributes().get(SharedPortNegotiator.EVENT_LOOP));
         call.request(2); // gRPC reports the half-close only if a second message is requested
-        return new UnaryRequestListener(new UnaryCall<>(call, eventLoop, metrics, responseMemory), headers);
+        return new UnaryRequestListener(
+                new UnaryCall<>(call, eventLoop, metrics, responseMemory, preconditions.authenticator(), headers),
+                headers);
     }
 
     private void handle(ReceivedMessage<Q> received, Metadata headers, UnaryCall<R> call) {
@@ -56,10 +61,8 @@ public final class UnaryCallHandler<Q, R> implements ServerCallHandler<ReceivedM
         Status error = preconditions.check(headers, "unary", isAllowedOnLearner.test(request));
         if (error != null) {
             call.fail(error);
-        } else if (preconditions.authenticator().isRequired()) {
-            call.authenticate(preconditions.authenticator(), headers, () -> serve(request, call));
         } else {
-            serve(request, call);
+            call.start(isAudited, () -> serve(request, call));
         }
     }
 

@@ -32,6 +32,12 @@ public final class CommandRunner {
      *     command.
      */
     public void run(Command command, int requestBytes, ResponseCallback<StoreResponse> callback) {
+        run(replicator, command, requestBytes, callback);
+    }
+
+    /** As above, for a command that takes another way into the log. */
+    public void run(
+            CommandReplicator way, Command command, int requestBytes, ResponseCallback<StoreResponse> callback) {
         int proposalBytes = ENVELOPE_BYTES + CodedOutputStream.computeUInt32SizeNoTag(requestBytes) + requestBytes;
         byte[] encoded = CommandCodec.encode(command);
         if (Math.max(proposalBytes, encoded.length) > requestBytesMax) {
@@ -43,7 +49,7 @@ public final class CommandRunner {
         // The callback must not keep the command: it has a further copy of the values.
         Class<? extends Command> type = command.unwrapped().getClass();
         long startNs = System.nanoTime();
-        replicator.replicate(encoded, (storeResponse, failure) -> {
+        way.replicate(encoded, (storeResponse, failure) -> {
             pending.decrement();
             metrics.recordCommand(type, failure == null, startNs);
             if (failure != null) {

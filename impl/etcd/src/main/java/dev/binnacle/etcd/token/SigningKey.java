@@ -98,6 +98,12 @@ public final class SigningKey {
         return key;
     }
 
+    /** A key for HS256. */
+    public static SigningKey ofSecret(byte[] secret) {
+        Key key = new SecretKeySpec(secret, "Hmac");
+        return new SigningKey(SigningAlgorithm.HS256, key, key);
+    }
+
     private static SigningAlgorithm algorithm(String name) throws IOException {
         return Arrays.stream(SigningAlgorithm.values())
                 .filter(each -> each.name().equals(name))

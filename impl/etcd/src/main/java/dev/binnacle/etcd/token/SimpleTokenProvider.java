@@ -2,6 +2,10 @@ package dev.binnacle.etcd.token;
 
 import dev.binnacle.store.Principal;
 import dev.binnacle.store.Result;
+import dev.binnacle.store.StoreError;
+import dev.binnacle.store.auth.AuthState;
+import dev.binnacle.store.auth.Login;
+import dev.binnacle.store.auth.SkippedChanges;
 import dev.binnacle.store.command.AuthCommand;
 import java.time.Duration;
 import java.util.Map;
@@ -30,35 +34,34 @@ final class SimpleTokenProvider implements TokenProvider {
     }
 
     private static final class AssignedToken {
-        private final String user;
+        private final Login login;
         private volatile long expiryNs;
 
-        AssignedToken(String user, long expiryNs) {
-            this.user = user;
+        AssignedToken(Login login, long expiryNs) {
+            this.login = login;
             this.expiryNs = expiryNs;
         }
     }
 
     /** Each use extends the life of the token. */
     @Override
-    public Optional<VerifiedIdentity> authenticate(String token, long authRevision) {
-        AssignedToken assignedToken = tokens.get(token);
+    public VerifiedIdentity authenticate(String token, AuthState rules, long appliedIndex) {
+        AssignedToken assigned = tokens.get(token);
         long nowNs = clock.getAsLong();
-        if (assignedToken == null || assignedToken.expiryNs - nowNs <= 0) {
-            return Optional.empty();
+        if (assigned == null || assigned.expiryNs - nowNs <= 0 || assigned.login.hasEndedIn(rules)) {
+            return VerifiedIdentity.refused(StoreError.INVALID_AUTH_TOKEN, mayBeAssignedLater(token, appliedIndex));
         }
-        assignedToken.expiryNs = nowNs + timeToLiveNs;
-        return Optional.of(new VerifiedIdentity(new Principal(assignedToken.user, authRevision), true));
+        assigned.expiryNs = nowNs + timeToLiveNs;
+        return VerifiedIdentity.of(new Principal(assigned.login.user(), rules.revision()));
     }
 
-    @Override
-    public boolean mayBeAssignedLater(String token, long appliedIndex) {
+    private static boolean mayBeAssignedLater(String token, long appliedIndex) {
         String index = token.substring(token.indexOf('.') + 1);
         return index.matches("[0-9]{1,18}") && Long.parseLong(index) > appliedIndex;
     }
 
     @Override
-    public Optional<String> issue(Principal principal) {
+    public Optional<String> issue(String user, AuthState rules) {
         return Optional.empty();
     }
 
@@ -67,7 +70,9 @@ final class SimpleTokenProvider implements TokenProvider {
         if (result instanceof Result.Token token) {
             long nowNs = clock.getAsLong();
             removeExpired(nowNs);
-            tokens.put(token.token(), new AssignedToken(token.user(), nowNs + timeToLiveNs));
+            tokens.put(
+                    token.token(),
+                    new AssignedToken(new Login(token.user(), token.passwordId()), nowNs + timeToLiveNs));
         } else if (result instanceof Result.Refused) {
             return;
         }
@@ -80,8 +85,15 @@ final class SimpleTokenProvider implements TokenProvider {
         }
     }
 
+    /** The passwords show which tokens have ended, unless a skipped command has left no trace. */
+    @Override
+    public void onSnapshot(AuthState before, AuthState after) {
+        boolean areChangesKnown = SkippedChanges.areAllVisible(before, after);
+        tokens.values().removeIf(each -> !areChangesKnown || each.login.hasEndedIn(after));
+    }
+
     private void removeUser(String user) {
-        tokens.values().removeIf(each -> each.user.equals(user));
+        tokens.values().removeIf(each -> each.login.user().equals(user));
     }
 
     private void removeExpired(long nowNs) {

@@ -1,7 +1,7 @@
 package dev.binnacle.etcd.token;
 
-import dev.binnacle.store.Principal;
 import dev.binnacle.store.Result;
+import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.command.AuthCommand;
 import java.time.Clock;
 import java.time.Duration;
@@ -23,22 +23,22 @@ public interface TokenProvider {
         return new JwtTokenProvider(key, timeToLive, Clock.systemUTC());
     }
 
-    /** Returns the identity that a token stands for; empty if the token is unknown, invalid or expired. */
-    Optional<VerifiedIdentity> authenticate(String token, long authRevision);
-
-    /** Whether an unknown token may become valid once this member has applied more than {@code appliedIndex}. */
-    boolean mayBeAssignedLater(String token, long appliedIndex);
+    /** Judges a token by the users and roles as of the log entry {@code appliedIndex}. */
+    VerifiedIdentity authenticate(String token, AuthState rules, long appliedIndex);
 
     /**
      * Issues a token after the password was checked; empty if the token must be assigned through the replicated log.
      *
      * @throws IllegalStateException if this member can only verify tokens; the message is etcd's
      */
-    Optional<String> issue(Principal principal);
+    Optional<String> issue(String user, AuthState rules);
 
     /**
      * Called for every auth command that this member applies, in the order of the log and before the command's
      * response.
      */
-    void onApplied(AuthCommand command, Result result);
+    default void onApplied(AuthCommand command, Result result) {}
+
+    /** Called when a snapshot takes the place of commands, before requests can see its state. */
+    default void onSnapshot(AuthState before, AuthState after) {}
 }

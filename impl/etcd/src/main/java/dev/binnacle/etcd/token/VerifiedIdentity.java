@@ -1,26 +1,26 @@
 package dev.binnacle.etcd.token;
 
 import dev.binnacle.store.Principal;
-import dev.binnacle.store.auth.AuthState;
-import dev.binnacle.store.command.Command;
+import dev.binnacle.store.StoreError;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The authenticated caller of a request.
+ * Who a caller is in one state of users and roles.
  *
- * @param principal as of the call
- * @param followsAuthRevision whether the identity stays valid when users or roles change. A signed token becomes
- *     invalid
+ * @param principal anonymous if there is an error
+ * @param error why the caller's token is not valid in that state
+ * @param mayBeValidLater whether the token may have been issued in a later state
  */
-public record VerifiedIdentity(Principal principal, boolean followsAuthRevision) {
-    public static final VerifiedIdentity ANONYMOUS = new VerifiedIdentity(Principal.ANONYMOUS, false);
+public record VerifiedIdentity(
+        Principal principal, @Nullable StoreError error, boolean mayBeValidLater) {
+    static final VerifiedIdentity ANONYMOUS = of(Principal.ANONYMOUS);
+    static final VerifiedIdentity INVALID = refused(StoreError.INVALID_AUTH_TOKEN, false);
 
-    /** Adds the caller to the command, unless the caller is anonymous. */
-    public Command withPrincipal(Command command) {
-        return principal.isAnonymous() ? command : new Command.Authenticated(principal, command);
+    public static VerifiedIdentity of(Principal principal) {
+        return new VerifiedIdentity(principal, null, false);
     }
 
-    /** The caller as of these users and roles. */
-    public Principal principalAt(AuthState authState) {
-        return followsAuthRevision ? new Principal(principal.user(), authState.revision()) : principal;
+    public static VerifiedIdentity refused(StoreError error, boolean mayBeValidLater) {
+        return new VerifiedIdentity(Principal.ANONYMOUS, error, mayBeValidLater);
     }
 }

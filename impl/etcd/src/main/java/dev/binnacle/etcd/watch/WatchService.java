@@ -11,11 +11,9 @@ import dev.binnacle.etcd.rpc.MemberApi.WatchStreamHandle;
 import dev.binnacle.etcd.rpc.MethodFactory;
 import dev.binnacle.etcd.rpc.StreamingCall;
 import dev.binnacle.etcd.service.RequestMapper;
-import dev.binnacle.etcd.token.VerifiedIdentity;
+import dev.binnacle.etcd.token.Credentials;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.KeyRange;
-import dev.binnacle.store.Permission;
-import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.watch.WatchRequest.Cancel;
 import dev.binnacle.store.watch.WatchRequest.Create;
 import dev.binnacle.store.watch.WatchRequest.Options;
@@ -97,8 +95,8 @@ public final class WatchService {
         public void onMessage(WatchRequest request) {
             switch (request.getRequestUnionCase()) {
                 case CREATE_REQUEST -> {
-                    stream.authenticate((identity, error) -> {
-                        create(request.getCreateRequest(), identity, error);
+                    stream.authenticate((caller, error) -> {
+                        create(request.getCreateRequest(), caller, error);
                         requestNext();
                     });
                     return;
@@ -116,32 +114,31 @@ public final class WatchService {
         /**
          * A rejected watch also goes to the store, which responds in the order of the requests. The stream stays open.
          */
-        private void create(WatchCreateRequest request, VerifiedIdentity identity, @Nullable Status error) {
+        private void create(WatchCreateRequest request, Credentials caller, @Nullable Status error) {
             if (!watches.tryRequest(
                     request.getFragment(),
                     request.getKey().size() + request.getRangeEnd().size())) {
                 storeStream.request(new RejectedCreate(EtcdErrors.cancelReason(EtcdErrors.TOO_MANY_WATCHES)));
                 return;
             }
-            Create create = create(request);
-            Status reason = error == null ? permissionError(create.keys(), identity) : error;
+            KeyRange keys = RequestMapper.keys(request.getKey(), request.getRangeEnd());
+            KeyRange readKeys =
+                    keys.key().length > 0 ? keys : new KeyRange(KeyRange.all().key(), keys.end());
+            Status reason = error == null
+                    ? caller.checkRead(member.view(), readKeys)
+                            .map(EtcdErrors::of)
+                            .orElse(null)
+                    : error;
+            Create create = new Create(
+                    request.getWatchId(),
+                    keys,
+                    request.getStartRevision(),
+                    options(request),
+                    caller.login().mayRead(readKeys));
             storeStream.request(
                     reason == null || create.startRevision() < 0
                             ? create
                             : new RejectedCreate(EtcdErrors.cancelReason(reason)));
-        }
-
-        private @Nullable Status permissionError(KeyRange keys, VerifiedIdentity identity) {
-            AuthState authState = member.view().authState();
-            if (!authState.isEnabled()) {
-                return null;
-            }
-            KeyRange readRange =
-                    keys.key().length > 0 ? keys : new KeyRange(KeyRange.all().key(), keys.end());
-            return authState
-                    .checkPermission(identity.principalAt(authState), Permission.toRead(readRange))
-                    .map(EtcdErrors::of)
-                    .orElse(null);
         }
 
         private void requestNext() {
@@ -168,17 +165,12 @@ public final class WatchService {
             }
         }
 
-        private static Create create(WatchCreateRequest request) {
-            Options options = new Options(
+        private static Options options(WatchCreateRequest request) {
+            return new Options(
                     request.getPrevKv(),
                     request.getProgressNotify(),
                     request.getFiltersList().contains(FilterType.NOPUT),
                     request.getFiltersList().contains(FilterType.NODELETE));
-            return new Create(
-                    request.getWatchId(),
-                    RequestMapper.keys(request.getKey(), request.getRangeEnd()),
-                    request.getStartRevision(),
-                    options);
         }
 
         /** A half-closed stream keeps its watches. */

@@ -47,7 +47,8 @@ import dev.binnacle.etcd.token.AuthenticationConfig;
 import dev.binnacle.etcd.token.TokenProvider;
 import dev.binnacle.etcd.token.VerifiedIdentity;
 import dev.binnacle.store.Principal;
-import dev.binnacle.store.Result;
+import dev.binnacle.store.StoreError;
+import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.command.AuthCommand;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -302,25 +303,18 @@ class AuthServiceTest {
             private boolean hasCome;
 
             @Override
-            public Optional<VerifiedIdentity> authenticate(String token, long authRevision) {
-                return hasCome
-                        ? Optional.of(new VerifiedIdentity(new Principal("root", authRevision), true))
-                        : Optional.empty();
-            }
-
-            @Override
-            public boolean mayBeAssignedLater(String token, long appliedIndex) {
+            public VerifiedIdentity authenticate(String token, AuthState rules, long appliedIndex) {
+                boolean isKnown = hasCome;
                 hasCome = true;
-                return true;
+                return isKnown
+                        ? VerifiedIdentity.of(new Principal("root", rules.revision()))
+                        : VerifiedIdentity.refused(StoreError.INVALID_AUTH_TOKEN, true);
             }
 
             @Override
-            public Optional<String> issue(Principal caller) {
+            public Optional<String> issue(String user, AuthState rules) {
                 return Optional.empty();
             }
-
-            @Override
-            public void onApplied(AuthCommand command, Result result) {}
         };
         try (TestServer behind = new TestServer(
                 ServerConfig.withDefaults(List.of(TestServer.ANY_PORT)),

@@ -16,7 +16,8 @@ import dev.binnacle.etcd.token.TokenProvider;
 import dev.binnacle.etcd.token.VerifiedIdentity;
 import dev.binnacle.store.Permission;
 import dev.binnacle.store.Principal;
-import dev.binnacle.store.Result;
+import dev.binnacle.store.StoreError;
+import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.mvcc.StoreConfig;
 import java.util.ArrayList;
@@ -38,22 +39,14 @@ class PasswordLoginTest {
     /** Needs no command to issue a token. */
     private record SigningProvider(Function<Principal, String> signer) implements TokenProvider {
         @Override
-        public Optional<VerifiedIdentity> authenticate(String token, long authRevision) {
-            return Optional.empty();
+        public VerifiedIdentity authenticate(String token, AuthState rules, long appliedIndex) {
+            return VerifiedIdentity.refused(StoreError.INVALID_AUTH_TOKEN, false);
         }
 
         @Override
-        public boolean mayBeAssignedLater(String token, long appliedIndex) {
-            return false;
+        public Optional<String> issue(String user, AuthState rules) {
+            return Optional.of(signer.apply(new Principal(user, rules.revision())));
         }
-
-        @Override
-        public Optional<String> issue(Principal principal) {
-            return Optional.of(signer.apply(principal));
-        }
-
-        @Override
-        public void onApplied(AuthCommand command, Result result) {}
     }
 
     private void enable() {

@@ -20,7 +20,7 @@ class Http1RequestHandlerTest {
     private final List<HttpExchange> exchanges = new ArrayList<>();
     private final EmbeddedChannel connection = new EmbeddedChannel(new Http1RequestHandler(
             new LimitedHttpService((request, exchange) -> exchanges.add(exchange), 1000, RequestMemory.of(0)),
-            new HttpClientIdentity(false, Optional.empty())));
+            new HttpClientIdentity(false, Optional.empty(), null)));
 
     @BeforeEach
     void sendRequest() {

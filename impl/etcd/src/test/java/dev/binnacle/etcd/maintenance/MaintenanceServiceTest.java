@@ -234,7 +234,7 @@ class MaintenanceServiceTest {
         CallPreconditions gate = new CallPreconditions(
                 server.member,
                 new RpcMetrics(new PrometheusRegistry()),
-                new Authenticator(server.member, AuthenticationConfig.defaults()),
+                new Authenticator(server.member, AuthenticationConfig.defaults(), () -> 0),
                 new LeaderMonitor(
                         server.member,
                         new StreamingCallRegistry(),

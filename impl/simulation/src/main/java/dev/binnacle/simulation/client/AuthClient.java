@@ -1,260 +1,187 @@
 package dev.binnacle.simulation.client;
 
-import dev.binnacle.checker.etcd.EtcdRequest;
-import dev.binnacle.etcd.api.AuthEnableRequest;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.binnacle.etcd.api.AuthGrpc;
-import dev.binnacle.etcd.api.AuthRoleAddRequest;
-import dev.binnacle.etcd.api.AuthRoleDeleteRequest;
-import dev.binnacle.etcd.api.AuthRoleGetRequest;
-import dev.binnacle.etcd.api.AuthRoleGrantPermissionRequest;
-import dev.binnacle.etcd.api.AuthRoleListRequest;
-import dev.binnacle.etcd.api.AuthRoleRevokePermissionRequest;
-import dev.binnacle.etcd.api.AuthStatusRequest;
 import dev.binnacle.etcd.api.AuthUserAddRequest;
-import dev.binnacle.etcd.api.AuthUserChangePasswordRequest;
-import dev.binnacle.etcd.api.AuthUserDeleteRequest;
-import dev.binnacle.etcd.api.AuthUserGetRequest;
-import dev.binnacle.etcd.api.AuthUserGrantRoleRequest;
-import dev.binnacle.etcd.api.AuthUserListRequest;
-import dev.binnacle.etcd.api.AuthUserRevokeRoleRequest;
 import dev.binnacle.etcd.api.AuthenticateRequest;
-import dev.binnacle.etcd.api.Permission;
-import dev.binnacle.etcd.api.UserAddOptions;
+import dev.binnacle.etcd.auth.PasswordHasher;
 import dev.binnacle.simulation.machine.Caller;
 import dev.binnacle.simulation.machine.Machine;
-import dev.binnacle.spec.invariant.InvariantChecker;
-import io.grpc.MethodDescriptor;
-import io.grpc.Status;
-import java.util.function.Consumer;
+import dev.binnacle.simulation.machine.RuleHistory;
+import dev.binnacle.simulation.machine.SimulationContext;
+import dev.binnacle.simulation.scenario.ActionType;
+import dev.binnacle.simulation.scenario.SimulationRandom;
+import dev.binnacle.simulation.scenario.SimulationScenario;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
- * An administrator who turns authentication on and changes the permissions of the user ann, and ann herself.
- * PermissionsHold: ann gets no linearizable access to a key unless she may have had the permission at some time during
- * the call.
+ * Users who log in, keep their old tokens, and send {@link UserRequests} while the {@link Administrator} changes their
+ * rights. Half of the runs have signed tokens.
  */
 final class AuthClient {
-    private static final String USER = "ann";
-    private static final String ROLE = "writer";
-    private static final String PASSWORD = "secret";
-    private static final String PERMITTED_KEY = KeyValueClient.key(0);
+    private static final long FIRST_LEASE = 2_000_000;
+    private static final long LEASE_TTL_SECONDS = 2;
+    private static final int REQUESTS_PER_MEMBER_AFTER_CHANGE = 2;
 
     private final KeyValueClient keys;
-    private final InvariantChecker invariants;
-    private int setUpCount;
-    private boolean isChanging;
-    private String token = "";
-    private boolean isEnabled;
-    private boolean mayBePermitted;
-    private boolean isGrantOutstanding;
-    /** Counts the calls that may widen what ann can do. */
-    private long grantCount;
+    private final SimulationContext context;
+    private final RuleHistory history;
+    private final long faultsMs;
+    private final Administrator administrator = new Administrator(this::tryEverywhere);
+    private final Map<String, List<UserSession>> tokens = new HashMap<>();
+    private final Map<Integer, Machine> machines = new TreeMap<>();
+    private SimulationRandom random = new SimulationRandom(0); // each action replaces it
+    private long nextLease = FIRST_LEASE;
+    private long lease = FIRST_LEASE - 1;
+    private int guestCount;
 
-    AuthClient(KeyValueClient keys, InvariantChecker invariants) {
+    AuthClient(KeyValueClient keys, SimulationContext context, SimulationScenario scenario) {
         this.keys = keys;
-        this.invariants = invariants;
+        this.context = context;
+        this.history = context.state().rules();
+        this.faultsMs = scenario.faultsMs();
+        if (Long.bitCount(scenario.seed()) % 2 == 1
+                && scenario.actions().stream().anyMatch(action -> action.type() == ActionType.ADMINISTER_USERS)) {
+            history.useSignedTokens();
+        }
     }
 
-    /** The next step of the administrator. She waits for each response. */
     void administer(Machine machine, long which) {
-        if (isChanging) {
-            return;
-        }
-        isChanging = true;
-        if (isEnabled) {
-            change(machine, which);
-        } else {
-            setUp(machine);
+        begin(machine, which);
+        administrator.act(machine, random);
+        if (random.nextBoolean(0.3)) {
+            addGuest(machine, newestToken("root"));
         }
     }
 
-    private void setUp(Machine machine) {
-        Consumer<Status> next = status -> {
-            if (status.isOk() || Calls.says(status, "already exists")) {
-                isEnabled = ++setUpCount > 5;
-                administer(machine, 0);
-            }
+    void access(Machine machine, long which) {
+        begin(machine, which);
+        String user = random.pick(Administrator.USERS);
+        UserSession newest = newestToken(user);
+        if (history.newest().isEnabled()
+                && (newest.index() == 0 || !newest.isValidIn(history.newest()) || random.nextBoolean(0.15))) {
+            logIn(machine, user, random.nextBoolean(0.1) ? "wrong" : administrator.passwordOf(user));
+        }
+        UserSession session = switch (random.nextInt(10)) {
+            case 0 -> UserSession.withCertificate("");
+            case 1, 2 -> UserSession.withCertificate(user);
+            case 3, 4 -> random.pick(tokensOf(user));
+            default -> newest;
         };
-        UserAddOptions noPassword =
-                UserAddOptions.newBuilder().setNoPassword(true).build();
-        switch (setUpCount) {
-            case 0 ->
-                send(
-                        machine,
-                        AuthGrpc.getUserAddMethod(),
-                        AuthUserAddRequest.newBuilder()
-                                .setName("root")
-                                .setOptions(noPassword)
-                                .build(),
-                        next);
-            case 1 ->
-                send(
-                        machine,
-                        AuthGrpc.getUserGrantRoleMethod(),
-                        AuthUserGrantRoleRequest.newBuilder()
-                                .setUser("root")
-                                .setRole("root")
-                                .build(),
-                        next);
-            case 2 ->
-                send(
-                        machine,
-                        AuthGrpc.getUserAddMethod(),
-                        AuthUserAddRequest.newBuilder()
-                                .setName(USER)
-                                .setPassword(PASSWORD)
-                                .build(),
-                        next);
-            case 3 ->
-                send(
-                        machine,
-                        AuthGrpc.getRoleAddMethod(),
-                        AuthRoleAddRequest.newBuilder().setName(ROLE).build(),
-                        next);
-            case 4 ->
-                send(
-                        machine,
-                        AuthGrpc.getUserGrantRoleMethod(),
-                        AuthUserGrantRoleRequest.newBuilder()
-                                .setUser(USER)
-                                .setRole(ROLE)
-                                .build(),
-                        next);
-            default -> send(machine, AuthGrpc.getAuthEnableMethod(), AuthEnableRequest.getDefaultInstance(), next);
+        if (random.nextBoolean(0.1)) {
+            replaceLease(machine, session);
+        } else {
+            sendAny(machine, session);
         }
     }
 
-    private void change(Machine machine, long which) {
-        switch ((int) (which % 8)) {
-            case 0, 1 -> grant(machine);
-            case 2, 3 ->
-                send(
-                        machine,
-                        AuthGrpc.getRoleRevokePermissionMethod(),
-                        AuthRoleRevokePermissionRequest.newBuilder()
-                                .setRole(ROLE)
-                                .setKey(Calls.bytes(PERMITTED_KEY))
-                                .build(),
-                        status -> mayBePermitted &= !status.isOk() || isGrantOutstanding);
-            case 4, 5 -> logIn(machine);
-            case 6 -> list(machine);
-            default -> changeOthers(machine);
+    private void begin(Machine machine, long which) {
+        machines.put(machine.number(), machine);
+        random = new SimulationRandom(which * 0x9E3779B97F4A7C15L);
+    }
+
+    /** The first one is the user's certificate. */
+    private List<UserSession> tokensOf(String user) {
+        return tokens.computeIfAbsent(user, name -> new ArrayList<>(List.of(UserSession.withCertificate(name))));
+    }
+
+    private UserSession newestToken(String user) {
+        return tokensOf(user).get(tokensOf(user).size() - 1);
+    }
+
+    /** Right after a change, some members have not applied it yet. */
+    private void tryEverywhere(String user) {
+        for (Machine machine : machines.values()) {
+            for (int i = 0; i < REQUESTS_PER_MEMBER_AFTER_CHANGE; i++) {
+                sendAny(machine, newestToken(user));
+            }
         }
     }
 
-    /** A grant without a response may take effect at any later time. */
-    private void grant(Machine machine) {
-        mayBePermitted = true;
-        grantCount++;
-        Permission permission = Permission.newBuilder()
-                .setPermType(Permission.Type.READWRITE)
-                .setKey(Calls.bytes(PERMITTED_KEY))
-                .build();
-        send(
-                machine,
-                AuthGrpc.getRoleGrantPermissionMethod(),
-                AuthRoleGrantPermissionRequest.newBuilder()
-                        .setName(ROLE)
-                        .setPerm(permission)
-                        .build(),
-                status -> isGrantOutstanding |= !Calls.isRefusal(status));
+    private void sendAny(Machine machine, UserSession session) {
+        if (machine.acceptsCalls() && context.events().nowMs() <= faultsMs) {
+            new UserRequests(keys, context, machine, session).sendAny(random, lease);
+        }
     }
 
-    private void logIn(Machine machine) {
-        Calls.asRoot(
-                machine,
-                AuthGrpc.getAuthenticateMethod(),
-                AuthenticateRequest.newBuilder()
-                        .setName(USER)
-                        .setPassword("wrong")
-                        .build(),
-                (response, status) -> {
-                    if (response != null) {
-                        invariants.reportViolation("PermissionsHold", "ann has logged in with a wrong password");
-                    }
-                });
-        Calls.asRoot(
-                machine,
-                AuthGrpc.getAuthenticateMethod(),
-                AuthenticateRequest.newBuilder()
-                        .setName(USER)
-                        .setPassword(PASSWORD)
-                        .build(),
-                (response, status) -> {
-                    token = response == null ? token : response.getToken();
-                    isChanging = false;
-                });
-    }
-
-    private void list(Machine machine) {
-        Calls.asRoot(machine, AuthGrpc.getAuthStatusMethod(), AuthStatusRequest.getDefaultInstance());
-        Calls.asRoot(machine, AuthGrpc.getUserListMethod(), AuthUserListRequest.getDefaultInstance());
-        Calls.asRoot(machine, AuthGrpc.getRoleListMethod(), AuthRoleListRequest.getDefaultInstance());
-        Calls.asRoot(
-                machine,
-                AuthGrpc.getUserGetMethod(),
-                AuthUserGetRequest.newBuilder().setName(USER).build());
-        send(
-                machine,
-                AuthGrpc.getRoleGetMethod(),
-                AuthRoleGetRequest.newBuilder().setRole(ROLE).build(),
-                status -> {});
-    }
-
-    /** Changes that leave ann's permissions alone, but make the revision of her calls old. */
-    private void changeOthers(Machine machine) {
-        Calls.asRoot(
-                machine,
-                AuthGrpc.getRoleAddMethod(),
-                AuthRoleAddRequest.newBuilder().setName("other").build());
-        Calls.asRoot(
-                machine,
-                AuthGrpc.getUserRevokeRoleMethod(),
-                AuthUserRevokeRoleRequest.newBuilder()
-                        .setName(USER)
-                        .setRole("other")
-                        .build());
-        Calls.asRoot(
-                machine,
-                AuthGrpc.getRoleDeleteMethod(),
-                AuthRoleDeleteRequest.newBuilder().setRole("other").build());
-        Calls.asRoot(
-                machine,
-                AuthGrpc.getUserDeleteMethod(),
-                AuthUserDeleteRequest.newBuilder().setName("nobody").build());
-        send(
-                machine,
-                AuthGrpc.getUserChangePasswordMethod(),
-                AuthUserChangePasswordRequest.newBuilder()
-                        .setName(USER)
-                        .setPassword(PASSWORD)
-                        .build(),
-                status -> {});
-    }
-
-    private <Q, R> void send(Machine machine, MethodDescriptor<Q, R> method, Q request, Consumer<Status> onEnd) {
-        Calls.asRoot(machine, method, request, (response, status) -> {
-            isChanging = false;
-            onEnd.accept(status);
+    private void replaceLease(Machine machine, UserSession session) {
+        long id = nextLease++;
+        new UserRequests(keys, context, machine, session).grant(id, LEASE_TTL_SECONDS, granted -> {
+            if (granted.isOk()) {
+                keys.put(machine, Caller.ROOT, UserRequests.OWN + "/" + id, id, put -> lease = put.isOk() ? id : lease);
+            }
         });
     }
 
-    /** Ann writes or reads one of the first two keys, with her token or her certificate. */
-    void access(Machine machine, long which) {
-        String key = KeyValueClient.key(which % 2);
-        Caller ann = which % 3 == 0 || token.isEmpty() ? new Caller(USER, "", false) : new Caller("", token, false);
-        boolean wasForbidden = isEnabled && !(mayBePermitted && key.equals(PERMITTED_KEY));
-        long grantCountBefore = grantCount;
-        Consumer<Status> check = status -> {
-            if (status.isOk() && wasForbidden && (grantCount == grantCountBefore || !key.equals(PERMITTED_KEY))) {
-                invariants.reportViolation(
-                        "PermissionsHold",
-                        "m" + machine.number() + " lets ann access the key " + key + " without a permission");
-            }
-        };
-        if (which % 4 < 2) {
-            keys.put(machine, ann, key, 0, check);
-        } else {
-            keys.range(machine, ann, new EtcdRequest.Range(key, EtcdRequest.SINGLE, 0, 0, false), check);
-        }
+    /** This change can meet one of its caller's password. The token must be valid at the very entry that makes it. */
+    private void addGuest(Machine machine, UserSession session) {
+        String name = "guest" + ++guestCount;
+        long startIndex = context.state().appliedIndex();
+        AuthUserAddRequest request =
+                AuthUserAddRequest.newBuilder().setName(name).setPassword(name).build();
+        Calls.unary(
+                machine,
+                AuthGrpc.getUserAddMethod(),
+                session.caller(),
+                request,
+                (response, status) -> history.since(startIndex).stream()
+                        .filter(rules -> rules.passwords().containsKey(name))
+                        .findFirst()
+                        .filter(rules -> rules.isEnabled() && !session.lastsIn(rules))
+                        .ifPresent(rules -> report(
+                                "PermissionsHold",
+                                "entry " + rules.index() + " adds a user for " + session + ", whose token has ended")));
+    }
+
+    private void logIn(Machine machine, String user, String password) {
+        long startIndex = context.state().appliedIndex();
+        AuthenticateRequest request = AuthenticateRequest.newBuilder()
+                .setName(user)
+                .setPassword(password)
+                .build();
+        Calls.unary(
+                machine,
+                AuthGrpc.getAuthenticateMethod(),
+                UserSession.withCertificate("").caller(),
+                request,
+                (response, status) -> {
+                    List<String> hashes = history.since(startIndex).stream()
+                            .map(rules -> rules.passwords().getOrDefault(user, ""))
+                            .distinct()
+                            .toList();
+                    List<String> matching = hashes.stream()
+                            .filter(hash -> PasswordHasher.matches(hash.getBytes(UTF_8), password))
+                            .toList();
+                    if (response != null && matching.isEmpty()) {
+                        report("PermissionsHold", user + " has logged in with a wrong password");
+                    } else if (Calls.says(status, "authentication failed") && matching.equals(hashes)) {
+                        report("PermissionsSuffice", user + " cannot log in with the right password");
+                    } else if (response != null
+                            && matching.size() == 1) { // a repeated change gives one password two hashes
+                        tokensOf(user).add(sessionOf(user, response.getToken(), matching.get(0), startIndex));
+                        sendAny(random.pick(List.copyOf(machines.values())), newestToken(user));
+                    }
+                });
+    }
+
+    private UserSession sessionOf(String user, String token, String passwordHash, long startIndex) {
+        Caller caller = new Caller("", token, false);
+        return history.usesSignedTokens()
+                ? new UserSession(user, UserSession.Kind.SIGNED_TOKEN, caller, passwordHash, startIndex)
+                : new UserSession(
+                        user,
+                        UserSession.Kind.SIMPLE_TOKEN,
+                        caller,
+                        passwordHash,
+                        Long.parseLong(token.substring(token.indexOf('.') + 1)));
+    }
+
+    private void report(String property, String text) {
+        context.state().invariants().reportViolation(property, text);
     }
 }

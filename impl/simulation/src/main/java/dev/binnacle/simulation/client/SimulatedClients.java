@@ -54,7 +54,7 @@ public final class SimulatedClients {
         this.keys = new KeyValueClient(history, state);
         this.leases = new LeaseClient(keys, events, state, scenario);
         this.locks = new LockClient(leases, events, state);
-        this.auth = new AuthClient(keys, state.invariants());
+        this.auth = new AuthClient(keys, context, scenario);
         this.operator = new Operator(state);
         this.probe = new AvailabilityProbe(
                 events,

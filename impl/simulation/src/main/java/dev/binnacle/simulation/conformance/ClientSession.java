@@ -3,6 +3,8 @@ package dev.binnacle.simulation.conformance;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors;
 import com.google.protobuf.Message;
+import dev.binnacle.etcd.api.AuthGrpc;
+import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.RangeStreamResponse;
 import dev.binnacle.etcd.api.ResponseHeader;
 import dev.binnacle.etcd.api.WatchResponse;
@@ -41,6 +43,9 @@ final class ClientSession {
      */
     private static final int CALL_MS_MAX = 90;
 
+    /** For a read of the current permissions, which takes four messages. */
+    private static final int ADMISSION_MS_MAX = 40;
+
     /** These wait for a timer, or for an election. */
     private static final Set<String> SLOW_METHODS = Set.of("MemberPromote", "MoveLeader");
 
@@ -50,6 +55,7 @@ final class ClientSession {
     private final List<Machine> machines;
     private final OpenCall.Opener opener;
     private final Set<Machine> absent = new HashSet<>();
+    private Runnable modelListener = () -> {};
     private long clusterId;
     private long disturbedMs;
 
@@ -204,9 +210,27 @@ final class ClientSession {
         OpenCall<Q, R> call = begin(endpoint, method, request);
         await(
                 method.getBareMethodName() + " is answered",
-                SLOW_METHODS.contains(method.getBareMethodName()) ? DEADLINE_MS : CALL_MS_MAX,
+                durationMsMaxOf(method),
                 () -> call.status().isPresent());
         return expectEnd(call, method, request, model);
+    }
+
+    /** A change of users is admitted, judged again by the leader, and read back. Requests for keys get no more time. */
+    private int durationMsMaxOf(MethodDescriptor<?, ?> method) {
+        if (SLOW_METHODS.contains(method.getBareMethodName())) {
+            return DEADLINE_MS;
+        }
+        boolean isForKeys =
+                KVGrpc.SERVICE_NAME.equals(method.getServiceName()) && !method.equals(KVGrpc.getCompactMethod());
+        if (isForKeys || !state().rules().newest().passwords().containsKey("root")) {
+            return CALL_MS_MAX;
+        }
+        return CALL_MS_MAX + (AuthGrpc.SERVICE_NAME.equals(method.getServiceName()) ? 3 : 1) * ADMISSION_MS_MAX;
+    }
+
+    /** The listener runs whenever the model has taken a call that has succeeded. */
+    void onModelChange(Runnable listener) {
+        modelListener = listener;
     }
 
     /** As {@link #expect}, for a call that has begun. Several responses are merged. */
@@ -223,6 +247,7 @@ final class ClientSession {
         Supplier<String> outcome = () -> status.isOk() ? textOf(actual) : "the error " + status.getDescription();
         try {
             R expected = model.apply(actual);
+            modelListener.run();
             require(
                     status.isOk() && !call.responses().isEmpty() && expected.equals(actual),
                     () -> what.get() + " with " + textOf(expected) + ", not with " + outcome.get());

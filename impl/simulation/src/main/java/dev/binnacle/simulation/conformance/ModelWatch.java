@@ -51,6 +51,10 @@ final class ModelWatch {
         return awaited;
     }
 
+    KeyInterval keys() {
+        return keys;
+    }
+
     boolean awaitsEvents() {
         return !awaited().isEmpty();
     }

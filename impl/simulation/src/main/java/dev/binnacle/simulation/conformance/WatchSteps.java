@@ -28,6 +28,7 @@ final class WatchSteps {
     WatchSteps(ClientSession session, ClusterModel model) {
         this.session = session;
         this.model = model;
+        session.onModelChange(() -> streams.forEach(WatchStreamCheck::noteForbidden));
     }
 
     void perform(SimulationRandom random) {

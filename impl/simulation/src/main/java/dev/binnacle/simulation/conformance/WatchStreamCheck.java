@@ -14,7 +14,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** One watch stream. It checks every response against the watches that it has created. */
 final class WatchStreamCheck {
@@ -28,6 +30,9 @@ final class WatchStreamCheck {
 
     /** Responses to requests, which the method that has sent the request takes. */
     private final Deque<WatchResponse> answers = new ArrayDeque<>();
+
+    /** The watches whose caller has lacked the permission at some time. A snapshot can skip that time. */
+    private final Set<Long> onceForbidden = new TreeSet<>();
 
     private boolean isReading = true;
     private boolean mayLag;
@@ -160,14 +165,33 @@ final class WatchStreamCheck {
 
     // ---- responses
 
+    void noteForbidden() {
+        watches.forEach((id, watch) -> {
+            if (isForbidden(watch)) {
+                onceForbidden.add(id);
+            }
+        });
+    }
+
+    private boolean isForbidden(ModelWatch watch) {
+        return ExpectedError.of(() -> model.permissions().require(caller, Permission.Type.READ, watch.keys()))
+                .isPresent();
+    }
+
     /** The model must be up to date. */
     void check() {
         mayLag |= !isLive();
         if (isLive()) {
+            if (!onceForbidden.isEmpty()) {
+                session.pass(50); // until their cancellations have arrived
+            }
             session.await(
-                    "the watches on m" + machine().number() + " get their events",
+                    "the watches on m" + machine().number() + " get their events, or end if they are forbidden",
                     ClientSession.DEADLINE_MS,
-                    () -> hasAnswer() || watches.values().stream().noneMatch(ModelWatch::awaitsEvents));
+                    () -> hasAnswer()
+                            || watches.values().stream()
+                                    .noneMatch(watch -> watch.awaitsEvents() || isForbidden(watch)));
+            onceForbidden.clear();
         }
         session.require(
                 !hasAnswer(), () -> "no response without a request: " + ClientSession.textOf(answers.element()));
@@ -186,7 +210,11 @@ final class WatchStreamCheck {
         long revision = response.getHeader().getRevision();
         ModelWatch watch = watches.get(response.getWatchId());
         session.require(revision <= model.keySpace().revision(), () -> "no watch is at revision " + revision);
-        if (watch == null || response.getCreated() || (response.getCanceled() && response.getCompactRevision() == 0)) {
+        if (response.getCancelReason().endsWith("permission denied") && onceForbidden.remove(response.getWatchId())) {
+            watches.remove(response.getWatchId());
+        } else if (watch == null
+                || response.getCreated()
+                || (response.getCanceled() && response.getCompactRevision() == 0)) {
             if (response.getWatchId() == NO_WATCH && !response.getCreated()) {
                 watches.values().forEach(each -> each.onProgress(revision, true));
             }

@@ -3,6 +3,7 @@ package dev.binnacle.simulation.machine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.binnacle.backup.format.TableChange;
+import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
@@ -14,6 +15,7 @@ import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreResponse;
+import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.wal.log.RecoveredLog;
@@ -41,6 +43,7 @@ public final class ReplicatedState {
     private final SortedMap<String, MvccKeyValue> keys = new TreeMap<>();
     private final SortedSet<Long> compactions = new TreeSet<>();
     private final List<TableChange> tableChanges = new ArrayList<>();
+    private final RuleHistory rules = new RuleHistory();
     private LongConsumer leaseListener = lease -> {};
     private Runnable leaderListener = () -> {};
     private List<ClusterMember> members = List.of();
@@ -79,6 +82,10 @@ public final class ReplicatedState {
     /** The term of the newest applied entry. */
     public long appliedTerm() {
         return appliedTerm;
+    }
+
+    public RuleHistory rules() {
+        return rules;
     }
 
     public InvariantChecker invariants() {
@@ -203,7 +210,7 @@ public final class ReplicatedState {
     }
 
     /** Compares the state of a member with that of the others now and then, and follows the membership. */
-    StoreObserver newObserver(SimulatedProcess process, ObservedServer server) {
+    StoreObserver newObserver(SimulatedProcess process, ObservedServer server, StoreAgent store) {
         return new StoreObserver() {
             private long comparedIndex;
 
@@ -211,11 +218,16 @@ public final class ReplicatedState {
             public void applied(Command command, StoreResponse response) {
                 if (command instanceof Command.Compact compact && response.result() instanceof Result.Done) {
                     compactions.add(compact.revision());
+                } else if (command instanceof AuthCommand change
+                        && response.result() instanceof Result.Done
+                        && !server.isForgetful()) {
+                    rules.onChanged(store.keySpace().appliedIndex(), response.revision(), change);
                 }
             }
 
             @Override
             public void snapshotInstalled(View view) {
+                rules.onSkipped(process.machine().number(), view.appliedIndex());
                 process.machine()
                         .context()
                         .backup()

@@ -8,6 +8,8 @@ import dev.binnacle.etcd.rpc.ReceivedMessage;
 import dev.binnacle.etcd.rpc.RpcMetrics;
 import dev.binnacle.etcd.service.ServiceEnvironment;
 import dev.binnacle.etcd.token.AuthenticationConfig;
+import dev.binnacle.etcd.token.SigningKey;
+import dev.binnacle.etcd.token.TokenProvider;
 import dev.binnacle.replication.ClientPort;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.store.mvcc.View;
@@ -46,9 +48,14 @@ final class SimulatedClientPort implements ClientPort {
         this.registry = registry;
         this.loop = process.newExecutor("clients");
         AuthenticationConfig flags = AuthenticationFactory.create(config);
+        RuleHistory rules = process.machine().context().state().rules();
+        rules.onSkipped(process.machine().number(), member.view().appliedIndex());
+        TokenProvider tokens = rules.usesSignedTokens()
+                ? TokenProvider.jwt(SigningKey.ofSecret(new byte[32]), Duration.ofDays(1))
+                : flags.tokenProvider();
         this.services = new EtcdServices(
                 config.clientPort(),
-                new AuthenticationConfig(flags.tokenProvider(), flags.bcryptCost(), true),
+                new AuthenticationConfig(tokens, flags.bcryptCost(), true),
                 member,
                 registry,
                 new RpcMetrics(registry, false, Duration.ofDays(1)),

@@ -306,7 +306,7 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
 
     @Override
     public void addMonitors(NodeContext node) {
-        node.store().addObserver(machine.context().state().newObserver(this, files.server()));
+        node.store().addObserver(machine.context().state().newObserver(this, files.server(), node.store()));
     }
 
     /** A longer name would delay the handshakes, so a seed would depend on the name of the build. */

@@ -106,7 +106,7 @@ public enum ActionType {
     TIME_TO_LIVE(Kind.REQUEST, "ttl", "member", "lease"),
     LOCK(Kind.REQUEST, "lock", "member", "hold-ms"),
     CAMPAIGN(Kind.REQUEST, "campaign", "member", "hold-ms"),
-    /** A read or write of a user with few permissions. */
+    /** Requests of any kind, with a certificate or with a token that may have ended. */
     ACCESS_AS_USER(Kind.REQUEST, "access", "member", "which"),
     COMPACT(Kind.REQUEST, "compact", "member", "back"),
     WATCH(Kind.REQUEST, "watch", "member", "key", "back"),

@@ -289,11 +289,11 @@ public final class ScenarioGenerator {
                         anyMember(),
                         random.between(0, 500)));
         every(
-                clients.usesAuth() ? 400 : 0,
-                at -> add(at, ActionType.ADMINISTER_USERS, anyMember(), random.between(0, 7)));
+                clients.usesAuth() ? 200 : 0,
+                at -> add(at, ActionType.ADMINISTER_USERS, anyMember(), random.between(0, 9_999)));
         every(
                 clients.usesAuth() ? 50 : 0,
-                at -> add(at, ActionType.ACCESS_AS_USER, anyMember(), random.between(0, 11)));
+                at -> add(at, ActionType.ACCESS_AS_USER, anyMember(), random.between(0, 9_999)));
         every(clients.usesLeases() ? 8 * clients.requestMs() : 0, this::leaseRequest);
         every(
                 clients.usesWatches() ? 600 : 0,

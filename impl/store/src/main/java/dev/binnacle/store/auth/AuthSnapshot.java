@@ -7,6 +7,7 @@ import dev.binnacle.store.Permission;
 import dev.binnacle.store.Principal;
 import dev.binnacle.store.StoreError;
 import dev.binnacle.store.storage.EtcdRecordCodec;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -23,7 +24,7 @@ record AuthSnapshot(boolean isEnabled, long revision, Map<String, Account> accou
     static final Comparator<String> BY_BYTES = Comparator.comparing(EtcdRecordCodec::text, Arrays::compareUnsigned);
 
     /** A user with the keys that its roles allow it to read and write. */
-    record Account(AuthUser user, KeyRangeSet readable, KeyRangeSet writable) {
+    record Account(AuthUser user, String passwordId, KeyRangeSet readable, KeyRangeSet writable) {
 
         /** Ignores roles that do not exist. */
         static Account of(AuthUser user, Map<String, AuthRole> roles) {
@@ -33,7 +34,10 @@ record AuthSnapshot(boolean isEnabled, long revision, Map<String, Account> accou
                     .flatMap(role -> role.permissions().stream())
                     .toList();
             return new Account(
-                    user, keysOf(permissions, Permission.Kind.READ), keysOf(permissions, Permission.Kind.WRITE));
+                    user,
+                    "hash " + new String(user.password(), StandardCharsets.ISO_8859_1),
+                    keysOf(permissions, Permission.Kind.READ),
+                    keysOf(permissions, Permission.Kind.WRITE));
         }
 
         private static KeyRangeSet keysOf(List<Permission> permissions, Permission.Kind kind) {
@@ -69,6 +73,12 @@ record AuthSnapshot(boolean isEnabled, long revision, Map<String, Account> accou
     public @Nullable AuthUser user(String name) {
         Account account = accounts.get(name);
         return account == null ? null : account.user;
+    }
+
+    @Override
+    public String passwordId(String user) {
+        Account account = accounts.get(user);
+        return account == null ? "" : account.passwordId;
     }
 
     @Override

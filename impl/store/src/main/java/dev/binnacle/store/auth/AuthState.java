@@ -29,6 +29,12 @@ public interface AuthState {
     @Nullable
     AuthUser user(String name);
 
+    /**
+     * Identifies the user's current password, and is empty only if there is no such user. It contains the salted hash,
+     * so it changes whenever a password is set, and it must not reach a client.
+     */
+    String passwordId(String user);
+
     /** The role with this name, or null. The role root can be granted without being created. */
     @Nullable
     AuthRole role(String name);

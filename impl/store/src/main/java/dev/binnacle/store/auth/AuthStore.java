@@ -301,7 +301,7 @@ public final class AuthStore {
             AuthUser user = state.user(assign.user());
             return user == null || user.hasNoPassword()
                     ? refused(StoreError.AUTH_FAILED)
-                    : new Result.Token(user.name(), assign.prefix() + "." + index);
+                    : new Result.Token(user.name(), assign.prefix() + "." + index, state.passwordId(user.name()));
         }
     }
 

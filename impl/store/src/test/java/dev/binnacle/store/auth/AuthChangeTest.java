@@ -154,6 +154,6 @@ class AuthChangeTest {
         assertRefused(new AuthCommand.AssignToken("bob", 4, "t"), StoreError.AUTH_FAILED);
         assertRefused(new AuthCommand.AssignToken("x", 4, "t"), StoreError.AUTH_FAILED);
         assertThat(store.apply(9, new AuthCommand.AssignToken("root", 4, "t")))
-                .isEqualTo(new Result.Token("root", "t.9"));
+                .isEqualTo(new Result.Token("root", "t.9", store.state().passwordId("root")));
     }
 }

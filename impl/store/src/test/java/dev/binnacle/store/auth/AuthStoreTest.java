@@ -158,7 +158,8 @@ class AuthStoreTest {
         assertThat(errorOf(new AssignToken("ann", revision - 1, "x"))).isEqualTo(StoreError.AUTH_OLD_REVISION);
         assertThat(errorOf(new AssignToken("bob", revision, "x"))).isEqualTo(StoreError.AUTH_FAILED);
         assertThat(errorOf(new AssignToken("cert", revision, "x"))).isEqualTo(StoreError.AUTH_FAILED);
-        assertThat(auth.apply(INDEX, new AssignToken("ann", revision, "x"))).isEqualTo(new Result.Token("ann", "x.77"));
+        assertThat(auth.apply(INDEX, new AssignToken("ann", revision, "x")))
+                .isEqualTo(new Result.Token("ann", "x.77", auth.state().passwordId("ann")));
     }
 
     @Test

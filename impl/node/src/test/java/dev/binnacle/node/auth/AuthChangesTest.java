@@ -1,0 +1,118 @@
+package dev.binnacle.node.auth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.node.BareNode;
+import dev.binnacle.replication.fake.Outcome;
+import dev.binnacle.statemachine.request.RequestFailure;
+import dev.binnacle.store.Result;
+import dev.binnacle.store.StoreError;
+import dev.binnacle.store.StoreResponse;
+import dev.binnacle.store.auth.Login;
+import dev.binnacle.store.command.AuthCommand;
+import dev.binnacle.store.command.CommandCodec;
+import dev.binnacle.transport.PeerException;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Member 1 leads. All changes come with root's first token. */
+class AuthChangesTest {
+    private static final Result ENDED = new Result.Refused(StoreError.AUTH_OLD_REVISION);
+
+    private final BareNode node = new BareNode();
+    private final AuthChanges changes = new AuthChanges(node.context);
+    private Login login = new Login("", "");
+
+    @BeforeEach
+    void enable() {
+        node.start();
+        node.lead();
+        node.apply(
+                new AuthCommand.AddUser("root", new byte[0], false),
+                new AuthCommand.GrantRole("root", "root"),
+                new AuthCommand.Enable());
+        login = new Login("root", node.view().authState().passwordId("root"));
+    }
+
+    private Outcome<StoreResponse> send(AuthCommand change) {
+        byte[] command = CommandCodec.encode(node.view().authState().asRoot(change));
+        return node.call(callback -> changes.replicate(login, command, callback));
+    }
+
+    private static AuthCommand newPassword(int length) {
+        return new AuthCommand.ChangePassword("root", new byte[length]);
+    }
+
+    private void serve() {
+        for (int round = 0; round < 4; round++) {
+            node.serveReads();
+            if (!node.inbox.proposals.isEmpty()) {
+                node.commitProposals();
+            }
+        }
+    }
+
+    @Test
+    void a_change_that_is_under_way_cannot_undo_a_new_password() {
+        var unrelated = send(new AuthCommand.AddRole("other"));
+        var first = send(newPassword(1));
+        var second = send(newPassword(2));
+
+        serve();
+
+        assertThat(Stream.of(unrelated, first, second)
+                        .map(outcome -> outcome.value().result()))
+                .containsExactly(new Result.Done(), new Result.Done(), ENDED);
+    }
+
+    @Test
+    void a_change_that_has_timed_out_is_settled_before_the_next_is_judged() {
+        send(newPassword(1));
+        node.serveReads();
+        node.clock.advanceMs(BareNode.REQUEST_TIMEOUT_MS + 500);
+        var second = send(newPassword(2));
+
+        serve();
+
+        assertThat(second.value().result()).isEqualTo(ENDED);
+    }
+
+    @Test
+    void a_leader_that_was_replaced_meanwhile_proposes_nothing() {
+        var change = send(newPassword(1));
+
+        node.follow(2);
+        node.lead();
+        node.serveReads();
+
+        assertThat(node.takeCommands()).isEmpty();
+        assertThat(change.failure()).isEqualTo(RequestFailure.LEADER_CHANGED);
+    }
+
+    @Test
+    void a_follower_passes_on_the_answer_of_its_leader() {
+        node.follow(2);
+        var change = send(newPassword(1));
+
+        node.transport.takeRequest().answer(AuthChanges.CHANGE, Optional.of(new StoreResponse(1, ENDED)));
+        node.serveReads();
+
+        assertThat(change.value().result()).isEqualTo(ENDED);
+    }
+
+    @Test
+    void a_follower_proposes_the_change_itself_if_its_leader_has_an_earlier_release() {
+        node.follow(2);
+        var change = send(newPassword(1));
+
+        node.transport
+                .takeRequest()
+                .response()
+                .completeExceptionally(new PeerException(PeerException.Kind.REFUSED, "unknown request 12"));
+        serve();
+
+        assertThat(change.value().result()).isEqualTo(new Result.Done());
+    }
+}

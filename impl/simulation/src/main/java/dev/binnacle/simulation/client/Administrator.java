@@ -1,0 +1,197 @@
+package dev.binnacle.simulation.client;
+
+import com.google.protobuf.ByteString;
+import dev.binnacle.etcd.api.AuthDisableRequest;
+import dev.binnacle.etcd.api.AuthEnableRequest;
+import dev.binnacle.etcd.api.AuthGrpc;
+import dev.binnacle.etcd.api.AuthRoleAddRequest;
+import dev.binnacle.etcd.api.AuthRoleDeleteRequest;
+import dev.binnacle.etcd.api.AuthRoleGrantPermissionRequest;
+import dev.binnacle.etcd.api.AuthRoleRevokePermissionRequest;
+import dev.binnacle.etcd.api.AuthUserAddRequest;
+import dev.binnacle.etcd.api.AuthUserChangePasswordRequest;
+import dev.binnacle.etcd.api.AuthUserDeleteRequest;
+import dev.binnacle.etcd.api.AuthUserGrantRoleRequest;
+import dev.binnacle.etcd.api.AuthUserRevokeRoleRequest;
+import dev.binnacle.etcd.api.Permission;
+import dev.binnacle.simulation.machine.Machine;
+import dev.binnacle.simulation.scenario.SimulationRandom;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Turns authentication on, and then keeps changing users, passwords and roles, one request at a time. */
+final class Administrator {
+    static final List<String> USERS = List.of("root", "ann", "bob");
+    private static final List<String> ROLES = List.of("staff", "guest");
+
+    private final Deque<Step> steps = new ArrayDeque<>();
+    private final Map<String, String> passwords = new HashMap<>();
+    private final Consumer<String> onChanged;
+    private String affectedUser = "root";
+    private int passwordCount;
+    private boolean isBusy;
+
+    private interface Step {
+        void send(Machine machine, Consumer<Status> onEnd);
+    }
+
+    /** @param onChanged gets a user whom a change may concern, as soon as the change is acknowledged */
+    Administrator(Consumer<String> onChanged) {
+        this.onChanged = onChanged;
+        addUser("root");
+        grantRole("root", "root");
+        addRole("staff");
+        addUser("ann");
+        grantRole("ann", "staff");
+        enable();
+        addRole("guest");
+        addUser("bob");
+        grantRole("bob", "guest");
+    }
+
+    /** The password that was chosen last. It may not be set yet. */
+    String passwordOf(String user) {
+        return passwords.getOrDefault(user, "");
+    }
+
+    /** Goes on with the change that a fault has interrupted, or begins a new one. */
+    void act(Machine machine, SimulationRandom random) {
+        if (!isBusy) {
+            if (steps.isEmpty()) {
+                plan(random);
+            }
+            sendNext(machine);
+        }
+    }
+
+    private void sendNext(Machine machine) {
+        isBusy = !steps.isEmpty();
+        if (isBusy) {
+            steps.element().send(machine, status -> {
+                isBusy = false;
+                if (status.isOk() || status.getCode() == Status.Code.FAILED_PRECONDITION) {
+                    steps.remove();
+                    onChanged.accept(affectedUser);
+                    sendNext(machine);
+                }
+            });
+        }
+    }
+
+    private void plan(SimulationRandom random) {
+        String user = random.pick(USERS.subList(1, USERS.size()));
+        String role = random.pick(ROLES);
+        String prefix = random.pick(UserRequests.PREFIXES);
+        affectedUser = user;
+        switch (random.nextInt(14)) {
+            case 0, 1, 2 -> grant(role, prefix, Permission.Type.forNumber(Math.min(2, random.nextInt(4))));
+            case 3, 4 ->
+                step(
+                        AuthGrpc.getRoleRevokePermissionMethod(),
+                        AuthRoleRevokePermissionRequest.newBuilder()
+                                .setRole(role)
+                                .setKey(Calls.bytes(prefix))
+                                .setRangeEnd(endOf(prefix))
+                                .build());
+            case 5 -> grantRole(user, random.nextBoolean(0.3) ? "root" : role);
+            case 6 ->
+                step(
+                        AuthGrpc.getUserRevokeRoleMethod(),
+                        AuthUserRevokeRoleRequest.newBuilder()
+                                .setName(user)
+                                .setRole(random.nextBoolean(0.5) ? "root" : role)
+                                .build());
+            case 7 -> {
+                step(
+                        AuthGrpc.getUserDeleteMethod(),
+                        AuthUserDeleteRequest.newBuilder().setName(user).build());
+                addUser(user);
+                grantRole(user, role);
+            }
+            case 8 -> {
+                step(
+                        AuthGrpc.getRoleDeleteMethod(),
+                        AuthRoleDeleteRequest.newBuilder().setRole(role).build());
+                addRole(role);
+                grantRole(user, role);
+            }
+            case 9 -> {
+                step(
+                        AuthGrpc.getAuthDisableMethod(),
+                        AuthDisableRequest.newBuilder().build());
+                enable();
+            }
+            default -> {
+                affectedUser = random.pick(USERS);
+                step(
+                        AuthGrpc.getUserChangePasswordMethod(),
+                        AuthUserChangePasswordRequest.newBuilder()
+                                .setName(affectedUser)
+                                .setPassword(newPassword(affectedUser))
+                                .build());
+            }
+        }
+    }
+
+    private String newPassword(String user) {
+        String password = "password" + ++passwordCount;
+        passwords.put(user, password);
+        return password;
+    }
+
+    private void enable() {
+        step(AuthGrpc.getAuthEnableMethod(), AuthEnableRequest.newBuilder().build());
+    }
+
+    private void addUser(String user) {
+        step(
+                AuthGrpc.getUserAddMethod(),
+                AuthUserAddRequest.newBuilder()
+                        .setName(user)
+                        .setPassword(newPassword(user))
+                        .build());
+    }
+
+    private void addRole(String role) {
+        step(
+                AuthGrpc.getRoleAddMethod(),
+                AuthRoleAddRequest.newBuilder().setName(role).build());
+        grant(role, UserRequests.PREFIXES.get(ROLES.indexOf(role)), Permission.Type.READWRITE);
+    }
+
+    private void grantRole(String user, String role) {
+        step(
+                AuthGrpc.getUserGrantRoleMethod(),
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser(user)
+                        .setRole(role)
+                        .build());
+    }
+
+    private void grant(String role, String prefix, Permission.Type type) {
+        step(
+                AuthGrpc.getRoleGrantPermissionMethod(),
+                AuthRoleGrantPermissionRequest.newBuilder()
+                        .setName(role)
+                        .setPerm(Permission.newBuilder()
+                                .setPermType(type)
+                                .setKey(Calls.bytes(prefix))
+                                .setRangeEnd(endOf(prefix)))
+                        .build());
+    }
+
+    private static ByteString endOf(String prefix) {
+        return Calls.bytes(prefix + "~");
+    }
+
+    private <Q, R> void step(MethodDescriptor<Q, R> method, Q request) {
+        steps.add(
+                (machine, onEnd) -> Calls.asRoot(machine, method, request, (response, status) -> onEnd.accept(status)));
+    }
+}

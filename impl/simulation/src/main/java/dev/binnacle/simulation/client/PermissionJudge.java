@@ -1,0 +1,146 @@
+package dev.binnacle.simulation.client;
+
+import dev.binnacle.etcd.api.WatchResponse;
+import dev.binnacle.simulation.machine.Machine;
+import dev.binnacle.simulation.machine.ReplicatedState;
+import dev.binnacle.simulation.machine.RuleHistory.Rules;
+import io.grpc.Status;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Judges one call, which begins when this object is created, by the rules that have held while it was open.
+ *
+ * <ul>
+ * <li>PermissionsHold: a call is served only if some of these rules allow it, and a watch gets no event that was
+ *     written after rules that forbid it.
+ * <li>PermissionsSuffice: a call is refused, and a watch is cancelled, only if some of these rules forbid it.
+ * </ul>
+ */
+final class PermissionJudge {
+    private static final String INVALID_TOKEN = "invalid auth token";
+    private static final String OLD_REVISION = "revision of auth store is old";
+    private static final String NO_USER = "user name is empty";
+    private static final List<String> REFUSALS =
+            List.of("permission denied", "user name not found", INVALID_TOKEN, OLD_REVISION, NO_USER);
+
+    /** Errors that only a caller with the permission gets. */
+    private static final List<String> ANSWERS = List.of(
+            "lease not found", "future revision", "member not found", "election: ", "role name ", "downgrade target");
+
+    private final ReplicatedState state;
+    private final Machine machine;
+    private final UserSession session;
+    private final Need need;
+    private final String what;
+    private final long clusterIndex;
+    private final long ownIndex;
+    private long createdIndex = Long.MAX_VALUE;
+
+    /** The oldest rules by which a member may answer. */
+    enum Scope {
+        /** Those of the cluster when the call begins. */
+        CLUSTER,
+        /** The same, unless the member has not applied yet that authentication is enabled. */
+        CLUSTER_ONCE_ENABLED,
+        /** Those of the member when the call begins. */
+        MEMBER
+    }
+
+    /**
+     * @param necessary must hold for a valid caller to be served
+     * @param sufficient must fail for a valid caller to be refused
+     * @param checksRevision whether a signed token is refused after any change of users or roles, as in etcd
+     */
+    record Need(
+            Scope scope, Predicate<Rules> necessary, Predicate<Rules> sufficient, Predicate<Rules> checksRevision) {}
+
+    PermissionJudge(ReplicatedState state, Machine machine, UserSession session, String what, Need need) {
+        this.state = state;
+        this.machine = machine;
+        this.session = session;
+        this.need = need;
+        this.what = what;
+        this.clusterIndex = state.appliedIndex();
+        this.ownIndex = machine.appliedIndex();
+    }
+
+    void onEnd(Status status) {
+        if (status.isOk() || ANSWERS.stream().anyMatch(text -> Calls.says(status, text))) {
+            require(
+                    "PermissionsHold",
+                    window().stream()
+                            .anyMatch(rules ->
+                                    !rules.isEnabled() || (session.isValidIn(rules) && need.necessary.test(rules))),
+                    "serves");
+        } else if (REFUSALS.stream().anyMatch(text -> Calls.says(status, text))) {
+            require("PermissionsSuffice", mayRefuse(status), "says \"" + status.getDescription() + "\" to");
+        }
+    }
+
+    private List<Rules> window() {
+        List<Rules> own = state.rules().since(ownIndex);
+        boolean isOwn = need.scope == Scope.MEMBER
+                || (need.scope == Scope.CLUSTER_ONCE_ENABLED && !own.stream().allMatch(Rules::isEnabled));
+        return isOwn ? own : state.rules().since(clusterIndex);
+    }
+
+    private boolean mayRefuse(Status status) {
+        List<Rules> window = window();
+        boolean hasEnded = !window.stream().allMatch(session::isValidIn);
+        // A lock is not taken again when a change of the rules overtakes its command.
+        boolean isOvertaken = window.size() > 1 && (what.equals("Lock") || what.equals("Campaign"));
+        if (Calls.says(status, INVALID_TOKEN)) {
+            return session.kind() == UserSession.Kind.SIMPLE_TOKEN
+                    && (hasEnded || state.rules().skippedIndex(machine.number()) >= session.index());
+        }
+        if (Calls.says(status, OLD_REVISION)) {
+            boolean isOld = window.stream()
+                    .anyMatch(rules -> rules.index() > session.index() && need.checksRevision.test(rules));
+            return isOvertaken || (session.kind() == UserSession.Kind.SIGNED_TOKEN && (hasEnded || isOld));
+        }
+        if (Calls.says(status, NO_USER)) {
+            return isOvertaken
+                    || (session.user().isEmpty()
+                            && state.rules().since(ownIndex).stream().anyMatch(Rules::isEnabled));
+        }
+        return window.stream()
+                .anyMatch(rules -> rules.isEnabled() && !(session.isValidIn(rules) && need.sufficient.test(rules)));
+    }
+
+    void onWatchResponse(WatchResponse response) {
+        if (response.getCanceled()) {
+            onEnd(Status.UNKNOWN.withDescription(response.getCancelReason()));
+        } else if (response.getCreated()) {
+            createdIndex = state.appliedIndex();
+            onEnd(Status.OK);
+        }
+        response.getEventsList().forEach(event -> onEvent(event.getKv().getModRevision()));
+    }
+
+    /** A member does not learn of rules that a snapshot has skipped, so it then judges by later ones. */
+    void onEvent(long revision) {
+        Predicate<Rules> allows = rules -> !rules.isEnabled() || (session.lastsIn(rules) && need.necessary.test(rules));
+        long seenAfter = Math.max(createdIndex, state.rules().skippedIndex(machine.number()));
+        boolean isAllowed = false;
+        for (Rules rules : state.rules().since(ownIndex)) {
+            boolean isBeforeEvent = rules.revision() < revision;
+            isAllowed = allows.test(rules) || (isAllowed && !isBeforeEvent);
+            if (!isAllowed && isBeforeEvent && rules.index() > seenAfter) {
+                break;
+            }
+        }
+        require("PermissionsHold", isAllowed, "sends revision " + revision + " to");
+    }
+
+    private void require(String property, boolean holds, String action) {
+        if (!holds) {
+            state.invariants()
+                    .reportViolation(
+                            property,
+                            "m" + machine.number() + " " + action + " a " + what + " of " + session
+                                    + ", against the rules of the entries "
+                                    + window().stream().map(Rules::index).toList());
+        }
+    }
+}

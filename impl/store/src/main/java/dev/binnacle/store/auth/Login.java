@@ -1,0 +1,28 @@
+package dev.binnacle.store.auth;
+
+import dev.binnacle.store.KeyRange;
+import dev.binnacle.store.Permission;
+import dev.binnacle.store.Principal;
+import java.util.function.Predicate;
+
+/**
+ * A caller whose token or certificate was accepted. A login does not expire, and changes of other users do not affect
+ * it.
+ *
+ * @param user empty for an anonymous caller
+ * @param passwordId see {@link AuthState#passwordId}; empty if the caller has shown no token
+ */
+public record Login(String user, String passwordId) {
+    /** Whether the user has been deleted, or has got a new password, since its token was issued. */
+    public boolean hasEndedIn(AuthState rules) {
+        return rules.isEnabled() && !passwordId.isEmpty() && !passwordId.equals(rules.passwordId(user));
+    }
+
+    /** The condition on which a watch of these keys goes on. */
+    public Predicate<AuthState> mayRead(KeyRange keys) {
+        return rules -> !rules.isEnabled()
+                || (!hasEndedIn(rules)
+                        && rules.checkPermission(new Principal(user, rules.revision()), Permission.toRead(keys))
+                                .isEmpty());
+    }
+}
