@@ -1,5 +1,6 @@
 package dev.binnacle.config;
 
+import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.replication.config.ReplicaLimits;
 
 /**
@@ -25,6 +26,7 @@ public record MemoryLimits(
         long writeBufferSizeBytesMax,
         long responseSizeBytesMax,
         int ringSizeBytes) {
+    private static final int RESPONSES_PER_HEAP = 4;
     private static final int RING_SIZE_BYTES = 2 << 20;
     private static final int QUEUED_COUNT_MAX = 1 << 15;
     private static final long WRITE_BUFFER_BYTES_MAX = 16L << 20;
@@ -45,7 +47,7 @@ public record MemoryLimits(
                 2 * unitBytes,
                 unitBytes,
                 Math.min(unitBytes, WRITE_BUFFER_BYTES_MAX),
-                heapBytes / 4,
+                heapBytes / RESPONSES_PER_HEAP,
                 RING_SIZE_BYTES);
     }
 
@@ -59,9 +61,9 @@ public record MemoryLimits(
                 ringSizeBytes);
     }
 
-    /** The index of the keys and the leases may take nearly half of the heap, so that deleting all of them fits. */
+    /** Of the index of the keys and the leases. */
     public long indexSizeBytesMax() {
-        return Math.max(2 * UNIT_BYTES_MIN, 2 * responseSizeBytesMax - UNIT_BYTES_MIN);
+        return Share.indexBytesMax(RESPONSES_PER_HEAP * responseSizeBytesMax);
     }
 
     /** A response that is larger is read and sent in parts of this size. */

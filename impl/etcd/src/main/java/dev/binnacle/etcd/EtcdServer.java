@@ -74,9 +74,15 @@ public final class EtcdServer implements AutoCloseable {
             throws IOException {
         RpcMetrics metrics =
                 new RpcMetrics(registry, monitoring.measuresStreams(), monitoring.slowCallMin(), member::waitsDuring);
-        Listeners listeners = new Listeners(config, metrics.byteCountingTracer());
+        Listeners listeners = new Listeners(
+                config, metrics.byteCountingTracer(), () -> member.view().heapBytes());
         EtcdServices services = new EtcdServices(
-                config, authentication, member, registry, metrics, ServiceEnvironment.ofSystem(listeners.scheduler()));
+                config,
+                authentication,
+                member,
+                registry,
+                metrics,
+                ServiceEnvironment.ofSystem(listeners.scheduler(), listeners.memory()));
         HttpService endpoints = new DebugEndpoints(monitoring.servesProfiles(), services.endpoints(true));
         BooleanSupplier authenticatesByCertificate = () -> authentication.authenticatesByCertificate()
                 && member.view().authState().isEnabled();

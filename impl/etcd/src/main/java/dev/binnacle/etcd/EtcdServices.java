@@ -8,13 +8,13 @@ import dev.binnacle.etcd.concurrency.ElectionObserver;
 import dev.binnacle.etcd.concurrency.ElectionService;
 import dev.binnacle.etcd.concurrency.KeyQueue;
 import dev.binnacle.etcd.concurrency.LockService;
-import dev.binnacle.etcd.http.ClientMemory;
 import dev.binnacle.etcd.http.HttpService;
 import dev.binnacle.etcd.kv.KvService;
 import dev.binnacle.etcd.kv.LeaseService;
 import dev.binnacle.etcd.kv.RangeStreamHandler;
 import dev.binnacle.etcd.maintenance.ClusterService;
 import dev.binnacle.etcd.maintenance.MaintenanceService;
+import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.etcd.monitoring.EndpointMetrics;
 import dev.binnacle.etcd.monitoring.HealthService;
 import dev.binnacle.etcd.monitoring.MemberMetrics;
@@ -36,7 +36,6 @@ import dev.binnacle.etcd.service.ServiceContext;
 import dev.binnacle.etcd.service.ServiceEnvironment;
 import dev.binnacle.etcd.token.AuthenticationConfig;
 import dev.binnacle.etcd.token.TokenProvider;
-import dev.binnacle.etcd.watch.WatchMemory;
 import dev.binnacle.etcd.watch.WatchMetrics;
 import dev.binnacle.etcd.watch.WatchResponseMapper;
 import dev.binnacle.etcd.watch.WatchSender;
@@ -46,12 +45,9 @@ import dev.binnacle.store.command.RequestValidator;
 import io.grpc.ServerServiceDefinition;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** The gRPC services and the monitoring endpoints of one member, without sockets. {@link EtcdServer} adds those. */
 public final class EtcdServices implements AutoCloseable {
-    /** When the memory for watch responses is full, a stream ends only if its client has not read for this time. */
-    private static final long WATCH_READ_MS_MIN = 500;
 
     private final MemberApi member;
     private final PrometheusRegistry registry;
@@ -91,7 +87,7 @@ public final class EtcdServices implements AutoCloseable {
                 metrics,
                 streamingCalls,
                 config.limits().messageBytesMax(),
-                new ClientMemory(config.limits().responseBytesMax(), environment.clockNs()));
+                environment.memory().of(Share.RESPONSES));
         this.definitions = createServices(config.limits(), context, methods, authentication.tokenProvider());
         leaderMonitor.start();
         member.onDiskHang(streamingCalls::setDiskHanging);
@@ -113,23 +109,25 @@ public final class EtcdServices implements AutoCloseable {
             ServerConfig.ServerLimits limits, ServiceContext context, MethodFactory methods, TokenProvider tokens) {
         RangeStreamHandler rangeStreamHandler =
                 new RangeStreamHandler(context, readExecutor, methods.responseMemory(), limits.requestBytesMax());
-        LargeResponses largeResponses = new LargeResponses(
-                readExecutor, environment, limits.partBytesMax(), member.view().partSizeBytes());
+        LargeResponses largeResponses =
+                new LargeResponses(readExecutor::of, environment, member.view().partSizeBytes());
         KeyQueue keyQueue = new KeyQueue(context, readExecutor, environment);
-        WatchMemory watchMemory = new WatchMemory(limits.watchBytesMax(), task -> {
-            var unused = environment.timer().schedule(task, WATCH_READ_MS_MIN, TimeUnit.MILLISECONDS);
-        });
+
         WatchResponseMapper watchResponses =
                 new WatchResponseMapper(context.responseMapper(), limits.messageBytesMax());
         WatchMetrics watchMetrics = new WatchMetrics(context.metricFactory());
         return List.of(
-                new KvService(context, readExecutor, largeResponses).definition(methods, rangeStreamHandler),
+                new KvService(
+                                context,
+                                readExecutor,
+                                largeResponses,
+                                environment.memory().of(Share.WRITES))
+                        .definition(methods, rangeStreamHandler),
                 new WatchService(
                                 member,
                                 new WatchSender(watchResponses, largeResponses),
                                 watchMetrics,
-                                watchMemory,
-                                limits.openWatchBytesMax())
+                                environment.memory())
                         .definition(methods),
                 new LeaseService(
                                 context,
@@ -169,6 +167,7 @@ public final class EtcdServices implements AutoCloseable {
     @Override
     public void close() {
         readExecutor.close();
+        environment.memory().close();
         passwordHasher.close();
     }
 }

@@ -6,9 +6,9 @@ import dev.binnacle.etcd.api.LeaseGrpc;
 import dev.binnacle.etcd.direct.DirectMethods;
 import dev.binnacle.etcd.http.HttpService;
 import dev.binnacle.etcd.http.LimitedHttpService;
-import dev.binnacle.etcd.http.RequestMemory;
 import dev.binnacle.etcd.http.SharedPortNegotiator;
 import dev.binnacle.etcd.http.SharedPortNegotiator.PortProtocols;
+import dev.binnacle.etcd.memory.MemoryAccount;
 import dev.binnacle.etcd.rpc.LazyGzip;
 import dev.binnacle.etcd.rpc.ReceivedMessage;
 import dev.binnacle.tls.ConnectionLimiter;
@@ -40,6 +40,7 @@ import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import jdk.net.ExtendedSocketOptions;
 
 /** The listening sockets and their threads: one gRPC server per address, all on the same event loops. */
@@ -69,21 +70,26 @@ final class Listeners {
 
     private final ServerConfig config;
     private final ServerStreamTracer.Factory byteCounter;
-    private final RequestMemory requestMemory;
+    private final MemoryAccount memory;
     private final EventLoopGroup acceptors;
     private final EventLoopGroup eventLoops;
     private final List<Server> clientServers = new ArrayList<>();
     private final List<Server> clientHttpServers = new ArrayList<>();
     private final List<Server> metricsServers = new ArrayList<>();
 
-    Listeners(ServerConfig config, ServerStreamTracer.Factory byteCounter) {
+    Listeners(ServerConfig config, ServerStreamTracer.Factory byteCounter, LongSupplier indexBytes) {
         this.config = config;
         this.byteCounter = byteCounter;
-        this.requestMemory = RequestMemory.of(config.limits().incompleteRequestBytesMax());
+
         IoHandlerFactory io = Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         int threads = Math.min(Runtime.getRuntime().availableProcessors(), EVENT_LOOPS_MAX);
         acceptors = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("etcd-accept", true), io);
         eventLoops = new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory("etcd-io", true), io);
+        memory = new MemoryAccount(config.limits().heapBytes(), indexBytes, acceptors, System::nanoTime);
+    }
+
+    MemoryAccount memory() {
+        return memory;
     }
 
     ScheduledExecutorService scheduler() {
@@ -143,7 +149,7 @@ final class Listeners {
         return new SharedPortNegotiator(
                 protocols,
                 address.tls(),
-                new LimitedHttpService(http, bufferedMessageBytesMax(), requestMemory),
+                new LimitedHttpService(http, bufferedMessageBytesMax(), memory),
                 direct,
                 acceptsCalls);
     }

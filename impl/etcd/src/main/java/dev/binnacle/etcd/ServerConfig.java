@@ -1,5 +1,6 @@
 package dev.binnacle.etcd;
 
+import dev.binnacle.etcd.memory.Share;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.URI;
@@ -79,54 +80,28 @@ public record ServerConfig(
      * @param txnOpsMax operations in one transaction
      * @param streamsPerConnectionMax concurrent calls on one connection
      * @param leaseTtlSecondsMin smaller TTLs are raised to this value
-     * @param watchBytesMax memory of all responses that watch clients have not received yet
+     * @param heapBytes from which each {@link Share} follows
      */
     public record ServerLimits(
-            int requestBytesMax,
-            int txnOpsMax,
-            int streamsPerConnectionMax,
-            long leaseTtlSecondsMin,
-            long watchBytesMax) {
+            int requestBytesMax, int txnOpsMax, int streamsPerConnectionMax, long leaseTtlSecondsMin, long heapBytes) {
         /** How much larger than a proposal a message may be. */
         public static final int MESSAGE_OVERHEAD_BYTES = 512 * 1024;
 
-        private static final int WATCH_PART_OF_HEAP = 8;
-
         public static final ServerLimits DEFAULT = new ServerLimits(1_572_864, 128, Integer.MAX_VALUE, 2);
 
-        /** Takes an eighth of the largest heap for watch responses. */
+        /** For the largest heap of this JVM. */
         public ServerLimits(int requestBytesMax, int txnOpsMax, int streamsPerConnectionMax, long leaseTtlSecondsMin) {
             this(
                     requestBytesMax,
                     txnOpsMax,
                     streamsPerConnectionMax,
                     leaseTtlSecondsMin,
-                    Runtime.getRuntime().maxMemory() / WATCH_PART_OF_HEAP);
-        }
-
-        /** Memory of all large responses to single requests that clients have not received yet. */
-        public long responseBytesMax() {
-            return 3 * watchBytesMax;
-        }
-
-        /** Of the parts of large responses that clients have not received yet. */
-        public long partBytesMax() {
-            return 2 * watchBytesMax;
-        }
-
-        /** Of all watch streams and watches, without their responses. */
-        public long openWatchBytesMax() {
-            return 2 * watchBytesMax;
-        }
-
-        /** Of all requests that have arrived in part. */
-        public long incompleteRequestBytesMax() {
-            return watchBytesMax;
+                    Runtime.getRuntime().maxMemory());
         }
 
         /** Of incomplete requests and of all responses that clients have not received yet. */
         public long bufferedBytesMax() {
-            return incompleteRequestBytesMax() + responseBytesMax() + partBytesMax() + watchBytesMax;
+            return Share.networkBytesMax(heapBytes);
         }
 
         /** Largest message that is parsed. */

@@ -1,5 +1,6 @@
 package dev.binnacle.etcd.concurrency;
 
+import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.MemberApi.WatchStreamHandle;
@@ -27,6 +28,7 @@ final class InternalWatch implements WatchSink, AutoCloseable {
     private static final long ANY_ID = 0;
 
     private final StreamingCall<?> call;
+    private final ClientConnection connection;
     private final WatchEventListener listener;
     private final WatchStreamHandle storeStream;
     private final AtomicBoolean isBusy = new AtomicBoolean();
@@ -43,6 +45,7 @@ final class InternalWatch implements WatchSink, AutoCloseable {
 
     private InternalWatch(MemberApi member, StreamingCall<?> call, WatchEventListener listener) {
         this.call = call;
+        this.connection = call.connection();
         this.listener = listener;
         this.storeStream = member.openWatchStream(this);
     }
@@ -79,6 +82,11 @@ final class InternalWatch implements WatchSink, AutoCloseable {
             }
         });
         return true;
+    }
+
+    @Override
+    public Object connection() {
+        return connection;
     }
 
     /** The last events have been handled; the store may send the next response. */

@@ -90,7 +90,7 @@ public final class DirectResponseWriter {
     }
 
     PartWriter newPartWriter(int streamId) {
-        return new Http2PartWriter(connection, context, streamId, byteCounter, () -> {});
+        return new Http2PartWriter(connection, context, streamId, byteCounter, true, () -> {});
     }
 
     void fail(int streamId, Status status) {

@@ -8,6 +8,7 @@ import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameListener;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Stream;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +63,7 @@ public final class Http2CallReset extends Http2FrameListenerDecorator implements
         int streamId = newestStreamId;
         return () -> {
             if (ctx != null) {
-                reset(connection, ctx, streamId, error);
+                reset(connection, ctx, streamId, error, () -> endForGrpc(ctx, streamId));
             }
         };
     }
@@ -71,8 +72,8 @@ public final class Http2CallReset extends Http2FrameListenerDecorator implements
     public PartWriter.Source partWritersOfStartingCall(boolean isUnary) {
         ChannelHandlerContext ctx = Objects.requireNonNull(context);
         int streamId = newestStreamId;
-        return () -> new Http2PartWriter(
-                connection, ctx, streamId, byteCounter, isUnary ? () -> endForGrpc(ctx, streamId) : null);
+        return () ->
+                new Http2PartWriter(connection, ctx, streamId, byteCounter, isUnary, () -> endForGrpc(ctx, streamId));
     }
 
     /** gRPC has not written this response. It frees the call if it takes the call for cancelled. */
@@ -84,12 +85,24 @@ public final class Http2CallReset extends Http2FrameListenerDecorator implements
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the connection, which the handlers observe
     public static void reset(
             GrpcHttp2ConnectionHandler connection, ChannelHandlerContext ctx, int streamId, Http2Error error) {
-        if (connection.connection().stream(streamId) != null) {
-            connection.resetStream(ctx, streamId, error.code(), ctx.newPromise());
+        reset(connection, ctx, streamId, error, () -> {});
+    }
+
+    /** Netty frees the frames of a stream only when the socket has taken the reset, and then {@code onFreed} runs. */
+    @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the connection, which the handlers observe
+    static void reset(
+            GrpcHttp2ConnectionHandler connection,
+            ChannelHandlerContext ctx,
+            int streamId,
+            Http2Error error,
+            Runnable onFreed) {
+        Http2Stream stream = connection.connection().stream(streamId);
+        if (stream != null && !stream.isResetSent()) {
+            connection.resetStream(ctx, streamId, error.code(), ctx.newPromise().addListener(sent -> onFreed.run()));
             connection.flush(ctx);
         }
+        SocketQueue.closeIfStuck(ctx);
     }
 }

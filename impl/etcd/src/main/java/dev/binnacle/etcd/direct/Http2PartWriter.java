@@ -10,7 +10,6 @@ import io.netty.handler.codec.http2.Http2ConnectionEncoder;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Writes the parts of a gRPC message as frames of its stream. Netty holds them back while the client has no room. */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the stream, which its call observes
@@ -22,21 +21,24 @@ final class Http2PartWriter implements PartWriter {
     private final ChannelHandlerContext context;
     private final int streamId;
     private final StreamTracer byteCounter;
-    private final @Nullable Runnable beforeStatus;
+    private final boolean isUnary;
+    private final Runnable endForGrpc;
     private boolean hasBegun;
 
-    /** @param beforeStatus null for a streaming call, whose headers and status gRPC writes */
+    /** @param isUnary false for a streaming call, whose headers and status gRPC writes */
     Http2PartWriter(
             GrpcHttp2ConnectionHandler connection,
             ChannelHandlerContext context,
             int streamId,
             StreamTracer byteCounter,
-            @Nullable Runnable beforeStatus) {
+            boolean isUnary,
+            Runnable endForGrpc) {
         this.connection = connection;
         this.context = context;
         this.streamId = streamId;
         this.byteCounter = byteCounter;
-        this.beforeStatus = beforeStatus;
+        this.isUnary = isUnary;
+        this.endForGrpc = endForGrpc;
     }
 
     @Override
@@ -48,18 +50,24 @@ final class Http2PartWriter implements PartWriter {
         }
         context.channel().config().setWriteBufferWaterMark(WRITE_BUFFER_LIMITS);
         Http2ConnectionEncoder encoder = connection.encoder();
-        if (!hasBegun && beforeStatus != null) {
+        if (!hasBegun && isUnary) {
             encoder.writeHeaders(context, streamId, DirectResponseWriter.HEADERS, 0, false, context.newPromise());
         }
         byteCounter.outboundUncompressedSize(part.readableBytes() - (hasBegun ? 0 : DirectResponseWriter.PREFIX_BYTES));
         hasBegun = true;
         ChannelFuture written = encoder.writeData(context, streamId, part, 0, false, context.newPromise());
-        if (isLast && beforeStatus != null) {
-            beforeStatus.run();
+        if (isLast && isUnary) {
+            endForGrpc.run();
             encoder.writeHeaders(context, streamId, DirectResponseWriter.SUCCESS, 0, true, context.newPromise());
         }
         // Netty reports this in the middle of its flush, which must not be entered again.
-        written.addListener(result -> context.executor().execute(() -> onWritten.accept(result.isSuccess())));
+        written.addListener(result -> context.executor().execute(() -> {
+            if (result.isSuccess()) {
+                onWritten.accept(true);
+            } else { // the first frames of the part may still hold its buffer
+                SocketQueue.whenPassed(context).addListener(passed -> onWritten.accept(false));
+            }
+        }));
         connection.flush(context);
     }
 
@@ -70,6 +78,8 @@ final class Http2PartWriter implements PartWriter {
 
     @Override
     public void reset() {
-        Http2CallReset.reset(connection, context, streamId, Http2Error.ENHANCE_YOUR_CALM);
+        // After REFUSED_STREAM, which is UNAVAILABLE, a client resumes a watch, but it would also repeat a write.
+        Http2Error error = isUnary ? Http2Error.ENHANCE_YOUR_CALM : Http2Error.REFUSED_STREAM;
+        Http2CallReset.reset(connection, context, streamId, error, endForGrpc);
     }
 }

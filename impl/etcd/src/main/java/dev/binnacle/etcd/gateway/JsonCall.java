@@ -174,7 +174,7 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> implements HttpExchange.Exch
         return Attributes.newBuilder()
                 .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, remote)
                 .set(SharedPortNegotiator.EVENT_LOOP, exchange.eventLoop())
-                .set(SharedPortNegotiator.UNREAD_BYTES, exchange.unreadBytes())
+                .set(SharedPortNegotiator.CONNECTION, exchange.clientConnection())
                 .set(SharedPortNegotiator.IS_JSON, true)
                 .set(SharedPortNegotiator.CALL_RESET, error -> exchange::reset)
                 .build();

@@ -33,6 +33,7 @@ final class JsonResponseWriter {
     private final Executor executor;
     private @Nullable Message unaryResponse;
     private boolean hasBegun;
+    private boolean isInsideMessage;
 
     JsonResponseWriter(HttpExchange exchange, boolean isStream, Executor executor) {
         this.exchange = exchange;
@@ -64,6 +65,7 @@ final class JsonResponseWriter {
                 beginResponse();
                 exchange.sendPart(bytes, isFirst, isLast, onWritten);
                 isFirst = false;
+                isInsideMessage = !isLast;
                 if (isLast && !isStream) {
                     exchange.endResponse();
                 }
@@ -85,7 +87,9 @@ final class JsonResponseWriter {
     }
 
     void close(Status status) {
-        if (!status.isOk()) {
+        if (isInsideMessage) {
+            exchange.reset(); // no status can follow a part of a message
+        } else if (!status.isOk()) {
             fail(status);
         } else if (isStream) {
             beginResponse();

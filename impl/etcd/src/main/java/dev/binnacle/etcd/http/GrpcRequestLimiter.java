@@ -1,6 +1,10 @@
 package dev.binnacle.etcd.http;
 
 import dev.binnacle.etcd.direct.DirectResponseWriter;
+import dev.binnacle.etcd.memory.ClientConnection;
+import dev.binnacle.etcd.memory.MemoryAccount;
+import dev.binnacle.etcd.memory.Reservation;
+import dev.binnacle.etcd.memory.Share;
 import io.grpc.Status;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.netty.buffer.ByteBuf;
@@ -13,23 +17,27 @@ import io.netty.handler.codec.http2.Http2FrameListener;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Counts gRPC calls, and the parts of their messages until each is complete, and refuses a call for which there is no
  * memory. Owned by the event loop.
  */
 final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
+    static final int CALLS_WITHOUT_PERMIT = 100;
+    static final int CALL_BYTES = 1 << 10;
+
     private final GrpcHttp2ConnectionHandler handler;
-    private final RequestMemory memory;
+    private final MemoryAccount memory;
     private final Http2Connection.PropertyKey state;
-    private final AtomicLong connectionBytes = new AtomicLong();
+    private final ClientConnection connection = new ClientConnection();
+    private final Reservation permits;
     private int permitCount;
 
-    GrpcRequestLimiter(GrpcHttp2ConnectionHandler handler, Http2FrameListener calls, RequestMemory memory) {
+    GrpcRequestLimiter(GrpcHttp2ConnectionHandler handler, Http2FrameListener calls, MemoryAccount memory) {
         super(calls);
         this.handler = handler;
         this.memory = memory;
+        this.permits = memory.of(Share.CALLS).newReservation(connection);
         this.state = handler.connection().newKey();
         handler.connection().addListener(new Http2ConnectionAdapter() {
             @Override
@@ -40,14 +48,14 @@ final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
                 }
                 if (permitCount > neededPermitCount()) {
                     permitCount--;
-                    memory.callPermits().release();
+                    permits.release(CALL_BYTES);
                 }
             }
         });
     }
 
     private int neededPermitCount() {
-        return Math.max(0, handler.connection().numActiveStreams() - RequestMemory.CALLS_WITHOUT_PERMIT);
+        return Math.max(0, handler.connection().numActiveStreams() - CALLS_WITHOUT_PERMIT);
     }
 
     /** Netty's decoder calls this overload for all headers. */
@@ -63,7 +71,7 @@ final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
             boolean endOfStream)
             throws Http2Exception {
         if (permitCount < neededPermitCount()) {
-            if (!memory.callPermits().tryAcquire()) {
+            if (!permits.tryAdd(CALL_BYTES)) {
                 refuse(context, handler.connection().stream(streamId));
                 return;
             }
@@ -78,12 +86,11 @@ final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
         Http2Stream stream = handler.connection().stream(streamId);
         PartialMessage message = stream.getProperty(state);
         if (message == null && !endOfStream) {
-            message = new PartialMessage(memory.incomplete()
-                    .newReservation(connectionBytes, context.executor(), () -> refuse(context, stream)));
+            message = new PartialMessage(memory.of(Share.REQUESTS)
+                    .newReservation(connection, context.executor(), () -> refuse(context, stream)));
             stream.setProperty(state, message);
         }
         if (message != null && !message.tryAdd(data)) {
-            message.reservation.release();
             refuse(context, stream);
             return data.readableBytes() + padding;
         }
@@ -107,17 +114,21 @@ final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
                     DirectResponseWriter.failure(Status.UNKNOWN.withDescription(LimitedHttpService.TOO_MANY_REQUESTS));
             handler.encoder().writeHeaders(context, stream.id(), refusal, 0, true, context.newPromise());
         }
+        PartialMessage discarded = stream.getProperty(state);
+        if (discarded != null) {
+            discarded.reservation.release();
+        }
         handler.resetStream(context, stream.id(), error.code(), context.newPromise());
         handler.flush(context);
     }
 
     /** Finds the ends of the messages of one stream by their prefixes. */
     private static final class PartialMessage {
-        private final ClientMemory.Reservation reservation;
+        private final Reservation reservation;
         private int prefixBytes;
         private long missingBytes;
 
-        PartialMessage(ClientMemory.Reservation reservation) {
+        PartialMessage(Reservation reservation) {
             this.reservation = reservation;
         }
 
@@ -131,7 +142,7 @@ final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
                     reservation.release();
                 }
             }
-            return reservation.tryAdd((long) data.writerIndex() - start);
+            return reservation.tryAddReceived((long) data.writerIndex() - start);
         }
 
         /** Passes one byte of the prefix, or as much as possible of the content; returns the number of bytes. */

@@ -1,5 +1,8 @@
 package dev.binnacle.etcd.http;
 
+import dev.binnacle.etcd.memory.ClientConnection;
+import dev.binnacle.etcd.memory.ClientMemory;
+import dev.binnacle.etcd.memory.Reservation;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.DecoderResult;
@@ -8,7 +11,6 @@ import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +21,7 @@ final class Http1BodyLimiter extends ChannelInboundHandlerAdapter {
     static final DecoderResult NO_MEMORY = DecoderResult.failure(new IOException(LimitedHttpService.TOO_MANY_REQUESTS));
 
     private final ClientMemory memory;
-    private ClientMemory.@Nullable Reservation reservation;
+    private @Nullable Reservation reservation;
     private boolean isDiscarding;
 
     Http1BodyLimiter(ClientMemory memory) {
@@ -43,9 +45,9 @@ final class Http1BodyLimiter extends ChannelInboundHandlerAdapter {
 
     private boolean tryAdd(ChannelHandlerContext context, HttpContent part) {
         if (reservation == null) {
-            reservation = memory.newReservation(new AtomicLong(), context.executor(), () -> refuse(context));
+            reservation = memory.newReservation(new ClientConnection(), context.executor(), () -> refuse(context));
         }
-        return reservation.tryAdd(part.content().readableBytes());
+        return reservation.tryAddReceived(part.content().readableBytes());
     }
 
     private void refuse(ChannelHandlerContext context) {

@@ -1,5 +1,6 @@
 package dev.binnacle.etcd.http;
 
+import dev.binnacle.etcd.memory.ClientConnection;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
@@ -14,7 +15,6 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,7 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
     private final LimitedHttpService httpService;
     private final HttpClientIdentity client;
     private final ArrayDeque<PendingHttpRequest> waiting = new ArrayDeque<>();
-    private final AtomicLong unreadBytes = new AtomicLong();
+    private final ClientConnection clientConnection = new ClientConnection();
     private @Nullable HttpExchange current;
     private Runnable afterResponse = () -> {};
     private boolean isInputClosed;
@@ -115,7 +115,7 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
             afterResponse.run();
             serveNext(context);
         });
-        current = new HttpExchange(context.executor(), unreadBytes, responseWriter);
+        current = new HttpExchange(context.executor(), clientConnection, responseWriter);
         if (pending.refusal() != null) {
             current.respond(pending.refusal());
         } else {

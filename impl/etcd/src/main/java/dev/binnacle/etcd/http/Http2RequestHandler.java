@@ -1,5 +1,8 @@
 package dev.binnacle.etcd.http;
 
+import dev.binnacle.etcd.memory.ClientConnection;
+import dev.binnacle.etcd.memory.Reservation;
+import dev.binnacle.etcd.memory.Share;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -17,7 +20,6 @@ import io.netty.util.collection.IntObjectMap;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the streams of gRPC's HTTP/2 connection that are not gRPC calls as plain HTTP. */
@@ -25,15 +27,13 @@ final class Http2RequestHandler extends Http2FrameListenerDecorator {
     private static final AsciiString GRPC = AsciiString.of("application/grpc");
 
     /** A request that is not yet received completely. */
-    private record PartialHttpRequest(
-            Http2Headers headers, ByteArrayOutputStream body, ClientMemory.Reservation memory) {}
+    private record PartialHttpRequest(Http2Headers headers, ByteArrayOutputStream body, Reservation memory) {}
 
     private final GrpcHttp2ConnectionHandler connection;
     private final LimitedHttpService httpService;
     private final HttpClientIdentity client;
     private final boolean handlesAllStreams;
-    private final AtomicLong incompleteBytes = new AtomicLong();
-    private final AtomicLong unreadBytes = new AtomicLong();
+    private final ClientConnection clientConnection = new ClientConnection();
     private final IntObjectMap<PartialHttpRequest> requests = new IntObjectHashMap<>();
     private final IntObjectMap<HttpExchange> exchanges = new IntObjectHashMap<>();
 
@@ -97,9 +97,9 @@ final class Http2RequestHandler extends Http2FrameListenerDecorator {
             }
             var memory = httpService
                     .requestMemory()
-                    .incomplete()
+                    .of(Share.REQUESTS)
                     .newReservation(
-                            incompleteBytes,
+                            clientConnection,
                             context.executor(),
                             () -> refuse(context, streamId, LimitedHttpService.NO_MEMORY));
             requests.put(streamId, new PartialHttpRequest(headers, new ByteArrayOutputStream(0), memory));
@@ -138,7 +138,7 @@ final class Http2RequestHandler extends Http2FrameListenerDecorator {
             refuse(context, streamId, LimitedHttpService.BODY_TOO_LARGE);
         } else if (partialRequest != null
                 && !endOfStream
-                && !partialRequest.memory().tryAdd(data.readableBytes())) {
+                && !partialRequest.memory().tryAddReceived(data.readableBytes())) {
             refuse(context, streamId, LimitedHttpService.NO_MEMORY);
         } else if (partialRequest != null) {
             read(data, partialRequest.body());
@@ -204,7 +204,7 @@ final class Http2RequestHandler extends Http2FrameListenerDecorator {
 
     private HttpExchange open(ChannelHandlerContext context, int streamId, boolean isHead) {
         HttpExchange exchange = new HttpExchange(
-                context.executor(), unreadBytes, new Http2ResponseWriter(connection, context, streamId, isHead));
+                context.executor(), clientConnection, new Http2ResponseWriter(connection, context, streamId, isHead));
         exchanges.put(streamId, exchange);
         return exchange;
     }

@@ -1,12 +1,12 @@
 package dev.binnacle.etcd.http;
 
+import dev.binnacle.etcd.memory.ClientConnection;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,7 +52,7 @@ public final class HttpExchange {
     };
 
     private final EventExecutor eventLoop;
-    private final AtomicLong unreadBytes;
+    private final ClientConnection clientConnection;
     private ResponseWriter responseWriter;
     private final Map<String, String> headers = new LinkedHashMap<>();
     private ExchangeListener listener = NO_LISTENER;
@@ -60,8 +60,8 @@ public final class HttpExchange {
     private boolean isComplete;
     private boolean isStream;
 
-    HttpExchange(EventExecutor eventLoop, AtomicLong unreadBytes, ResponseWriter responseWriter) {
-        this.unreadBytes = unreadBytes;
+    HttpExchange(EventExecutor eventLoop, ClientConnection clientConnection, ResponseWriter responseWriter) {
+        this.clientConnection = clientConnection;
         this.eventLoop = eventLoop;
         this.responseWriter = responseWriter;
     }
@@ -70,9 +70,9 @@ public final class HttpExchange {
         return eventLoop;
     }
 
-    /** See {@link SharedPortNegotiator#UNREAD_BYTES}. */
-    public AtomicLong unreadBytes() {
-        return unreadBytes;
+    /** See {@link SharedPortNegotiator#CONNECTION}. */
+    public ClientConnection clientConnection() {
+        return clientConnection;
     }
 
     public void setListener(ExchangeListener newListener) {

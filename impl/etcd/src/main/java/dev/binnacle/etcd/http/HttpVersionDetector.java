@@ -4,6 +4,8 @@ import dev.binnacle.etcd.direct.CallReset;
 import dev.binnacle.etcd.direct.DirectCallHandler;
 import dev.binnacle.etcd.direct.DirectMethods;
 import dev.binnacle.etcd.direct.Http2CallReset;
+import dev.binnacle.etcd.memory.ClientConnection;
+import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.tls.AlertDelivery;
 import dev.binnacle.tls.ClientCommonName;
 import io.grpc.Attributes;
@@ -23,7 +25,6 @@ import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
@@ -152,7 +153,7 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
         EventExecutor eventLoop = context.channel().eventLoop();
         Attributes.Builder attributes = Attributes.newBuilder()
                 .set(SharedPortNegotiator.EVENT_LOOP, eventLoop)
-                .set(SharedPortNegotiator.UNREAD_BYTES, new AtomicLong())
+                .set(SharedPortNegotiator.CONNECTION, new ClientConnection())
                 .set(SharedPortNegotiator.CALL_RESET, callReset)
                 .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, context.channel().remoteAddress())
                 .set(Grpc.TRANSPORT_ATTR_LOCAL_ADDR, context.channel().localAddress());
@@ -174,7 +175,7 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
         pipeline.addAfter(
                 context.name(),
                 null,
-                new Http1BodyLimiter(httpService.requestMemory().incomplete()));
+                new Http1BodyLimiter(httpService.requestMemory().of(Share.REQUESTS)));
         pipeline.addAfter(
                 context.name(),
                 null,

@@ -1,5 +1,6 @@
 package dev.binnacle.etcd.http;
 
+import dev.binnacle.etcd.memory.MemoryAccount;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -8,7 +9,7 @@ import java.nio.charset.StandardCharsets;
  * @param bodyBytesMax requests with larger bodies are rejected without buffering them
  * @param requestMemory shared with gRPC and the other ports
  */
-public record LimitedHttpService(HttpService service, int bodyBytesMax, RequestMemory requestMemory) {
+public record LimitedHttpService(HttpService service, int bodyBytesMax, MemoryAccount requestMemory) {
     static final String TOO_MANY_REQUESTS = "etcdserver: too many requests";
     static final HttpResponse NO_MEMORY = HttpResponse.of(
             429,

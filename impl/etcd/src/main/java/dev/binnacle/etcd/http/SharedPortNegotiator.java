@@ -2,13 +2,13 @@ package dev.binnacle.etcd.http;
 
 import dev.binnacle.etcd.direct.CallReset;
 import dev.binnacle.etcd.direct.DirectMethods;
+import dev.binnacle.etcd.memory.ClientConnection;
 import io.grpc.Attributes;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalProtocolNegotiator;
 import io.netty.channel.ChannelHandler;
 import io.netty.util.AsciiString;
 import io.netty.util.concurrent.EventExecutor;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +24,9 @@ public final class SharedPortNegotiator implements InternalProtocolNegotiator.Pr
     /** Attribute of every gRPC call. */
     public static final Attributes.Key<CallReset> CALL_RESET = Attributes.Key.create("dev.binnacle.etcd.call-reset");
 
-    /** Attribute of every gRPC call: the size of the responses that wait on its connection. */
-    public static final Attributes.Key<AtomicLong> UNREAD_BYTES =
-            Attributes.Key.create("dev.binnacle.etcd.unread-bytes");
+    /** Attribute of every gRPC call. */
+    public static final Attributes.Key<ClientConnection> CONNECTION =
+            Attributes.Key.create("dev.binnacle.etcd.connection");
 
     /** Attribute of calls over TLS: the common name in the client certificate, if there is one. */
     public static final Attributes.Key<String> COMMON_NAME = Attributes.Key.create("dev.binnacle.etcd.common-name");

@@ -12,6 +12,8 @@ import dev.binnacle.etcd.api.RangeResponse;
 import dev.binnacle.etcd.api.RequestOp;
 import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.etcd.api.TxnResponse;
+import dev.binnacle.etcd.memory.ClientMemory;
+import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.parts.LargeResponses;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.InvalidRequestException;
@@ -24,6 +26,7 @@ import dev.binnacle.etcd.service.RequestMapper;
 import dev.binnacle.etcd.service.RequestMetrics;
 import dev.binnacle.etcd.service.ResponseMapper;
 import dev.binnacle.etcd.service.ServiceContext;
+import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreError;
@@ -47,8 +50,14 @@ public final class KvService {
     private final RequestMetrics metrics;
     private final ReadExecutor readExecutor;
     private final LargeResponses largeResponses;
+    private final ClientMemory writeMemory;
 
-    public KvService(ServiceContext context, ReadExecutor readExecutor, LargeResponses largeResponses) {
+    public KvService(
+            ServiceContext context,
+            ReadExecutor readExecutor,
+            LargeResponses largeResponses,
+            ClientMemory writeMemory) {
+        this.writeMemory = writeMemory;
         this.member = context.member();
         this.requestMapper = context.requestMapper();
         this.responseMapper = context.responseMapper();
@@ -130,11 +139,35 @@ public final class KvService {
         };
     }
 
+    /**
+     * A write keeps its memory until it is applied, even if its client leaves.
+     *
+     * @param costBytes of its puts, which is more than they add to the index
+     */
+    private void write(
+            UnaryCall<?> call,
+            Command command,
+            long costBytes,
+            int requestBytes,
+            ResponseCallback<StoreResponse> callback) {
+        Reservation memory = writeMemory.newReservation(call.connection());
+        if (!memory.tryAdd(Math.max(costBytes, requestBytes))) {
+            callback.fail(RequestFailure.TOO_MANY_REQUESTS);
+            return;
+        }
+        commandRunner.run(call.withPrincipal(command), requestBytes, (response, failure) -> {
+            memory.release();
+            callback.accept(response, failure);
+        });
+    }
+
     private void put(PutRequest request, UnaryCall<PutResponse> call) throws InvalidRequestException {
         WriteAdmission.requireRoom(member, call, request);
         TxnOp.Put put = requestMapper.put(request);
-        commandRunner.run(
-                call.withPrincipal(put),
+        write(
+                call,
+                put,
+                WriteAdmission.cost(request),
                 request.getSerializedSize(),
                 call.onStoreResult(
                         Result.Put.class, (revision, result) -> call.send(responseMapper.put(revision, result))));
@@ -143,8 +176,10 @@ public final class KvService {
     private void deleteRange(DeleteRangeRequest request, UnaryCall<DeleteRangeResponse> call)
             throws InvalidRequestException {
         TxnOp.DeleteRange deleteRange = requestMapper.deleteRange(request);
-        commandRunner.run(
-                call.withPrincipal(deleteRange),
+        write(
+                call,
+                deleteRange,
+                0,
                 request.getSerializedSize(),
                 onWritten(
                         call,
@@ -157,8 +192,10 @@ public final class KvService {
         WriteAdmission.requireRoom(member, call, request);
         TxnOp.Txn txn = requestMapper.txn(request);
         if (!txn.isReadOnly()) {
-            commandRunner.run(
-                    call.withPrincipal(txn),
+            write(
+                    call,
+                    txn,
+                    WriteAdmission.cost(request),
                     request.getSerializedSize(),
                     onWritten(
                             call,

@@ -3,7 +3,8 @@ package dev.binnacle.etcd.kv;
 import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.etcd.api.RangeResponse;
 import dev.binnacle.etcd.api.RangeStreamResponse;
-import dev.binnacle.etcd.http.ClientMemory;
+import dev.binnacle.etcd.memory.ClientConnection;
+import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.InvalidRequestException;
 import dev.binnacle.etcd.rpc.StreamingCall;
@@ -11,7 +12,6 @@ import dev.binnacle.etcd.rpc.UnreadResponses;
 import dev.binnacle.etcd.service.ReadExecutor;
 import dev.binnacle.etcd.service.ResponseMapper;
 import dev.binnacle.etcd.service.ServiceContext;
-import dev.binnacle.etcd.service.WaitingReads;
 import dev.binnacle.etcd.token.Credentials;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.CompactedException;
@@ -81,7 +81,6 @@ public final class RangeStreamHandler {
         private final UnreadResponses unread;
         private @Nullable RangeRequest request;
         private @Nullable RangeCursor paused;
-        private volatile boolean hasEnded;
 
         RangeStreamCall(StreamingCall<RangeStreamResponse> stream) {
             this.stream = stream;
@@ -138,7 +137,7 @@ public final class RangeStreamHandler {
             if (cursor.sorted == null) {
                 unread.release(); // the client has read the previous chunk
             } else {
-                unread.renew();
+                unread.reservation().setWaitingForClient(false);
             }
             read(cursor, false);
         }
@@ -146,7 +145,9 @@ public final class RangeStreamHandler {
         /** Any thread. */
         private void read(RangeCursor cursor, boolean isLarge) {
             try {
-                (isLarge ? readExecutor.largeReads() : readExecutor).execute(() -> readChunk(cursor, isLarge));
+                ClientConnection connection = unread.reservation().connection();
+                (isLarge ? readExecutor.largeReadsOf(connection) : readExecutor.of(connection))
+                        .execute(() -> readChunk(cursor, isLarge));
             } catch (RejectedExecutionException e) {
                 unread.release();
                 stream.closeAsync(EtcdErrors.TOO_MANY_REQUESTS);
@@ -155,7 +156,8 @@ public final class RangeStreamHandler {
 
         private void readChunk(RangeCursor cursor, boolean isLarge) {
             boolean isCounted = cursor.sorted != null;
-            StoreResponse response = cursor.read(isLarge ? cursor.view : cursor.view.forConcurrentReads());
+            StoreResponse response =
+                    ReadExecutor.readChunk(isLarge, unread, limit -> cursor.read(limit.apply(cursor.view)));
             long sizeBytes = cursor.retainedBytes(response.result());
             if (ReadExecutor.isTooLarge(response) && !isLarge) {
                 boolean isSmallestChunk = cursor.keysPerChunk == 1;
@@ -166,18 +168,13 @@ public final class RangeStreamHandler {
             } else {
 
                 cursor.sorted = null;
-                readExecutor.awaitMemory(new WaitingReads.Read(
-                        () -> hasEnded,
-                        () -> unread.tryReserve(sizeBytes),
-                        () -> read(cursor, isLarge),
-                        stream::closeAsync));
+                readExecutor.awaitMemory(unread, sizeBytes, () -> read(cursor, isLarge), stream::closeAsync);
             }
         }
 
         @Override
         public void onEnd() {
-            hasEnded = true;
-            unread.release();
+            unread.reservation().close();
         }
 
         private void onChunk(RangeCursor cursor, StoreResponse storeResponse) {
@@ -200,6 +197,7 @@ public final class RangeStreamHandler {
             cursor.advance(chunk);
             RangeResponse response = response(cursor, chunk);
             cursor.adjustChunkSize(response.getSerializedSize(), chunkBytesTarget);
+            unread.reservation().setWaitingForClient(true);
             stream.send(
                     RangeStreamResponse.newBuilder().setRangeResponse(response).build());
             if (cursor.isDone) {

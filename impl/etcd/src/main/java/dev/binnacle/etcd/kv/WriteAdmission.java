@@ -44,11 +44,11 @@ public final class WriteAdmission {
         }
     }
 
-    private static long cost(PutRequest put) {
+    static long cost(PutRequest put) {
         return putCost(put.getKey().size(), put.getValue().size());
     }
 
-    private static long cost(TxnRequest txn) {
+    static long cost(TxnRequest txn) {
         return Math.max(cost(txn.getSuccessList()), cost(txn.getFailureList()));
     }
 

@@ -172,9 +172,9 @@ public final class MaintenanceService {
         if (!call.admitsIn(view)) {
             return;
         }
-        readExecutor.runInPool(call, () -> {
+        readExecutor.runHash(call, view, metered -> {
             long startNs = System.nanoTime();
-            View.HashKv hash = view.hashKv(request.getRevision());
+            View.HashKv hash = metered.hashKv(request.getRevision());
             metrics.recordRevisionHash(startNs);
             if (hash.error() != null) {
                 call.fail(EtcdErrors.of(hash.error()));

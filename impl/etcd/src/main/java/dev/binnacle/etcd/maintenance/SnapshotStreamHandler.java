@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.binnacle.etcd.api.SnapshotRequest;
 import dev.binnacle.etcd.api.SnapshotResponse;
-import dev.binnacle.etcd.http.ClientMemory;
+import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.MaintenanceApi.DatabaseCopy;
 import dev.binnacle.etcd.rpc.MemberApi;
@@ -115,14 +115,15 @@ final class SnapshotStreamHandler {
             } else if (stream.isReady()) {
                 read(cursor);
             } else {
+                buffers.reservation().setWaitingForClient(true);
                 paused = cursor;
             }
         }
 
         private void read(SnapshotCursor cursor) {
-            buffers.renew();
+            buffers.reservation().setWaitingForClient(false);
             try {
-                readExecutor.execute(() -> {
+                readExecutor.of(stream.connection()).execute(() -> {
                     try {
                         List<SnapshotResponse> chunks = new ArrayList<>();
                         while (chunks.size() < CHUNKS_PER_READ && !cursor.isDone) {

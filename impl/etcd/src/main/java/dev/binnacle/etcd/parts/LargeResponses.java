@@ -1,7 +1,9 @@
 package dev.binnacle.etcd.parts;
 
 import dev.binnacle.etcd.api.ResponseHeader;
-import dev.binnacle.etcd.http.ClientMemory;
+import dev.binnacle.etcd.memory.ClientConnection;
+import dev.binnacle.etcd.memory.Reservation;
+import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.PartChannel;
 import dev.binnacle.etcd.rpc.StreamingCall;
@@ -12,18 +14,17 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Sends the large responses of one member. Thread-safe. */
 public final class LargeResponses {
     private final PartSender.Resources resources;
 
-    /**
-     * @param readers read and encode the parts
-     * @param sizeBytesMax of the parts that wait for their clients
-     */
-    public LargeResponses(Executor readers, ServiceEnvironment environment, long sizeBytesMax, long partSizeBytes) {
+    /** @param readers read and encode the parts, in the turns of a connection */
+    public LargeResponses(
+            Function<ClientConnection, Executor> readers, ServiceEnvironment environment, long partSizeBytes) {
         this.resources = new PartSender.Resources(
-                readers, new ClientMemory(sizeBytesMax, environment.clockNs()), environment.timer(), partSizeBytes);
+                readers, environment.memory().of(Share.PARTS), environment.timer(), partSizeBytes);
     }
 
     /**
@@ -59,12 +60,12 @@ public final class LargeResponses {
      *
      * @param onEnd gets whether the message is complete; if not, the stream has ended
      */
-    public void send(StreamingCall<?> stream, LargeMessage message, Runnable onProgress, Consumer<Boolean> onEnd) {
+    public void send(StreamingCall<?> stream, LargeMessage message, Reservation memory, Consumer<Boolean> onEnd) {
         if (exceedsGrpc(message, stream.isJson())) {
             stream.close(EtcdErrors.RESPONSE_ABOVE_GRPC_LIMIT);
             onEnd.accept(false);
         } else {
-            start(sectionsOf(message, stream.isJson(), true), stream.openPartChannel(onProgress), onEnd);
+            start(sectionsOf(message, stream.isJson(), true), stream.openPartChannel(memory), onEnd);
         }
     }
 

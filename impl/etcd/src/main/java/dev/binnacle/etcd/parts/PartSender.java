@@ -1,22 +1,23 @@
 package dev.binnacle.etcd.parts;
 
-import dev.binnacle.etcd.http.ClientMemory;
+import dev.binnacle.etcd.memory.ClientConnection;
+import dev.binnacle.etcd.memory.ClientMemory;
+import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.rpc.PartChannel;
 import dev.binnacle.store.CompactedException;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,18 +40,22 @@ final class PartSender {
     private static final long RETRY_INTERVAL_MS = 10;
 
     /** What all senders share. */
-    record Resources(Executor readers, ClientMemory memory, ScheduledExecutorService timer, long partSizeBytes) {}
+    record Resources(
+            Function<ClientConnection, Executor> readers,
+            ClientMemory memory,
+            ScheduledExecutorService timer,
+            long partSizeBytes) {}
 
     private static final class Pending {
         final MessageParts.Part part;
-        final ClientMemory.Reservation reservation;
+        final long sizeBytes;
 
         @Nullable
         ByteBuf bytes;
 
-        Pending(MessageParts.Part part, ClientMemory.Reservation reservation) {
+        Pending(MessageParts.Part part, long sizeBytes) {
             this.part = part;
-            this.reservation = reservation;
+            this.sizeBytes = sizeBytes;
         }
     }
 
@@ -58,16 +63,15 @@ final class PartSender {
     private final MessageParts parts;
     private final PartChannel channel;
     private final Consumer<Boolean> onEnd;
-    private final AtomicLong reservedBytes = new AtomicLong();
+
+    /** Of all parts that have not left this member. */
+    private final Reservation memory;
 
     /** The parts that the writer has not got yet, in their order. */
     private final Queue<Pending> pending = new ArrayDeque<>();
 
-    /** Of all parts that have not left this member. */
-    private final List<ClientMemory.Reservation> held = new ArrayList<>();
-
     private int readingCount;
-    private long writtenCount;
+    private int unreadCount;
     private boolean isWaiting;
     private boolean hasFailed;
     private boolean hasEnded;
@@ -79,19 +83,24 @@ final class PartSender {
         this.parts = parts;
         this.channel = channel;
         this.onEnd = onEnd;
+        this.memory = channel.memory()
+                .extendInto(
+                        resources.memory,
+                        () -> abort(
+                                "its client does not read, and other responses need the memory",
+                                "the client must read what it has asked for; -Xmx in BINNACLE_JAVA_OPTS sets the memory"));
     }
 
     void start() {
-        checkStall(-1);
+        checkStall();
         proceed();
     }
 
-    private void checkStall(long writtenBefore) {
-        long writtenNow = writtenCount;
-        if (writtenNow == writtenBefore) {
+    private void checkStall() {
+        if (memory.hasWaitedForClient(Duration.ofMillis(STALL_MS_MAX))) {
             abort("no part of it has left this member for five minutes", "the client must read what it has asked for");
         } else if (!hasEnded) {
-            stallCheck = later(STALL_MS_MAX, () -> checkStall(writtenNow));
+            stallCheck = later(STALL_MS_MAX, this::checkStall);
         }
     }
 
@@ -103,58 +112,62 @@ final class PartSender {
         if (hasEnded) {
             return;
         }
-        if (readingCount == 0 && (hasFailed || (!parts.hasNext() && held.isEmpty()))) {
+        hasFailed |= parts.hasNext() && memory.isAbandoned();
+        while (!hasFailed && !isWaiting && parts.hasNext() && isNextPartDue() && memory.tryAdd(parts.nextSizeBytes())) {
+            startRead();
+        }
+        if (readingCount > 0 || unreadCount > 0 || isWaiting || (!hasFailed && !pending.isEmpty())) {
+            return;
+        }
+        if (hasFailed || !parts.hasNext()) {
             end();
-        } else if (!hasFailed && !isWaiting) {
-            startReads();
-        }
-    }
-
-    private void startReads() {
-        boolean isRefused = false;
-        while (!isRefused && !hasFailed && parts.hasNext() && isNextPartDue()) {
-            isRefused = !tryStartRead();
-        }
-        if (isRefused && held.isEmpty()) {
+        } else {
             isWaiting = true;
-            channel.onProgress().run(); // the client is not to blame for this wait
-            var unused = later(RETRY_INTERVAL_MS, () -> {
-                isWaiting = false;
-                proceed();
-            });
+            memory.await(
+                    parts.nextSizeBytes(),
+                    Integer.MAX_VALUE,
+                    isReserved -> onEventLoop(() -> onMemory(isReserved), () -> {}));
         }
     }
 
     private boolean isNextPartDue() {
         int countMax = resources.memory.isScarce() ? SCARCE_PART_COUNT_MAX : PART_COUNT_MAX;
-        return held.isEmpty()
-                || (held.size() < countMax
-                        && reservedBytes.get() + parts.nextSizeBytes() <= countMax * resources.partSizeBytes);
+        int heldCount = pending.size() + unreadCount;
+        return heldCount == 0
+                || (heldCount < countMax
+                        && memory.sizeBytes() + parts.nextSizeBytes() <= countMax * resources.partSizeBytes);
+    }
+
+    private void onMemory(boolean isReserved) {
+        isWaiting = false;
+        if (isReserved) {
+            startRead();
+        } else {
+            retryLater();
+        }
+    }
+
+    private void retryLater() {
+        isWaiting = true;
+        var unused = later(RETRY_INTERVAL_MS, () -> {
+            isWaiting = false;
+            proceed();
+        });
     }
 
     /** Memory is reserved for each part, so that any number of responses take turns. */
-    private boolean tryStartRead() {
-        ClientMemory.Reservation reservation = resources.memory.newReservation(
-                reservedBytes,
-                channel.eventLoop(),
-                () -> abort(
-                        "its client has not read for 30 s, and other responses need the memory",
-                        "the client must read what it has asked for; -Xmx in BINNACLE_JAVA_OPTS sets the memory"));
-        if (!reservation.tryAdd(parts.nextSizeBytes())) {
-            return false;
-        }
-        Pending next = new Pending(parts.peek(), reservation);
+    private void startRead() {
+        Pending next = new Pending(parts.peek(), parts.nextSizeBytes());
         try {
-            resources.readers.execute(() -> read(next));
+            resources.readers.apply(memory.connection()).execute(() -> read(next));
         } catch (RejectedExecutionException e) {
-            reservation.release();
-            return false;
+            memory.release(next.sizeBytes);
+            retryLater();
+            return;
         }
         parts.advance();
         pending.add(next);
-        held.add(reservation);
         readingCount++;
-        return true;
     }
 
     /** On a reading thread. */
@@ -168,9 +181,17 @@ final class PartSender {
     }
 
     private void afterRead(Runnable next, Runnable ifStopped) {
+        onEventLoop(
+                () -> {
+                    readingCount--;
+                    next.run();
+                },
+                ifStopped);
+    }
+
+    private void onEventLoop(Runnable next, Runnable ifStopped) {
         try {
             channel.eventLoop().execute(() -> {
-                readingCount--;
                 next.run();
                 proceed();
             });
@@ -189,13 +210,13 @@ final class PartSender {
     }
 
     private void write(Pending next, ByteBuf bytes) {
+        if (unreadCount++ == 0) {
+            memory.setWaitingForClient(true);
+        }
         channel.writer().write(bytes, next.part.isLast(), isWritten -> {
-            next.reservation.release();
-            held.remove(next.reservation);
-            held.forEach(ClientMemory.Reservation::renew);
-            writtenCount++;
+            memory.release(next.sizeBytes);
+            memory.setWaitingForClient(--unreadCount > 0);
             hasFailed |= !isWritten;
-            channel.onProgress().run();
             proceed();
         });
     }
@@ -210,7 +231,7 @@ final class PartSender {
     }
 
     private void abort(String cause, String remedy) {
-        if (!hasFailed && !hasEnded) {
+        if (!hasEnded) {
             hasFailed = true;
             LOG.warn("ended a large response of {}: {} ({})", channel.description(), cause, remedy);
             channel.writer().reset();
@@ -224,9 +245,10 @@ final class PartSender {
             stallCheck.cancel(false);
         }
         for (Pending unsent = pending.poll(); unsent != null; unsent = pending.poll()) {
-            unsent.reservation.release();
+
             ReferenceCountUtil.release(unsent.bytes);
         }
+        memory.close();
         onEnd.accept(!hasFailed);
     }
 }

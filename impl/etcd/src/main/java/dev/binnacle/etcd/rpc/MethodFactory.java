@@ -1,6 +1,6 @@
 package dev.binnacle.etcd.rpc;
 
-import dev.binnacle.etcd.http.ClientMemory;
+import dev.binnacle.etcd.memory.ClientMemory;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
 import java.util.function.Predicate;

@@ -1,6 +1,7 @@
 package dev.binnacle.etcd.rpc;
 
 import dev.binnacle.etcd.direct.PartWriter;
+import dev.binnacle.etcd.memory.Reservation;
 import io.grpc.Grpc;
 import io.grpc.ServerCall;
 import io.netty.util.concurrent.EventExecutor;
@@ -9,9 +10,9 @@ import io.netty.util.concurrent.EventExecutor;
  * The way to the client for one message that is sent in parts.
  *
  * @param description names the method and the client, for the log
- * @param onProgress must run whenever a part has left this member
+ * @param memory what the call holds for the positions of the message
  */
-public record PartChannel(PartWriter writer, EventExecutor eventLoop, String description, Runnable onProgress) {
+public record PartChannel(PartWriter writer, EventExecutor eventLoop, String description, Reservation memory) {
     static String describe(ServerCall<?, ?> call) {
         return "/" + call.getMethodDescriptor().getFullMethodName() + " to "
                 + call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);

@@ -1,8 +1,10 @@
 package dev.binnacle.etcd.rpc;
 
 import dev.binnacle.etcd.direct.PartWriter;
-import dev.binnacle.etcd.http.ClientMemory;
 import dev.binnacle.etcd.http.SharedPortNegotiator;
+import dev.binnacle.etcd.memory.ClientConnection;
+import dev.binnacle.etcd.memory.ClientMemory;
+import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.token.Credentials;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -54,6 +56,20 @@ public final class StreamingCall<R> {
     /** Counts responses of this stream in {@code memory}. Only while the stream is opened. */
     public UnreadResponses countResponsesIn(ClientMemory memory) {
         return new UnreadResponses(memory, serverCall, eventLoop, () -> close(EtcdErrors.RESPONSE_MEMORY_FULL));
+    }
+
+    public ClientConnection connection() {
+        return Objects.requireNonNull(serverCall.getAttributes().get(SharedPortNegotiator.CONNECTION));
+    }
+
+    /** Memory for which the stream is reset with {@code status} if its client stalls. */
+    public Reservation reserveIn(ClientMemory memory, Status status) {
+        return memory.newReservation(connection(), eventLoop, () -> reset(status));
+    }
+
+    /** Lowers the 32 KiB that gRPC holds for a stream that is still ready. Only while the stream is opened. */
+    public void limitUnsentBytes(int sizeBytes) {
+        serverCall.setOnReadyThreshold(sizeBytes);
     }
 
     boolean requiresLeader() {
@@ -146,10 +162,10 @@ public final class StreamingCall<R> {
     }
 
     /** For the next response. Nothing else may be sent until its last part is written. */
-    public PartChannel openPartChannel(Runnable onProgress) {
+    public PartChannel openPartChannel(Reservation memory) {
         sendHeaders();
         metrics.countSent();
-        return new PartChannel(partWriters.newPartWriter(), eventLoop, PartChannel.describe(serverCall), onProgress);
+        return new PartChannel(partWriters.newPartWriter(), eventLoop, PartChannel.describe(serverCall), memory);
     }
 
     /** Requests one more message from the client. */
@@ -187,7 +203,7 @@ public final class StreamingCall<R> {
     }
 
     /** As {@link #close}, but the client does not receive what it has not read yet, and its memory is freed. */
-    public void reset(Status status) {
+    private void reset(Status status) {
         close(status);
         eventLoop.execute(reset); // after gRPC has written the status
     }

@@ -2,7 +2,8 @@ package dev.binnacle.etcd.rpc;
 
 import com.google.protobuf.MessageLite;
 import dev.binnacle.etcd.direct.PartWriter;
-import dev.binnacle.etcd.http.ClientMemory;
+import dev.binnacle.etcd.memory.ClientConnection;
+import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.token.Credentials;
 import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.Result;
@@ -161,12 +162,14 @@ public final class UnaryCall<R> {
         return credentials == null ? command : credentials.withPrincipal(command);
     }
 
-    /** Runs a long task on {@code executor}. The call fails if the task throws or the executor is full. */
+    /** Runs a long task unless the call ends first. The call fails if the task throws or the executor is full. */
     public void runOn(Executor executor, Runnable task) {
         try {
             executor.execute(() -> {
                 try {
-                    task.run();
+                    if (!isClosed) {
+                        task.run();
+                    }
                 } catch (RuntimeException | Error e) {
                     fail(e);
                 }
@@ -189,6 +192,14 @@ public final class UnaryCall<R> {
         } else {
             fail(EtcdErrors.RESPONSE_MEMORY_FULL);
         }
+    }
+
+    public UnreadResponses memory() {
+        return memory;
+    }
+
+    public ClientConnection connection() {
+        return memory.reservation().connection();
     }
 
     /** What {@link #tryReserve} needs for the result. */
@@ -219,7 +230,8 @@ public final class UnaryCall<R> {
             return null;
         }
         metrics.countSent();
-        return new PartChannel(partWriters.newPartWriter(), eventLoop, PartChannel.describe(serverCall), memory::renew);
+        return new PartChannel(
+                partWriters.newPartWriter(), eventLoop, PartChannel.describe(serverCall), memory.reservation());
     }
 
     /** Whether a response would come too late. */
@@ -330,6 +342,7 @@ public final class UnaryCall<R> {
         }
         try {
             if (response != null) {
+                memory.reservation().setWaitingForClient(true);
                 serverCall.sendHeaders(new Metadata());
                 serverCall.sendMessage(response);
                 metrics.countSent();
@@ -345,7 +358,7 @@ public final class UnaryCall<R> {
 
     /** The response has left this member. */
     void onComplete() {
-        memory.release();
+        memory.reservation().close();
     }
 
     /** The client has cancelled the call or disconnected. */

@@ -1,7 +1,7 @@
 package dev.binnacle.etcd.rpc;
 
-import dev.binnacle.etcd.http.ClientMemory;
 import dev.binnacle.etcd.http.SharedPortNegotiator;
+import dev.binnacle.etcd.memory.ClientMemory;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;

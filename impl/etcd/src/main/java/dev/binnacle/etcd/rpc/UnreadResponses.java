@@ -1,14 +1,16 @@
 package dev.binnacle.etcd.rpc;
 
 import dev.binnacle.etcd.direct.CallReset;
-import dev.binnacle.etcd.http.ClientMemory;
 import dev.binnacle.etcd.http.SharedPortNegotiator;
+import dev.binnacle.etcd.memory.ClientMemory;
+import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.store.Result;
 import io.grpc.Attributes;
 import io.grpc.ServerCall;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /** The memory of the responses of one call, from their creation until they have left this member. Thread-safe. */
 public final class UnreadResponses {
@@ -18,7 +20,9 @@ public final class UnreadResponses {
     /** The conversion to JSON takes about five times the size of a message. */
     private static final int JSON_FACTOR = 5;
 
-    private final ClientMemory.Reservation reservation;
+    private static final int WAITING_COUNT_MAX = 2_000;
+
+    private final Reservation reservation;
     private final int factor;
 
     /**
@@ -35,7 +39,7 @@ public final class UnreadResponses {
         Runnable reset = resets.ofStartingCall(Http2Error.ENHANCE_YOUR_CALM);
         this.factor = attributes.get(SharedPortNegotiator.IS_JSON) == null ? 1 : JSON_FACTOR;
         this.reservation = memory.newReservation(
-                Objects.requireNonNull(attributes.get(SharedPortNegotiator.UNREAD_BYTES)), eventLoop, () -> {
+                Objects.requireNonNull(attributes.get(SharedPortNegotiator.CONNECTION)), eventLoop, () -> {
                     beforeReset.run();
                     eventLoop.execute(reset); // after gRPC has written the status
                 });
@@ -59,16 +63,21 @@ public final class UnreadResponses {
      * not wait for each other.
      */
     public boolean tryReserve(long sizeBytes) {
-        boolean isReserved = sizeBytes < COUNTED_BYTES_MIN || reservation.tryGrowTo(factor * sizeBytes);
+        boolean isReserved = sizeBytes < COUNTED_BYTES_MIN
+                || reservation.tryAdd(Math.max(0, factor * sizeBytes - reservation.sizeBytes()));
         if (!isReserved) {
             release();
         }
         return isReserved;
     }
 
-    /** The client has read, but the call still needs its memory. */
-    public void renew() {
-        reservation.renew();
+    /** Follows a failed {@link #tryReserve}; see {@link Reservation#await}. */
+    public void await(long sizeBytes, Consumer<Boolean> onEnd) {
+        reservation.await(factor * sizeBytes, WAITING_COUNT_MAX, onEnd);
+    }
+
+    public Reservation reservation() {
+        return reservation;
     }
 
     public void release() {

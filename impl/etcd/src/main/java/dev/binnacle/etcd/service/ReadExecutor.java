@@ -1,7 +1,9 @@
 package dev.binnacle.etcd.service;
 
+import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.UnaryCall;
+import dev.binnacle.etcd.rpc.UnreadResponses;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreError;
 import dev.binnacle.store.StoreResponse;
@@ -10,28 +12,32 @@ import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.mvcc.View;
 import io.grpc.Status;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Runs small reads directly on the event loop, and reads that may touch many keys on a thread pool, so that they do not
- * delay other connections.
+ * Decides where a read runs. It begins on the event loop if it looks small, and otherwise in a pool. Both give it only a
+ * slice of work and an eighth of the memory for a response. A read that needs more begins again on a thread for large
+ * reads, so it delays no small one. Connections take turns, and a read ends when its client has gone.
  */
 public final class ReadExecutor implements AutoCloseable, Executor {
     private static final int THREADS = 2;
-    private static final int WAITING_MAX = 10_000;
+
     private static final long SMALL_LIMIT_MAX = 100;
 
-    private final ExecutorService pool;
-    private final ExecutorService largeReads;
-    private final WaitingReads waitingReads;
+    /** In the units of {@link View#metered}: 512 small records. */
+    private static final long EVENT_LOOP_WORK_MAX = 1 << 14;
+
+    private static final long POOL_WORK_MAX = 1 << 17;
+
+    private final FairPool pool;
+    private final FairPool largeReads;
+    private final FairPool hashes;
 
     public ReadExecutor(ServiceEnvironment environment) {
-        ServiceEnvironment.ThreadPools pools = environment.pools();
-        this.waitingReads = new WaitingReads(environment);
-        this.pool = pools.create("etcd-read", THREADS, WAITING_MAX);
-        this.largeReads = pools.create("etcd-large-read", 1, WAITING_MAX);
+        this.pool = new FairPool(environment, "etcd-read", THREADS);
+        this.largeReads = new FairPool(environment, "etcd-large-read", 1);
+        this.hashes = new FairPool(environment, "etcd-hash", 1);
     }
 
     /** A read that can be repeated. */
@@ -50,45 +56,55 @@ public final class ReadExecutor implements AutoCloseable, Executor {
     }
 
     private void run(boolean isSmall, UnaryCall<?> call, ViewReader reader, Consumer<StoreResponse> next) {
+        ViewReader inParts = limit -> reader.read(view -> limit.apply(view).inParts());
         if (isSmall) {
-            read(call, reader, next);
+            read(EVENT_LOOP_WORK_MAX, call, inParts, next);
         } else {
-            runInPool(call, () -> read(call, reader, next));
+            pool.run(call, () -> read(POOL_WORK_MAX, call, inParts, next));
         }
     }
 
-    private void read(UnaryCall<?> call, ViewReader reader, Consumer<StoreResponse> next) {
-        StoreResponse response = reader.read(view -> view.forConcurrentReads().inParts());
-        if (isTooLarge(response)) {
+    private void read(long workMax, UnaryCall<?> call, ViewReader reader, Consumer<StoreResponse> next) {
+        StoreResponse response = readWithin(workMax, call.memory(), reader);
+        long sizeBytes = call.sizeOf(response.result());
+        if (isTooLarge(response) && workMax == EVENT_LOOP_WORK_MAX) {
+            pool.run(call, () -> read(POOL_WORK_MAX, call, reader, next));
+        } else if (isTooLarge(response) && workMax == POOL_WORK_MAX) {
             readAlone(call, reader, next);
+        } else if (call.tryReserve(sizeBytes)) {
+            next.accept(response);
         } else {
-            respondOrWait(response, call, reader, next);
+            awaitMemory(call.memory(), sizeBytes, () -> readAlone(call, reader, next), call::fail);
         }
     }
 
     private void readAlone(UnaryCall<?> call, ViewReader reader, Consumer<StoreResponse> next) {
-        runIn(largeReads, call, () -> {
-            if (call.isClosed()) {
-                call.fail(Status.CANCELLED); // releases what was reserved while the call was cancelled
-            } else {
-                respondOrWait(reader.read(View::inParts), call, reader, next);
-            }
-        });
+        largeReads.run(call, () -> read(Long.MAX_VALUE, call, reader, next));
     }
 
-    private void respondOrWait(
-            StoreResponse response, UnaryCall<?> call, ViewReader reader, Consumer<StoreResponse> next) {
-        long sizeBytes = call.sizeOf(response.result());
-        if (call.tryReserve(sizeBytes)) {
-            next.accept(response);
-        } else {
-            awaitMemory(new WaitingReads.Read(
-                    call::isClosed, () -> call.tryReserve(sizeBytes), () -> readAlone(call, reader, next), call::fail));
+    /** Reads on a thread of {@link #of} or, if {@code isLarge}, of {@link #largeReadsOf}. */
+    public static StoreResponse readChunk(boolean isLarge, UnreadResponses call, ViewReader reader) {
+        return readWithin(isLarge ? Long.MAX_VALUE : POOL_WORK_MAX, call, reader);
+    }
+
+    private static StoreResponse readWithin(long workMax, UnreadResponses call, ViewReader reader) {
+        ReadMeter meter = new ReadMeter(workMax, call.reservation());
+        try {
+            return reader.read(view -> (workMax == Long.MAX_VALUE ? view : view.forConcurrentReads()).metered(meter));
+        } catch (ReadMeter.Ended e) {
+            return new StoreResponse(0, new Result.Refused(StoreError.RESPONSE_TOO_LARGE));
         }
     }
 
-    public void awaitMemory(WaitingReads.Read read) {
-        waitingReads.add(read);
+    /** A read whose response has found no memory discards its result, and is repeated once memory is reserved for it. */
+    public void awaitMemory(UnreadResponses call, long sizeBytes, Runnable repeat, Consumer<Status> refuse) {
+        call.await(sizeBytes, isReserved -> {
+            if (isReserved) {
+                repeat.run();
+            } else {
+                refuse.accept(pool.isClosed() ? EtcdErrors.STOPPED : EtcdErrors.RESPONSE_MEMORY_FULL);
+            }
+        });
     }
 
     public static boolean isTooLarge(StoreResponse response) {
@@ -99,25 +115,35 @@ public final class ReadExecutor implements AutoCloseable, Executor {
      * For reads that exceed the limit of {@link View#forConcurrentReads}. They run one at a time, because several may
      * not fit into the heap.
      */
-    public Executor largeReads() {
-        return largeReads;
+    public Executor largeReadsOf(ClientConnection connection) {
+        return largeReads.of(connection);
+    }
+
+    /** For short tasks. */
+    public Executor of(ClientConnection connection) {
+        return pool.of(connection);
     }
 
     public void runInPool(UnaryCall<?> call, Runnable read) {
-        runIn(pool, call, read);
+        pool.run(call, read);
     }
 
-    private static void runIn(ExecutorService threads, UnaryCall<?> call, Runnable read) {
-        if (threads.isShutdown()) {
-            call.fail(EtcdErrors.STOPPED);
-        } else {
-            call.runOn(threads, read);
-        }
+    /** A hash reads all values, so it has a thread of its own. */
+    public void runHash(UnaryCall<?> call, View view, Consumer<View> hash) {
+        hashes.run(call, () -> {
+            try {
+                hash.accept(
+                        view.metered(new ReadMeter(Long.MAX_VALUE, call.memory().reservation())));
+            } catch (ReadMeter.Ended e) {
+                call.fail(Status.CANCELLED);
+            }
+        });
     }
 
+    /** All tasks without a connection share one turn. */
     @Override
     public void execute(Runnable task) {
-        pool.execute(task);
+        pool.of(this).execute(task);
     }
 
     private static boolean areSmall(Iterable<TxnOp> operations) {
@@ -139,8 +165,8 @@ public final class ReadExecutor implements AutoCloseable, Executor {
 
     @Override
     public void close() {
-        waitingReads.close();
-        pool.shutdown();
-        largeReads.shutdown();
+        pool.close();
+        largeReads.close();
+        hashes.close();
     }
 }

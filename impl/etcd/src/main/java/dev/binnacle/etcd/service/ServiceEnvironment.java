@@ -1,5 +1,6 @@
 package dev.binnacle.etcd.service;
 
+import dev.binnacle.etcd.memory.MemoryAccount;
 import java.security.SecureRandom;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
@@ -11,14 +12,18 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * The time, threads and random numbers that the services use. A simulation passes its own.
+ * The time, threads, memory and random numbers that the services use. A simulation passes its own.
  *
  * @param timer runs short tasks after a delay
  * @param clockNs a monotonic clock
  * @param random thread-safe; tokens and salts depend on it being unpredictable
  */
 public record ServiceEnvironment(
-        ScheduledExecutorService timer, ThreadPools pools, LongSupplier clockNs, RandomGenerator random) {
+        ScheduledExecutorService timer,
+        ThreadPools pools,
+        LongSupplier clockNs,
+        RandomGenerator random,
+        MemoryAccount memory) {
     private static final long IDLE_SECONDS_MAX = 10;
 
     /** Creates threads for work that would delay an event loop. */
@@ -28,8 +33,8 @@ public record ServiceEnvironment(
         ExecutorService create(String name, int threadCount, int waitingCountMax);
     }
 
-    public static ServiceEnvironment ofSystem(ScheduledExecutorService timer) {
-        return new ServiceEnvironment(timer, ServiceEnvironment::newPool, System::nanoTime, new SecureRandom());
+    public static ServiceEnvironment ofSystem(ScheduledExecutorService timer, MemoryAccount memory) {
+        return new ServiceEnvironment(timer, ServiceEnvironment::newPool, System::nanoTime, new SecureRandom(), memory);
     }
 
     private static ExecutorService newPool(String name, int threadCount, int waitingCountMax) {

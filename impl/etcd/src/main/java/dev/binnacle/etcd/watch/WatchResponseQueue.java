@@ -1,6 +1,8 @@
 package dev.binnacle.etcd.watch;
 
 import dev.binnacle.etcd.api.WatchResponse;
+import dev.binnacle.etcd.memory.ClientMemory;
+import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.parts.StoredElements;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.StreamingCall;
@@ -12,12 +14,13 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A bounded queue between the store's thread, which offers responses, and the event loop, which sends them as fast as
  * the client receives them. One queue for events, progress and cancellations keeps their order. A queue that is full,
- * by number or by {@link WatchMemory}, refuses responses; the store later reads the missed events from its history.
+ * by number or by memory, refuses responses; the store later reads the missed events from its history.
  */
 final class WatchResponseQueue implements WatchSink {
     /** etcd's buffer size for a slow stream. */
@@ -26,16 +29,24 @@ final class WatchResponseQueue implements WatchSink {
     /** A client that is behind gets the events of several revisions in one response of up to this size. */
     private static final int MERGED_BYTES_MAX = 128 << 10;
 
+    /** A larger response is accepted if it is the only one. */
+    private static final long STREAM_BYTES_MAX = 1 << 20;
+
     private final int responsesMax;
     private final StreamingCall<WatchResponse> stream;
     private final WatchSender sender;
     private final WatchMetrics metrics;
-    private final WatchMemory.StreamMemory memory;
+    private final ClientMemory share;
+    private final Reservation memory;
+
+    /** Reserved after a wait, for the response that the store will offer again. */
+    private final AtomicLong grantedBytes = new AtomicLong();
 
     private final Queue<QueuedResponse> queue = new ConcurrentLinkedQueue<>();
     private final AtomicInteger size = new AtomicInteger();
     private final AtomicBoolean isDrainScheduled = new AtomicBoolean();
     private final AtomicBoolean hasRefused = new AtomicBoolean();
+    private volatile boolean awaitsMemory;
     private volatile boolean isClosed;
     private Runnable onSpace = () -> {}; // set on the event loop before the first drain
 
@@ -58,7 +69,7 @@ final class WatchResponseQueue implements WatchSink {
             StreamingCall<WatchResponse> stream,
             WatchSender sender,
             WatchMetrics metrics,
-            WatchMemory watchMemory,
+            ClientMemory share,
             OpenWatches watches,
             int queuedCountMax) {
         this.responsesMax = Math.min(RESPONSES_MAX, queuedCountMax);
@@ -66,9 +77,8 @@ final class WatchResponseQueue implements WatchSink {
         this.stream = stream;
         this.sender = sender;
         this.metrics = metrics;
-        this.memory = watchMemory.open(
-                () -> stream.onEventLoop(this::drain),
-                () -> stream.onEventLoop(() -> stream.reset(EtcdErrors.WATCH_CLIENT_DOES_NOT_READ)));
+        this.share = share;
+        this.memory = stream.reserveIn(share, EtcdErrors.WATCH_CLIENT_DOES_NOT_READ);
     }
 
     /** Runs {@code task} when there is room again after a refusal. */
@@ -85,6 +95,7 @@ final class WatchResponseQueue implements WatchSink {
         if (!reserve(sizeBytes)) {
             hasRefused.set(true);
             if (!reserve(sizeBytes)) { // try again: a concurrent drain may have missed hasRefused
+                awaitMemory(sizeBytes);
                 return false;
             }
         }
@@ -106,7 +117,39 @@ final class WatchResponseQueue implements WatchSink {
     }
 
     private boolean reserve(long sizeBytes) {
-        return size.get() < responsesMax && (sizeBytes == 0 || memory.reserve(sizeBytes));
+        long granted = grantedBytes.get() == 0 ? 0 : grantedBytes.getAndSet(0);
+        long heldBytes = memory.sizeBytes() - granted;
+        boolean mayGrow = heldBytes == 0 || heldBytes + sizeBytes <= bytesMax();
+        boolean fits = size.get() < responsesMax
+                && !awaitsMemory
+                && (sizeBytes <= granted || (mayGrow && memory.tryAdd(sizeBytes - granted)));
+        if (granted > 0) {
+            memory.release(fits ? Math.max(0, granted - sizeBytes) : granted);
+        }
+        return fits;
+    }
+
+    /** A client that is behind gets no scarce memory. */
+    private long bytesMax() {
+        return memory.isWaitingForClient() && share.isScarce() ? 0 : STREAM_BYTES_MAX;
+    }
+
+    /** A stream that holds responses does not wait here: it tries again when they have left. */
+    private void awaitMemory(long sizeBytes) {
+        if (sizeBytes > 0 && memory.sizeBytes() == 0 && size.get() == 0 && !awaitsMemory) {
+            awaitsMemory = true;
+            stream.onEventLoop(() -> memory.await(sizeBytes, Integer.MAX_VALUE, isReserved -> {
+                grantedBytes.set(isReserved ? sizeBytes : 0);
+                awaitsMemory = false;
+                hasRefused.set(true);
+                stream.onEventLoop(this::drain);
+            }));
+        }
+    }
+
+    @Override
+    public Object connection() {
+        return memory.connection();
     }
 
     @Override
@@ -119,7 +162,7 @@ final class WatchResponseQueue implements WatchSink {
     }
 
     private boolean isFull() {
-        return size.get() >= responsesMax || !memory.hasRoom();
+        return size.get() >= responsesMax || awaitsMemory || memory.sizeBytes() - grantedBytes.get() > bytesMax() / 2;
     }
 
     /** Whether a response was refused and there has been no room since. */
@@ -190,7 +233,9 @@ final class WatchResponseQueue implements WatchSink {
     /** gRPC keeps sent responses in memory until the client is ready for more. */
     private void releaseSent() {
         boolean isReady = isReady();
-        memory.setStalled(!isReady);
+        if (!isSendingLarge && isReady == memory.isWaitingForClient()) {
+            memory.setWaitingForClient(!isReady);
+        }
         if (isReady && sentBytes > 0) {
             memory.release(sentBytes);
             sentBytes = 0;
@@ -207,33 +252,29 @@ final class WatchResponseQueue implements WatchSink {
     private void sendLarge(LargeEvents response, StoredElements events) {
         long startNs = System.nanoTime();
         isSendingLarge = true;
-        sender.sendLarge(
-                stream, response, events, watches.wantsFragments(response.watchId()), new WatchSender.Observer() {
-                    @Override
-                    public void onProgress() {
-                        memory.release(0);
-                    }
-
-                    @Override
-                    public void onEnd() {
-                        events.close();
-                        metrics.sent(response, startNs);
-                        isSendingLarge = false;
-                        stream.onEventLoop(WatchResponseQueue.this::drain);
-                    }
-                });
+        sender.sendLarge(stream, response, events, watches.wantsFragments(response.watchId()), memory, () -> {
+            events.close();
+            metrics.sent(response, startNs);
+            isSendingLarge = false;
+            stream.onEventLoop(this::drain);
+        });
     }
 
     /** Discards the remaining responses. */
     void close() {
         isClosed = true;
         discard();
+    }
+
+    /** The connection holds nothing of this stream any more. */
+    void onEnd() {
         memory.close();
     }
 
     private void discard() {
         for (QueuedResponse next = queue.poll(); next != null; next = queue.poll()) {
             metrics.dropped(next.response);
+            memory.release(next.sizeBytes);
             if (next.largeEvents != null) {
                 next.largeEvents.close();
             }

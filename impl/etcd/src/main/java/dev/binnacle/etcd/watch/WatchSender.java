@@ -1,6 +1,7 @@
 package dev.binnacle.etcd.watch;
 
 import dev.binnacle.etcd.api.WatchResponse;
+import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.parts.LargeMessage;
 import dev.binnacle.etcd.parts.LargeResponses;
 import dev.binnacle.etcd.parts.StoredElements;
@@ -14,14 +15,6 @@ public final class WatchSender {
     private final WatchResponseMapper mapper;
     private final LargeResponses largeResponses;
 
-    /** Is told how a large response proceeds. */
-    interface Observer {
-        void onProgress();
-
-        /** The response is sent, or its stream has ended. */
-        void onEnd();
-    }
-
     public WatchSender(WatchResponseMapper mapper, LargeResponses largeResponses) {
         this.mapper = mapper;
         this.largeResponses = largeResponses;
@@ -34,25 +27,28 @@ public final class WatchSender {
         mapper.send(response, usesFragments, stream::send);
     }
 
+    /** @param onEnd runs when the response is sent, or its stream has ended */
     void sendLarge(
             StreamingCall<WatchResponse> stream,
             LargeEvents response,
             StoredElements events,
             boolean usesFragments,
-            Observer observer) {
-        sendNext(stream, mapper.largeMessages(response, events, usesFragments).iterator(), observer);
+            Reservation memory,
+            Runnable onEnd) {
+        sendNext(stream, mapper.largeMessages(response, events, usesFragments).iterator(), memory, onEnd);
     }
 
-    private void sendNext(StreamingCall<WatchResponse> stream, Iterator<LargeMessage> messages, Observer observer) {
+    private void sendNext(
+            StreamingCall<WatchResponse> stream, Iterator<LargeMessage> messages, Reservation memory, Runnable onEnd) {
         if (stream.isClosed() || !messages.hasNext()) {
-            observer.onEnd();
+            onEnd.run();
             return;
         }
-        largeResponses.send(stream, messages.next(), observer::onProgress, isComplete -> {
+        largeResponses.send(stream, messages.next(), memory, isComplete -> {
             if (!isComplete) {
                 stream.close(EtcdErrors.WATCH_CLIENT_DOES_NOT_READ); // no event may follow those that are missing
             }
-            sendNext(stream, messages, observer);
+            sendNext(stream, messages, memory, onEnd);
         });
     }
 }

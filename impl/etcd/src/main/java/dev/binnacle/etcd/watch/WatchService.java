@@ -5,6 +5,8 @@ import dev.binnacle.etcd.api.WatchCreateRequest.FilterType;
 import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.etcd.api.WatchResponse;
+import dev.binnacle.etcd.memory.MemoryAccount;
+import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.MemberApi.WatchStreamHandle;
@@ -21,25 +23,23 @@ import dev.binnacle.store.watch.WatchRequest.Progress;
 import dev.binnacle.store.watch.WatchRequest.RejectedCreate;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** etcd's Watch service. Each gRPC stream has a watch stream of the store and a queue for its responses. */
 public final class WatchService {
+    /** What gRPC may hold for a new stream without a reservation, once there are many streams. */
+    private static final int SCARCE_UNSENT_BYTES_MAX = 2 << 10;
+
     private final MemberApi member;
     private final WatchSender sender;
     private final WatchMetrics metrics;
-    private final WatchMemory memory;
-    private final AtomicLong freeBytes;
+    private final MemoryAccount memory;
 
-    /** @param openBytesMax memory of all streams and watches, without their responses */
-    public WatchService(
-            MemberApi member, WatchSender sender, WatchMetrics metrics, WatchMemory memory, long openBytesMax) {
+    public WatchService(MemberApi member, WatchSender sender, WatchMetrics metrics, MemoryAccount memory) {
         this.member = member;
         this.sender = sender;
         this.metrics = metrics;
         this.memory = memory;
-        this.freeBytes = new AtomicLong(openBytesMax);
     }
 
     public ServerServiceDefinition definition(MethodFactory methods) {
@@ -52,12 +52,16 @@ public final class WatchService {
         if (member.isStoreOverloaded()) {
             return stream.refuse(EtcdErrors.of(RequestFailure.TOO_MANY_REQUESTS));
         }
-        OpenWatches watches = OpenWatches.tryOpen(freeBytes, metrics);
+        OpenWatches watches =
+                OpenWatches.tryOpen(memory.of(Share.WATCHES).newReservation(stream.connection()), metrics);
         if (watches == null) {
             return stream.refuse(EtcdErrors.TOO_MANY_WATCHES);
         }
-        WatchResponseQueue responseQueue =
-                new WatchResponseQueue(stream, sender, metrics, memory, watches, member.queuedCountMax());
+        if (memory.of(Share.WATCHES).isScarce()) {
+            stream.limitUnsentBytes(SCARCE_UNSENT_BYTES_MAX);
+        }
+        WatchResponseQueue responseQueue = new WatchResponseQueue(
+                stream, sender, metrics, memory.of(Share.EVENTS), watches, member.queuedCountMax());
         WatchStreamHandle storeStream = member.openWatchStream(responseQueue);
         WatchRequestListener requestListener = new WatchRequestListener(stream, storeStream, responseQueue, watches);
         responseQueue.onSpace(requestListener::onSpace);
@@ -180,6 +184,11 @@ public final class WatchService {
         @Override
         public void onReady() {
             responseQueue.drain();
+        }
+
+        @Override
+        public void onEnd() {
+            responseQueue.onEnd();
         }
     }
 }

@@ -51,7 +51,7 @@ class DirectCallHandlerTest {
 
     /** Has memory for one response with the large value. */
     private final TestServer server =
-            new TestServer(TestServer.withLimits(new ServerConfig.ServerLimits(1 << 20, 128, 100, 2, 100_000)));
+            new TestServer(TestServer.withLimits(new ServerConfig.ServerLimits(1 << 20, 128, 100, 2, 1_200_000)));
 
     @AfterEach
     void close() {

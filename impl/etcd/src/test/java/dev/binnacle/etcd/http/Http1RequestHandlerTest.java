@@ -2,6 +2,7 @@ package dev.binnacle.etcd.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.etcd.fixture.TestServer;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class Http1RequestHandlerTest {
     private final List<HttpExchange> exchanges = new ArrayList<>();
     private final EmbeddedChannel connection = new EmbeddedChannel(new Http1RequestHandler(
-            new LimitedHttpService((request, exchange) -> exchanges.add(exchange), 1000, RequestMemory.of(0)),
+            new LimitedHttpService((request, exchange) -> exchanges.add(exchange), 1000, TestServer.ampleMemory()),
             new HttpClientIdentity(false, Optional.empty(), null)));
 
     @BeforeEach

@@ -7,10 +7,10 @@ import static dev.binnacle.etcd.fixture.RawHttp2Client.HEADERS;
 import static dev.binnacle.etcd.fixture.RawHttp2Client.RST_STREAM;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.etcd.ServerConfig;
 import dev.binnacle.etcd.fixture.RawHttp1Client;
 import dev.binnacle.etcd.fixture.RawHttp2Client;
 import dev.binnacle.etcd.fixture.TestServer;
+import dev.binnacle.etcd.memory.Share;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -19,12 +19,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestMemoryTest {
-    private static final int PERMIT_COUNT = 10;
+    private static final int PERMIT_COUNT = 40;
     private static final String LARGE_VALUE = "A".repeat(400_000);
     private static final String PUT = "/etcdserverpb.KV/Put";
 
-    private final TestServer server = new TestServer(
-            TestServer.withLimits(new ServerConfig.ServerLimits(1 << 20, 128, 1000, 2, PERMIT_COUNT << 10)));
+    private final TestServer server =
+            new TestServer(TestServer.withLimits(TestServer.limitsWith(Share.CALLS, (PERMIT_COUNT << 10) + 512)));
 
     @AfterEach
     void close() {
@@ -92,7 +92,7 @@ class RequestMemoryTest {
 
     @Test
     void calls_beyond_the_limit_are_refused_until_others_end() throws IOException {
-        int lastId = 2 * (RequestMemory.CALLS_WITHOUT_PERMIT + PERMIT_COUNT) + 1;
+        int lastId = 2 * (GrpcRequestLimiter.CALLS_WITHOUT_PERMIT + PERMIT_COUNT) + 1;
         try (RawHttp2Client client = new RawHttp2Client(server.address())) {
             for (int streamId = 1; streamId <= lastId; streamId += 2) {
                 open(client, streamId, PUT);

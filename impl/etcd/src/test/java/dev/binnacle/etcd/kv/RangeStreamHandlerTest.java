@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RangeStreamHandlerTest {
     private static final int CHUNK_BYTES_TARGET = 4000;
     private static final ServerConfig.ServerLimits LIMITS =
-            new ServerConfig.ServerLimits(CHUNK_BYTES_TARGET, 128, 100, 2, 100_000);
+            new ServerConfig.ServerLimits(CHUNK_BYTES_TARGET, 128, 100, 2, 1_200_000);
 
     private SteppedServer server = new SteppedServer(LIMITS, StoreConfig.DEFAULT);
 

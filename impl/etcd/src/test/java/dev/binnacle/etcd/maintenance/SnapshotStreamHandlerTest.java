@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.protobuf.ByteString;
-import dev.binnacle.etcd.ServerConfig;
 import dev.binnacle.etcd.api.MaintenanceGrpc;
 import dev.binnacle.etcd.api.SnapshotRequest;
 import dev.binnacle.etcd.api.SnapshotResponse;
 import dev.binnacle.etcd.fixture.SteppedCall;
 import dev.binnacle.etcd.fixture.SteppedPool;
 import dev.binnacle.etcd.fixture.SteppedServer;
+import dev.binnacle.etcd.fixture.TestServer;
+import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.etcd.rpc.MaintenanceApi.DatabaseCopy;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.mvcc.StoreConfig;
@@ -26,7 +27,7 @@ class SnapshotStreamHandlerTest {
     private static final int CHUNK_BYTES = 32 << 10;
 
     private final SteppedServer server =
-            new SteppedServer(new ServerConfig.ServerLimits(1 << 20, 128, 100, 2, 5 << 20), StoreConfig.DEFAULT);
+            new SteppedServer(TestServer.limitsWith(Share.RESPONSES, 15 << 20), StoreConfig.DEFAULT);
     private int closedCount;
 
     private SteppedCall<SnapshotRequest, SnapshotResponse> snapshot(byte[] file, long sizeBytes, int receivableCount) {

@@ -3,7 +3,9 @@ package dev.binnacle.etcd.parts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.etcd.direct.PartWriter;
-import dev.binnacle.etcd.http.ClientMemory;
+import dev.binnacle.etcd.memory.ClientConnection;
+import dev.binnacle.etcd.memory.ClientMemory;
+import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.etcd.rpc.PartChannel;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -15,7 +17,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,12 @@ class PartSenderTest {
     private ClientMemory memory = memoryOfParts(4);
 
     private ClientMemory memoryOfParts(int count) {
-        return new ClientMemory((long) count * PART_BYTES, () -> TimeUnit.MILLISECONDS.toNanos(nowMs));
+        return new ClientMemory(
+                Share.PARTS,
+                () -> (long) count * PART_BYTES,
+                0,
+                loop.eventLoop(),
+                () -> TimeUnit.MILLISECONDS.toNanos(nowMs));
     }
 
     private final class Client implements PartWriter {
@@ -48,9 +54,13 @@ class PartSenderTest {
 
         Client(List<Section> sections) {
             loop.freezeTime();
-            PartChannel channel = new PartChannel(this, loop.eventLoop(), "a test", () -> {});
+            PartChannel channel = new PartChannel(
+                    this,
+                    loop.eventLoop(),
+                    "a test",
+                    memory.newReservation(new ClientConnection(), loop.eventLoop(), () -> {}));
             new PartSender(
-                            new PartSender.Resources(readers, memory, loop.eventLoop(), PART_BYTES),
+                            new PartSender.Resources(connection -> readers, memory, loop.eventLoop(), PART_BYTES),
                             new MessageParts(sections, PART_BYTES),
                             channel,
                             isComplete -> outcome = isComplete ? "complete" : "ended")
@@ -123,7 +133,7 @@ class PartSenderTest {
         List<Client> stalled = List.of(new Client(5, PART_BYTES), new Client(5, PART_BYTES));
         Client waiting = new Client(1, PART_BYTES);
 
-        advanceMs(29_000);
+        advanceMs(9_000);
         assertThat(waiting.unread).isEmpty();
         advanceMs(1_000);
         advanceMs(10);
@@ -162,7 +172,7 @@ class PartSenderTest {
     void a_failed_read_ends_the_response_when_the_other_reads_are_over_and_frees_its_memory() {
         Deque<Runnable> reads = new ArrayDeque<>();
         readers = reads::add;
-        memory = memoryOfParts(16);
+        memory = memoryOfParts(8);
         Client client = new Client(List.of(new UnreadableItem(), item(1, PART_BYTES), item(2, PART_BYTES)));
 
         reads.removeLast().run();
@@ -175,24 +185,21 @@ class PartSenderTest {
 
         assertThat(client.outcome).isEqualTo("ended");
         assertThat(client.received).isEmpty();
-        assertThat(memory.newReservation(new AtomicLong(), loop.eventLoop(), () -> {})
-                        .tryAdd(2 * PART_BYTES))
-                .isTrue();
-        assertThat(memory.isScarce()).isFalse();
+        assertThat(memory.usedBytes()).isZero();
     }
 
     @Test
     void a_client_that_reads_slowly_is_not_ended_for_the_parts_that_were_read_ahead() {
         memory = memoryOfParts(64);
         Client slow = new Client(8, PART_BYTES);
-        advanceMs(20_000);
+        advanceMs(9_000);
         slow.read();
         for (int count = 0; count < 32; count++) {
             var unused = new Client(5, PART_BYTES); // the last ones wait for memory
         }
 
         for (int part = 1; part < 8; part++) {
-            advanceMs(20_000);
+            advanceMs(9_000);
             slow.read();
         }
 

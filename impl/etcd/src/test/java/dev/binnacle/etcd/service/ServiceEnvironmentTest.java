@@ -3,6 +3,7 @@ package dev.binnacle.etcd.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.etcd.fixture.TestServer;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -11,7 +12,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import org.junit.jupiter.api.Test;
 
 class ServiceEnvironmentTest {
-    private final ServiceEnvironment environment = ServiceEnvironment.ofSystem(new ScheduledThreadPoolExecutor(0));
+    private final ServiceEnvironment environment =
+            ServiceEnvironment.ofSystem(new ScheduledThreadPoolExecutor(0), TestServer.ampleMemory());
 
     @Test
     void the_threads_of_a_pool_have_its_name_and_keep_no_process_alive() throws Exception {

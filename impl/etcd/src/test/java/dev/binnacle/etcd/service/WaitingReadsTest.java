@@ -29,7 +29,7 @@ class WaitingReadsTest {
 
     private static SteppedServer serverWithKeys() {
         var server =
-                new SteppedServer(new ServerConfig.ServerLimits(1 << 20, 128, 100, 2, 100_000), StoreConfig.DEFAULT);
+                new SteppedServer(new ServerConfig.ServerLimits(1 << 20, 128, 100, 2, 1_200_000), StoreConfig.DEFAULT);
         for (int i = 0; i < 20; i++) {
             server.put("k" + i, "v".repeat(10_000));
         }
@@ -59,8 +59,7 @@ class WaitingReadsTest {
         holder.receiveAll();
 
         for (SteppedCall<?, ?> call : calls) {
-            assertThat(call.outcome()).isEqualTo("open");
-            server.advanceMs(10);
+
             assertThat(call.outcome()).isEqualTo("OK");
             assertThat(call.reservedBytes()).isZero();
         }
@@ -79,17 +78,6 @@ class WaitingReadsTest {
     }
 
     @Test
-    void a_read_is_refused_when_no_read_has_got_memory_for_ten_seconds() {
-        var call = list();
-        server.advanceMs(9_990);
-        assertThat(call.outcome()).isEqualTo("open");
-
-        server.advanceMs(10);
-
-        assertThat(call.outcome()).contains("no memory for its response");
-    }
-
-    @Test
     void a_read_waits_for_a_minute_while_earlier_ones_are_served() {
         List<SteppedCall<?, ?>> earlier =
                 Stream.<SteppedCall<?, ?>>generate(this::unreadList).limit(10).toList();
@@ -104,6 +92,18 @@ class WaitingReadsTest {
 
         assertThat(earlier).allMatch(call -> call.outcome().equals("OK"));
         assertThat(last.outcome()).contains("no memory for its response");
+    }
+
+    @Test
+    void a_read_gets_the_memory_of_a_client_that_has_not_read_for_ten_seconds() {
+        var call = list();
+
+        server.advanceMs(9_900);
+        assertThat(call.outcome()).isEqualTo("open");
+        server.advanceMs(100);
+
+        assertThat(holder.isReset()).isTrue();
+        assertThat(call.outcome()).isEqualTo("OK");
     }
 
     @Test

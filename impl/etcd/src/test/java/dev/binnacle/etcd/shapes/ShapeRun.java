@@ -17,6 +17,7 @@ import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.etcd.fixture.SteppedCall;
 import dev.binnacle.etcd.fixture.SteppedServer;
 import dev.binnacle.etcd.fixture.TestServer;
+import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.shapes.Shape.Habit;
 import dev.binnacle.etcd.token.TokenProvider;
 import dev.binnacle.store.KeyRange;
@@ -27,7 +28,6 @@ import dev.binnacle.store.mvcc.StoreConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -41,10 +41,10 @@ final class ShapeRun {
     private final FlatBackend backend = new FlatBackend();
     private final KeySpace store = KeySpace.open(backend, new StoreConfig(HEAP_BYTES / 4, 256 << 10, 0));
     private final SteppedServer server = new SteppedServer(
-            new ServerConfig.ServerLimits(1 << 20, 128, 1000, 2, HEAP_BYTES / 8),
+            new ServerConfig.ServerLimits(1 << 20, 128, 1000, 2, HEAP_BYTES),
             store,
             TokenProvider.simple(Duration.ofDays(1)));
-    private final List<AtomicLong> connections;
+    private final List<ClientConnection> connections;
     private final List<SteppedCall<WatchRequest, WatchResponse>> streams = new ArrayList<>();
     private final List<SteppedCall<RangeRequest, RangeResponse>> lists = new ArrayList<>();
     private final ShapeMeter meter = new ShapeMeter(this::jobUnits);
@@ -53,8 +53,9 @@ final class ShapeRun {
 
     ShapeRun(Shape shape) {
         this.shape = shape;
-        this.connections =
-                Stream.generate(AtomicLong::new).limit(shape.connectionCount()).toList();
+        this.connections = Stream.generate(ClientConnection::new)
+                .limit(shape.connectionCount())
+                .toList();
     }
 
     private long jobUnits() {
@@ -191,7 +192,7 @@ final class ShapeRun {
     }
 
     private void watch() {
-        for (AtomicLong connection : connections) {
+        for (ClientConnection connection : connections) {
             server.connection = connection;
             var stream = server.open(WatchGrpc.getWatchMethod());
             stream.passResponsesTo(

@@ -3,15 +3,20 @@ package dev.binnacle.etcd.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.etcd.ServerConfig.ServerLimits;
+import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.etcd.fixture.TestServer;
 import dev.binnacle.etcd.fixture.WatchClient;
+import dev.binnacle.etcd.memory.Share;
 import io.grpc.Context;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class OpenWatchesTest {
-    private static final ServerLimits LIMITS = new ServerLimits(1 << 20, 128, 1000, 2, 32 << 10);
+    private static final int SHARE_BYTES = 64 << 10;
+    private static final ServerLimits LIMITS = TestServer.limitsWith(Share.WATCHES, SHARE_BYTES);
 
     private final TestServer server = new TestServer(TestServer.withLimits(LIMITS));
 
@@ -22,7 +27,7 @@ class OpenWatchesTest {
 
     /** Returns the number of watches before the first refusal. */
     private static int fill(WatchClient client, String key) {
-        for (int count = 0; count <= LIMITS.openWatchBytesMax() / OpenWatches.WATCH_BYTES; count++) {
+        for (int count = 0; count <= SHARE_BYTES / OpenWatches.WATCH_BYTES; count++) {
             WatchResponse response = client.create(key).next();
             if (response.getCanceled()) {
                 assertThat(response.getCancelReason()).contains("too many watches");
@@ -36,13 +41,16 @@ class OpenWatchesTest {
     void a_client_that_never_cancels_is_refused_while_its_watches_and_other_clients_go_on() {
         WatchClient leaking = server.watch();
         assertThat(fill(leaking, "k")).isGreaterThan(100);
-        WatchClient other = server.watch().create("k");
+        ManagedChannel second =
+                NettyChannelBuilder.forAddress(server.address()).usePlaintext().build();
+        WatchClient other = new WatchClient(WatchGrpc.newStub(second)).create("k");
         assertThat(other.next().getCanceled()).isFalse();
 
         server.put("k", "v");
 
         assertThat(leaking.next().getEventsCount()).isOne();
         assertThat(other.next().getEventsCount()).isOne();
+        second.shutdownNow();
     }
 
     @Test
@@ -76,7 +84,7 @@ class OpenWatchesTest {
     @Test
     void streams_without_watches_count_too() {
         server.put("connected", ""); // streams now arrive in their order
-        for (int i = 0; i < LIMITS.openWatchBytesMax() / OpenWatches.STREAM_BYTES; i++) {
+        for (int i = 0; i < SHARE_BYTES / OpenWatches.STREAM_BYTES; i++) {
             server.watch();
         }
 

@@ -3,11 +3,14 @@ package dev.binnacle.etcd.watch;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.etcd.fixture.TestServer;
+import dev.binnacle.etcd.memory.ClientConnection;
+import dev.binnacle.etcd.memory.Reservation;
+import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.statemachine.metrics.MetricFactory;
 import dev.binnacle.store.watch.WatchResponse;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** The exact amounts that {@link OpenWatches} takes and returns. */
@@ -15,53 +18,32 @@ class WatchAccountingTest {
     private static final int STREAM_BYTES = OpenWatches.STREAM_BYTES;
     private static final int WATCH_BYTES = OpenWatches.WATCH_BYTES;
 
-    private final AtomicLong freeBytes = new AtomicLong(100_000);
+    private final Reservation memory =
+            TestServer.ampleMemory().of(Share.WATCHES).newReservation(new ClientConnection());
     private final WatchMetrics metrics = new WatchMetrics(new MetricFactory(new PrometheusRegistry()));
 
     private OpenWatches open() {
-        return requireNonNull(OpenWatches.tryOpen(freeBytes, metrics));
-    }
-
-    @Test
-    void a_stream_may_take_the_last_byte() {
-        freeBytes.set(STREAM_BYTES - 1);
-        assertThat(OpenWatches.tryOpen(freeBytes, metrics)).isNull();
-        assertThat(freeBytes).hasValue(STREAM_BYTES - 1);
-
-        freeBytes.set(STREAM_BYTES);
-        assertThat(OpenWatches.tryOpen(freeBytes, metrics)).isNotNull();
-        assertThat(freeBytes).hasValue(0);
-    }
-
-    @Test
-    void a_watch_leaves_an_eighth_of_what_its_stream_holds_to_others() {
-        OpenWatches watches = open();
-        freeBytes.set(STREAM_BYTES / 8 + WATCH_BYTES + 10);
-
-        assertThat(watches.tryRequest(false, 11)).isFalse();
-        assertThat(watches.tryRequest(false, 10)).isTrue();
-
-        assertThat(freeBytes).hasValue(STREAM_BYTES / 8);
+        return requireNonNull(OpenWatches.tryOpen(memory, metrics));
     }
 
     @Test
     void each_watch_returns_its_own_memory_once() {
         OpenWatches watches = open();
         assertThat(watches.tryRequest(false, 1)).isTrue();
-        assertThat(watches.tryRequest(false, 1_000_000)).isFalse();
+        assertThat(watches.tryRequest(false, 1_000_000_000)).isFalse();
         assertThat(watches.tryRequest(false, 20)).isTrue();
         WatchResponse refused = new WatchResponse.Refused(-1, 1, WatchResponse.InvalidWatch.EMPTY_RANGE);
 
         watches.onResponse(new WatchResponse.Created(5, 1));
         watches.onResponse(refused);
         watches.onResponse(refused);
-        assertThat(freeBytes).hasValue(100_000 - STREAM_BYTES - WATCH_BYTES - 1);
+        assertThat(memory.sizeBytes()).isEqualTo(STREAM_BYTES + WATCH_BYTES + 1);
         watches.onResponse(new WatchResponse.Canceled(5, 1, 0));
         watches.onResponse(new WatchResponse.Canceled(5, 1, 0));
-        assertThat(freeBytes).hasValue(100_000 - STREAM_BYTES);
+        assertThat(memory.sizeBytes()).isEqualTo(STREAM_BYTES);
         watches.close();
 
-        assertThat(freeBytes).hasValue(100_000);
+        assertThat(memory.sizeBytes()).isZero();
     }
 
     @Test
@@ -74,7 +56,7 @@ class WatchAccountingTest {
         watches.onResponse(new WatchResponse.Canceled(5, 1, 0));
 
         assertThat(watches.tryRequest(false, 1)).isFalse();
-        assertThat(freeBytes).hasValue(100_000);
+        assertThat(memory.sizeBytes()).isZero();
     }
 
     @Test

@@ -2,12 +2,13 @@ package dev.binnacle.etcd.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.etcd.ServerConfig;
 import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.etcd.fixture.SteppedCall;
 import dev.binnacle.etcd.fixture.SteppedServer;
+import dev.binnacle.etcd.fixture.TestServer;
+import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.store.Event;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.mvcc.StoreConfig;
@@ -28,7 +29,7 @@ final class WatchQueueRaces {
     private static final int REVISION_COUNT = 12;
 
     private final SteppedServer server =
-            new SteppedServer(new ServerConfig.ServerLimits(1 << 20, 128, 100, 2, MEMORY_BYTES), StoreConfig.DEFAULT);
+            new SteppedServer(TestServer.limitsWith(Share.EVENTS, MEMORY_BYTES), StoreConfig.DEFAULT);
     private long acceptedRevision; // owned by the store thread
     private int readyCountAtOffer; // owned by the store thread
 
@@ -60,14 +61,7 @@ final class WatchQueueRaces {
         store.join();
         server.run();
 
-        server.open(WatchGrpc.getWatchMethod()).receive(0);
-        WatchSink next = server.member.watchSink;
-        assertThat(next.offer(eventOf(1, MEMORY_BYTES / 2)) && next.offer(eventOf(2, MEMORY_BYTES / 2)))
-                .as("all memory is free")
-                .isTrue();
-        assertThat(next.offer(eventOf(3, 100)))
-                .as("no more than all memory is free")
-                .isFalse();
+        assertThat(server.reservedBytes()).as("all memory is free").isZero();
     }
 
     private void offerUntilRefused(WatchSink queue) {

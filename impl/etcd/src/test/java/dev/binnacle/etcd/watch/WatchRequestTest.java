@@ -4,7 +4,6 @@ import static dev.binnacle.etcd.fixture.TestServer.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.binnacle.etcd.ServerConfig;
 import dev.binnacle.etcd.api.WatchCancelRequest;
 import dev.binnacle.etcd.api.WatchCreateRequest;
 import dev.binnacle.etcd.api.WatchGrpc;
@@ -14,6 +13,8 @@ import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.etcd.fixture.SteppedCall;
 import dev.binnacle.etcd.fixture.SteppedPool;
 import dev.binnacle.etcd.fixture.SteppedServer;
+import dev.binnacle.etcd.fixture.TestServer;
+import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.store.Permission;
 import dev.binnacle.store.mvcc.StoreConfig;
 import org.junit.jupiter.api.Test;
@@ -61,23 +62,14 @@ class WatchRequestTest {
         assertThat(server.member.openWatchStreams).hasValue(0);
     }
 
-    @Test
-    void a_stream_needs_memory_of_its_own() {
-        var limits = new ServerConfig.ServerLimits(1 << 20, 128, 100, 2, OpenWatches.STREAM_BYTES / 2);
-        SteppedServer small = new SteppedServer(limits, StoreConfig.DEFAULT);
-
-        assertThat(small.open(WatchGrpc.getWatchMethod()).outcome()).isEqualTo("open");
-        assertThat(small.open(WatchGrpc.getWatchMethod()).outcome()).contains("too many watches");
-    }
-
     @ParameterizedTest
     @CsvSource({"1000, false", "1001, true"})
     void both_ends_of_a_range_count_towards_the_memory(int endBytes, boolean isRefused) {
-        long neededBytes = OpenWatches.STREAM_BYTES * 9 / 8 + OpenWatches.WATCH_BYTES + 2000;
-        var limits = new ServerConfig.ServerLimits(1 << 20, 128, 100, 2, neededBytes / 2);
+        long neededBytes = OpenWatches.STREAM_BYTES + OpenWatches.WATCH_BYTES + 41_000;
+        var limits = TestServer.limitsWith(Share.WATCHES, neededBytes);
         var client = new SteppedServer(limits, StoreConfig.DEFAULT).open(WatchGrpc.getWatchMethod());
 
-        client.send(create("a".repeat(1000), "b".repeat(endBytes), 0));
+        client.send(create("a".repeat(40_000), "b".repeat(endBytes), 0));
 
         assertThat(client.responses()).extracting(WatchResponse::getCanceled).containsExactly(isRefused);
     }

@@ -2,12 +2,13 @@ package dev.binnacle.etcd.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.etcd.ServerConfig;
 import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.etcd.fixture.SteppedCall;
 import dev.binnacle.etcd.fixture.SteppedServer;
+import dev.binnacle.etcd.fixture.TestServer;
+import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.store.Event;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.mvcc.StoreConfig;
@@ -27,7 +28,7 @@ class WatchResponseQueueTest {
     private static final Progress PROGRESS = new Progress(-1, 1);
 
     private final SteppedServer server =
-            new SteppedServer(new ServerConfig.ServerLimits(MIB, 128, 100, 2, 2 * MIB), StoreConfig.DEFAULT);
+            new SteppedServer(TestServer.limitsWith(Share.EVENTS, 2 * MIB), StoreConfig.DEFAULT);
 
     private record OpenStream(SteppedCall<WatchRequest, WatchResponse> client, WatchSink queue) {}
 
@@ -159,18 +160,18 @@ class WatchResponseQueueTest {
     }
 
     @Test
-    void a_stream_is_reset_if_its_client_does_not_read_for_two_sweeps_while_another_waits() {
+    void a_stream_is_reset_if_its_client_does_not_read_for_ten_seconds_while_another_waits() {
         OpenStream stalled = openWithoutReading();
         OpenStream waiting = openWithoutReading();
         waiting.client.receiveAll();
         offer(stalled, eventsOf(2 * MIB));
 
         assertThat(offer(waiting, eventsOf(MIB))).isFalse();
-        server.advanceMs(500);
+        server.advanceMs(5_000);
         assertThat(offer(waiting, eventsOf(MIB))).isFalse();
-        server.advanceMs(499);
+        server.advanceMs(4_900);
         assertThat(stalled.client.outcome()).isEqualTo("open");
-        server.advanceMs(1);
+        server.advanceMs(100);
 
         assertThat(stalled.client.outcome()).startsWith("UNAVAILABLE: etcdserver: the client does not read");
         assertThat(stalled.client.isReset()).isTrue();

@@ -43,6 +43,11 @@ final class LeaderLeases implements StoreObserver {
     private volatile boolean isScanning;
     private long overdueFromNs;
     private long stoodStillNs;
+
+    /** The last lease of a scan that has left others. When its revoke is applied, the next scan follows at once. */
+    private long lastOfFullScan;
+
+    private boolean isScanDue;
     private final LongAdder renewals = new LongAdder();
     private final LongAdder expirations = new LongAdder();
 
@@ -90,6 +95,10 @@ final class LeaderLeases implements StoreObserver {
             leadershipEpoch = clock.leadershipEpoch();
             awaitsFirstEntry = false;
             isPrimary = true;
+        }
+        if (isScanDue) {
+            isScanDue = false;
+            scan();
         }
     }
 
@@ -158,6 +167,7 @@ final class LeaderLeases implements StoreObserver {
                 expirations.increment();
             }
             clock.revoked(revoke.leaseId());
+            isScanDue |= lastOfFullScan != 0 && revoke.leaseId() == lastOfFullScan;
         }
     }
 
@@ -191,7 +201,9 @@ final class LeaderLeases implements StoreObserver {
 
     private void revokeExpired() {
         Invariant.check(isPrimary, "only a leader that has applied an entry of its term lets leases expire");
-        for (long leaseId : clock.expired(nowMs(), REVOKES_PER_SCAN_MAX)) {
+        List<Long> expired = clock.expired(nowMs(), REVOKES_PER_SCAN_MAX);
+        lastOfFullScan = expired.size() == REVOKES_PER_SCAN_MAX ? expired.get(expired.size() - 1) : 0;
+        for (long leaseId : expired) {
             revokeProposer.propose(term, new Command.LeaseRevoke(leaseId));
         }
     }

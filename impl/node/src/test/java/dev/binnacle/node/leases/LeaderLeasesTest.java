@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LeaderLeasesTest {
     private static final View NO_LEASES = (View) Proxy.newProxyInstance(
@@ -122,5 +124,35 @@ class LeaderLeasesTest {
 
         leases.applied(revoke, new StoreResponse(1, new Result.Done()));
         assertThat(leases.renew(7)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2_000, 20_000})
+    void any_number_of_leases_expire_as_quickly_as_they_are_applied_and_a_later_one_does_not_wait_for_them(int count) {
+        List<Command.LeaseRevoke> revokes = new ArrayList<>();
+        AtomicLong leaseNs = new AtomicLong();
+        Clock clock = (Clock) Proxy.newProxyInstance(
+                Clock.class.getClassLoader(),
+                new Class<?>[] {Clock.class},
+                (proxy, method, arguments) -> method.getName().equals("leaseTimeNs") ? leaseNs.get() : 0L);
+        LeaderLeases many =
+                new LeaderLeases(clock, 1_000, path -> path.accept(true), (term, revoke) -> revokes.add(revoke));
+        lead(many, 2, NO_LEASES);
+        for (int id = 1; id <= count; id++) {
+            long ttlSeconds = id == 1 ? 3 : 2;
+            many.applied(
+                    new Command.LeaseGrant(id, ttlSeconds),
+                    new StoreResponse(1, new Result.LeaseGrant(id, ttlSeconds)));
+        }
+        leaseNs.set(AFTER_EXPIRY_NS);
+
+        many.scan();
+        assertThat(revokes).as("the first scan").hasSize(500).contains(new Command.LeaseRevoke(1));
+        for (int next = 0; next < revokes.size(); next++) {
+            many.applied(revokes.get(next), new StoreResponse(1, new Result.Done()));
+            many.published(NO_LEASES, 2);
+        }
+
+        assertThat(revokes.size()).as("revokes without another timer").isEqualTo(count);
     }
 }

@@ -1,6 +1,7 @@
 package dev.binnacle.simulation.machine;
 
 import dev.binnacle.etcd.http.SharedPortNegotiator;
+import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.rpc.ReceivedMessage;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
@@ -10,7 +11,6 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** Both ends of a gRPC call, with the order of events and the flow control that the services rely on. */
@@ -47,7 +47,7 @@ final class SimulatedCall<Q, R> extends ServerCall<ReceivedMessage<Q>, R> implem
         Attributes.Builder builder = Attributes.newBuilder()
                 .set(SharedPortNegotiator.EVENT_LOOP, loop)
                 .set(SharedPortNegotiator.CALL_RESET, error -> this::disconnect)
-                .set(SharedPortNegotiator.UNREAD_BYTES, new AtomicLong());
+                .set(SharedPortNegotiator.CONNECTION, new ClientConnection());
         this.attributes = (caller.commonName().isEmpty()
                         ? builder
                         : builder.set(SharedPortNegotiator.COMMON_NAME, caller.commonName()))

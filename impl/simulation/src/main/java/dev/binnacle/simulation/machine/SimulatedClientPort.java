@@ -3,6 +3,7 @@ package dev.binnacle.simulation.machine;
 import dev.binnacle.config.AuthenticationFactory;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.etcd.EtcdServices;
+import dev.binnacle.etcd.memory.MemoryAccount;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.ReceivedMessage;
 import dev.binnacle.etcd.rpc.RpcMetrics;
@@ -53,6 +54,7 @@ final class SimulatedClientPort implements ClientPort {
         TokenProvider tokens = rules.usesSignedTokens()
                 ? TokenProvider.jwt(SigningKey.ofSecret(new byte[32]), Duration.ofDays(1))
                 : flags.tokenProvider();
+        SimulatedExecutor timer = process.newExecutor("timer");
         this.services = new EtcdServices(
                 config.clientPort(),
                 new AuthenticationConfig(tokens, flags.bcryptCost(), true),
@@ -60,10 +62,15 @@ final class SimulatedClientPort implements ClientPort {
                 registry,
                 new RpcMetrics(registry, false, Duration.ofDays(1)),
                 new ServiceEnvironment(
-                        process.newExecutor("timer"),
+                        timer,
                         (name, threads, waiting) -> process.newExecutor(name),
                         process::nowNs,
-                        process.random()));
+                        process.random(),
+                        new MemoryAccount(
+                                config.clientPort().limits().heapBytes(),
+                                () -> member.view().heapBytes(),
+                                timer,
+                                process::nowNs)));
         for (ServerServiceDefinition service : services.definitions()) {
             service.getMethods()
                     .forEach(method -> methods.put(method.getMethodDescriptor().getFullMethodName(), method));

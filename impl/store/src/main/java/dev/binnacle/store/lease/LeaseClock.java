@@ -1,28 +1,20 @@
 package dev.binnacle.store.lease;
 
 import dev.binnacle.store.mvcc.View.LeaseInfo;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The expiry times of leases, which only the leader keeps. They are not replicated: after a leader change a lease can
  * live longer than its TTL, but never shorter. Has no clock of its own: {@code nowMs} is the time of a monotonic clock.
  */
 public final class LeaseClock {
-    /**
-     * Interval for calls of {@link #expired}. With {@link #REVOKES_PER_SCAN_MAX}, it limits revokes to 1000 per second,
-     * as in etcd.
-     */
-    public static final long SCAN_INTERVAL_MS = 500;
-
-    public static final int REVOKES_PER_SCAN_MAX = 500;
 
     /**
      * Time after which a lease that is still not revoked is reported again: the revoke can get lost at a leader change
@@ -130,16 +122,19 @@ public final class LeaseClock {
     }
 
     /**
-     * At most {@code countMax} expired leases, earliest deadline first. A lease that is not revoked is returned again
-     * after 3 s.
+     * At most {@code countMax} expired leases, earliest deadline first. If more have expired, the last quarter are the
+     * latest ones, so that a lock does not outlive its time behind a mass of other leases. A lease that is not revoked is
+     * returned again after 3 s.
      */
     public List<Long> expired(long nowMs, int countMax) {
-        List<LeaseDeadline> due = new ArrayList<>();
-        Iterator<LeaseDeadline> iterator = byNextCheck.iterator();
-        @Nullable LeaseDeadline next = iterator.hasNext() ? iterator.next() : null;
-        while (next != null && next.nextCheckMs <= nowMs && due.size() < countMax) {
-            due.add(next);
-            next = iterator.hasNext() ? iterator.next() : null;
+        NavigableSet<LeaseDeadline> all = byNextCheck.headSet(new LeaseDeadline(Long.MAX_VALUE, 0, nowMs, nowMs), true);
+        Set<LeaseDeadline> due = new TreeSet<>(byNextCheck.comparator());
+        for (Iterator<LeaseDeadline> latest = all.descendingIterator();
+                latest.hasNext() && due.size() < countMax / 4; ) {
+            due.add(latest.next());
+        }
+        for (Iterator<LeaseDeadline> earliest = all.iterator(); earliest.hasNext() && due.size() < countMax; ) {
+            due.add(earliest.next());
         }
         for (LeaseDeadline deadline : due) {
             replace(new LeaseDeadline(deadline.leaseId, deadline.ttlSeconds, deadline.deadlineMs, nowMs + RETRY_MS));

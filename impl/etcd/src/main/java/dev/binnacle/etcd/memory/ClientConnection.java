@@ -1,0 +1,16 @@
+package dev.binnacle.etcd.memory;
+
+import java.util.concurrent.atomic.AtomicLongArray;
+
+/** The unit of fairness: connections take turns, and the reserves go to those that hold little. Thread-safe. */
+public final class ClientConnection {
+    private final AtomicLongArray heldBytes = new AtomicLongArray(Share.values().length);
+
+    public long heldBytes(Share share) {
+        return heldBytes.get(share.ordinal());
+    }
+
+    void add(Share share, long sizeBytes) {
+        heldBytes.addAndGet(share.ordinal(), sizeBytes);
+    }
+}

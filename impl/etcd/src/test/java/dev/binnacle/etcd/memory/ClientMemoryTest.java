@@ -1,0 +1,103 @@
+package dev.binnacle.etcd.memory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ClientMemoryTest {
+    private static final int MIB = 1 << 20;
+
+    private final EmbeddedChannel loop = new EmbeddedChannel();
+    private long nowNs;
+    private final ClientMemory memory =
+            new ClientMemory(Share.RESPONSES, () -> 8 * MIB, MIB, loop.eventLoop(), () -> nowNs);
+    private final List<String> events = new ArrayList<>();
+
+    private Reservation call(String name, long sizeBytes) {
+        loop.freezeTime();
+        Reservation call =
+                memory.newReservation(new ClientConnection(), Runnable::run, () -> events.add(name + " ends"));
+        assertThat(call.tryAdd(sizeBytes)).isTrue();
+        return call;
+    }
+
+    private void advance(Duration duration) {
+        nowNs += duration.toNanos();
+        loop.advanceTimeBy(duration.toNanos(), TimeUnit.NANOSECONDS);
+        loop.runPendingTasks();
+    }
+
+    @Test
+    void one_call_may_exceed_the_share_and_small_ones_go_on_beside_it() {
+        Reservation large = call("large", 13 * MIB);
+        Reservation small = call("small", MIB / ClientMemory.RESERVE_FRACTION);
+
+        assertThat(small.tryAdd(1)).isFalse();
+        large.release();
+        assertThat(small.tryAdd(1)).isTrue();
+        small.release();
+        assertThat(memory.usedBytes()).isZero();
+    }
+
+    @Test
+    void a_thousand_demanding_connections_leave_some_of_the_reserve_to_a_modest_one() {
+        IntStream.range(0, 1_000).forEach(number -> call("demanding", 0).tryAdd(20_000));
+
+        assertThat(memory.usedBytes()).isBetween(8L * MIB, 9L * MIB);
+        assertThat(call("modest", 0).tryAdd(10_000)).isTrue();
+    }
+
+    @Test
+    void only_a_stalled_client_ends_and_only_when_its_memory_is_needed() {
+        Reservation reading = call("reading", 2 * MIB);
+        reading.setWaitingForClient(true);
+        call("waiting for the member", 2 * MIB);
+        call("stalled", 2 * MIB).setWaitingForClient(true);
+        advance(ClientMemory.STALL);
+        reading.setWaitingForClient(true);
+        assertThat(events).isEmpty();
+
+        assertThat(call("refused", 0).tryAdd(3 * MIB)).isFalse();
+        advance(Duration.ofMillis(ClientMemory.CHECK_INTERVAL_MS));
+
+        assertThat(events).containsExactly("stalled ends");
+        assertThat(memory.usedBytes()).as("until its buffers are free").isEqualTo(6 * MIB);
+    }
+
+    @Test
+    void waiting_connections_take_turns() {
+        Reservation holder = call("holder", 8 * MIB);
+        ClientConnection busy = new ClientConnection();
+        IntStream.range(0, 5)
+                .forEach(number -> memory.newReservation(busy).await(4 * MIB, 9, has -> events.add("busy " + has)));
+        call("other", 0).await(4 * MIB, 9, has -> events.add("other " + has));
+
+        holder.release();
+
+        assertThat(events).containsExactly("busy true", "other true");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {96, 256, 1024, 16_384})
+    void the_shares_and_an_index_of_any_size_fit_into_the_heap_together(int heapMib) {
+        long heapBytes = (long) heapMib * MIB;
+        for (int percent = 0; percent <= 125; percent++) {
+            long indexBytes = Share.indexBytesMax(heapBytes) * percent / 100;
+            long sharesBytes = Stream.of(Share.values())
+                    .filter(share -> share != Share.PARTS)
+                    .mapToLong(share -> share.sizeBytes(heapBytes, indexBytes) + Share.reserveBytes(heapBytes))
+                    .sum();
+
+            assertThat(indexBytes + sharesBytes).isLessThan(heapBytes * 15 / 16);
+        }
+    }
+}

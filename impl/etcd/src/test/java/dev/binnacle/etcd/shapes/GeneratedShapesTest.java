@@ -1,0 +1,39 @@
+package dev.binnacle.etcd.shapes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Runs generated clients at two sizes, and judges their cost without a clock. {@code -Dbinnacle.shapes=100..200} runs
+ * other seeds.
+ */
+public final class GeneratedShapesTest {
+    @Test
+    void no_client_costs_more_than_its_job_or_takes_more_than_its_share() throws ReflectiveOperationException {
+        String[] seeds = System.getProperty("binnacle.shapes", "1..24").split("\\.\\.", 2);
+        Class<?> counted = new StepCounter().loadClass(getClass().getName());
+
+        Object violations = counted.getMethod("violationsOf", long.class, long.class)
+                .invoke(null, Long.parseLong(seeds[0]), Long.parseLong(seeds[1]));
+
+        assertThat(StepCounter.stepCount()).isPositive();
+        assertThat((String) violations).isEmpty();
+    }
+
+    /** Each broken rule once, with the first shape that breaks it. */
+    public static String violationsOf(long firstSeed, long lastSeed) {
+        Map<String, String> byRule = new LinkedHashMap<>();
+        new ShapeRun(Shape.of(firstSeed)).run(false); // the loading of classes would count as its cost
+        for (long seed = firstSeed; seed <= lastSeed; seed++) {
+            Shape shape = Shape.of(seed);
+            ShapeMeter small = new ShapeRun(shape).run(false);
+            for (String violation : new ShapeRun(shape.grown()).run(true).violationsBeside(small)) {
+                byRule.putIfAbsent(violation.split(":", 2)[0], violation + " with seed " + seed + ", " + shape);
+            }
+        }
+        return String.join("\n", byRule.values());
+    }
+}
