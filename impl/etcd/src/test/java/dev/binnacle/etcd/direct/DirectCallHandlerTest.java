@@ -192,14 +192,15 @@ class DirectCallHandlerTest {
         server.put("k", "v".repeat(20_000));
         try (RawHttp2Client client = new RawHttp2Client(server.address())) {
             sendRangesTogether(client, 20, "k", firstFrameBytes);
-            var last = client.next(HEADERS);
-            while (last.streamId() != 39) {
-                last = client.next(HEADERS);
+            sendRange(client, 41, "none", firstFrameBytes);
+            int answeredCount = 0;
+            while (client.next(HEADERS).streamId() != 41) {
+                answeredCount++;
             }
 
-            assertThat(last.flags() & END_STREAM)
-                    .as("the last call ends without a response")
-                    .isEqualTo(END_STREAM);
+            assertThat(answeredCount)
+                    .as("frames of headers; the last calls wait for memory")
+                    .isBetween(1, 19);
             assertThat(server.kv().range(TestServer.rangeRequest("k")).getKvsCount())
                     .isOne();
         }
@@ -218,8 +219,7 @@ class DirectCallHandlerTest {
             client.send(DATA, END_STREAM, 1, "{\"key\":\"aw==\"}".getBytes(StandardCharsets.UTF_8));
             client.next(DATA);
 
-            assertThat(TestServer.errorOf(() -> server.kv().range(TestServer.rangeRequest("k"))))
-                    .contains("until clients have read");
+            assertThat(TestServer.errorOf(() -> rewrite("k"))).contains("until clients have read");
 
             client.send(RST_STREAM, 0, 1, new byte[4]);
             sendRange(client, 3, "none", 0);
@@ -252,7 +252,7 @@ class DirectCallHandlerTest {
             sendRange(client, 1, "large", firstFrameBytes);
             client.next(DATA); // it opens no window for the rest
 
-            assertThat(TestServer.errorOf(() -> server.kv().range(TestServer.rangeRequest("large"))))
+            assertThat(TestServer.errorOf(() -> rewrite("large")))
                     .startsWith("RESOURCE_EXHAUSTED")
                     .contains("until clients have read");
             server.put("small", "is not limited");
@@ -265,6 +265,14 @@ class DirectCallHandlerTest {
                         .isOne();
             }
         }
+    }
+
+    /** Unlike a read, a write does not wait for the memory of its response. */
+    private void rewrite(String key) {
+        server.kv()
+                .put(TestServer.putRequest(key, LARGE_VALUE).toBuilder()
+                        .setPrevKv(true)
+                        .build());
     }
 
     /** A request for a key of this size, with its prefix. */

@@ -166,16 +166,15 @@ class RangeStreamHandlerTest {
     }
 
     @Test
-    void a_client_that_goes_on_reading_keeps_its_memory_while_others_are_refused() {
+    void a_client_that_goes_on_reading_keeps_its_memory_while_others_wait() {
         putKeys(20, 10_000);
         SteppedCall<RangeRequest, RangeStreamResponse> slow = stream(byModRevision(), 1);
         server.advanceMs(29_000);
         slow.receive(1);
-        server.advanceMs(19_000);
         var other = stream(byModRevision());
-        server.advanceMs(10_000);
+        server.advanceMs(9_000);
 
-        assertThat(other.outcome()).contains("no memory for its response");
+        assertThat(other.responses()).isEmpty();
         assertThat(slow.outcome()).isEqualTo("open");
     }
 

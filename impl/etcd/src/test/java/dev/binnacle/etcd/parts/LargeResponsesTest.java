@@ -16,6 +16,7 @@ import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.etcd.api.WatchCreateRequest;
 import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.etcd.api.WatchResponse;
+import dev.binnacle.etcd.fixture.RawHttp2Client;
 import dev.binnacle.etcd.fixture.SteppedServer;
 import dev.binnacle.etcd.fixture.TestServer;
 import dev.binnacle.etcd.fixture.WatchClient;
@@ -258,6 +259,34 @@ class LargeResponsesTest {
                     }
                 }))
                 .contains("\"type\":\"DELETE\"", "\"prev_kv\":{");
+    }
+
+    @Test
+    void a_json_watch_that_ends_inside_an_event_is_reset_and_gets_no_error_text() throws IOException {
+        long revision = inParts.kv().deleteRange(DELETE_ALL).getHeader().getRevision();
+        String create = "{'create_request':{'key':'aw==','range_end':'bA==','prev_kv':true,'start_revision':%d}}"
+                .formatted(revision)
+                .replace('\'', '"');
+        try (RawHttp2Client client = new RawHttp2Client(inParts.address())) {
+            client.send(
+                    RawHttp2Client.HEADERS,
+                    RawHttp2Client.END_HEADERS,
+                    1,
+                    RawHttp2Client.headers(
+                            ":method", "POST", ":scheme", "http", ":path", "/v3/watch", ":authority", "a"));
+            client.send(
+                    RawHttp2Client.DATA,
+                    RawHttp2Client.END_STREAM,
+                    1,
+                    utf8(create).toByteArray());
+            for (int receivedBytes = 0; receivedBytes < 10_000; ) {
+                receivedBytes += client.next(RawHttp2Client.DATA).payload().length;
+            }
+
+            inParts.member.diskHangListener.accept(true);
+
+            assertThat(client.next(RawHttp2Client.RST_STREAM).streamId()).isOne();
+        }
     }
 
     @Test

@@ -2,8 +2,7 @@ package dev.binnacle.etcd.shapes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,17 +22,18 @@ public final class GeneratedShapesTest {
         assertThat((String) violations).isEmpty();
     }
 
-    /** Each broken rule once, with the first shape that breaks it. */
+    /** The rules that the first failing shape breaks. */
     public static String violationsOf(long firstSeed, long lastSeed) {
-        Map<String, String> byRule = new LinkedHashMap<>();
+
         new ShapeRun(Shape.of(firstSeed)).run(false); // the loading of classes would count as its cost
         for (long seed = firstSeed; seed <= lastSeed; seed++) {
             Shape shape = Shape.of(seed);
             ShapeMeter small = new ShapeRun(shape).run(false);
-            for (String violation : new ShapeRun(shape.grown()).run(true).violationsBeside(small)) {
-                byRule.putIfAbsent(violation.split(":", 2)[0], violation + " with seed " + seed + ", " + shape);
+            List<String> violations = new ShapeRun(shape.grown()).run(true).violationsBeside(small);
+            if (!violations.isEmpty()) {
+                return String.join("; ", violations) + " with seed " + seed + ", " + shape;
             }
         }
-        return String.join("\n", byRule.values());
+        return "";
     }
 }

@@ -91,10 +91,15 @@ record BugCheck(CheckKind kind, String subject, int seedCount, List<String> prop
 
     boolean isInGate() {
         return switch (kind) {
-            case TEST, SCENARIO -> true;
+            case TEST, SCENARIO -> !readsClassFiles();
             case SIMULATION, INVARIANT -> seedCount <= GATE_SEED_COUNT_MAX;
             default -> false;
         };
+    }
+
+    /** The generated shapes load the classes again to count their steps, so each bug needs a JVM of its own. */
+    boolean readsClassFiles() {
+        return subject.startsWith("etcd/shapes/");
     }
 
     /** The class of a test, as its path below {@code dev/binnacle}. */

@@ -63,7 +63,8 @@ final class PatchedRuns implements AutoCloseable {
             case TEST -> {
                 Path module = layout.moduleOf("test", check.testType());
                 String test = "dev.binnacle." + check.subject().replace('/', '.');
-                yield runInWorker(module, ProjectLayout.testClassPath(module), List.of("tests", "."), test, patch);
+                Patch applied = check.readsClassFiles() ? new Patch(patch.folder(), patch.classes(), true) : patch;
+                yield runInWorker(module, ProjectLayout.testClassPath(module), List.of("tests", "."), test, applied);
             }
             case SCENARIO -> simulate(seed + " scenario " + layout.regressionScenario(check.subject()), patch);
             default -> simulate(seed + " " + check.kind() + " " + check.subject(), patch);
