@@ -28,7 +28,7 @@ case_the_manual_has_every_key_of_a_file() {
         keys_of "$client_sources/config.go" SecureConfig discovery-config.client.secure.
         keys_of "$client_sources/config.go" AuthConfig discovery-config.client.auth.
     } >names
-    while read -r name; do grep -qE "^\| \`(--)?${name}[\`.]" "$manual" || fail "docs/reference/configuration.md lacks $name"; done <names
+    while read -r name; do grep -qE "^\|[^|]* \`(--)?${name}[\`.]" "$manual" || fail "docs/reference/configuration.md lacks $name"; done <names
 }
 
 case_all_defaults_as_flags() {

@@ -73,7 +73,8 @@ case_log_lines() {
     { http --http1.1 --tls-max 1.2 --cacert "$cert" https://127.0.0.1:2379/livez 2>&1 || true; } | grep -o 'alert'
     await 'the rejection' 20 grep -q 'rejected connection on client endpoint' "$log"
     jq -r 'select(.msg | test("^(request stats|apply request took|rejected connection|ready to serve)")) | .level + " " + .msg' "$log" | sort -u
-    jq -c 'select(.msg == "request stats") | keys' "$log" | sort -u
+    # Binnacle also says what the request waited for.
+    jq -c 'select(.msg == "request stats") | keys - ["waited for " + ("disk", "peers", "store"), "paused"]' "$log" | sort -u
     jq -r .ts "$log" | tr 1-9 0 | sort -u
 }
 
