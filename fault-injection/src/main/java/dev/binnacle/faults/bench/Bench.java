@@ -9,17 +9,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
- * Measures several systems in interleaved rounds. The clusters under load run from the first round to the last, so that
- * all are equally warm and a drift of the machine affects all of them; their order changes from round to round.
+ * Measures several systems in interleaved rounds, so that a drift of the machine affects all of them; their order
+ * changes from round to round. Each round has new clusters, because two clusters of one build differ in speed, and the
+ * rounds of one cluster would hide that.
  */
 final class Bench {
-    /** For each operation, before the first round. */
+    /** For the puts of a new cluster, and again for its ranges. */
     private static final long WARM_UP_NS = 10_000_000_000L;
 
     private static final long IDLE_CHECK_NS = 200_000_000L;
@@ -32,6 +31,7 @@ final class Bench {
     private final Consumer<Measurement> progress;
     private final List<Measurement> measurements = new ArrayList<>();
     private final long startedNs = System.nanoTime();
+    private int roundCount;
 
     Bench(List<BenchSystem> systems, BenchPlan plan, Path data, RunWriter writer, Consumer<Measurement> progress) {
         this.systems = List.copyOf(systems);
@@ -41,31 +41,55 @@ final class Bench {
         this.progress = progress;
     }
 
-    /** Measures all cases and returns the measurements, which are also written to the run directory. */
-    List<Measurement> run() throws IOException, InterruptedException {
-        Map<Boolean, List<Experiment>> byWarmCluster = plan.experiments().stream()
-                .collect(Collectors.partitioningBy(each -> each.memberCount() == Experiment.WARM_CLUSTER));
-        runOnWarmClusters(byWarmCluster.getOrDefault(true, List.of()));
-        runOnNewClusters(byWarmCluster.getOrDefault(false, List.of()));
-        return measurements;
+    /** All measurements so far, which are also written to the run directory. */
+    List<Measurement> measurements() {
+        return List.copyOf(measurements);
     }
 
-    private void runOnWarmClusters(List<Experiment> experiments) throws IOException, InterruptedException {
+    int roundCount() {
+        return roundCount;
+    }
+
+    /** Runs further rounds of the experiments, until there are so many rounds in all. */
+    void runUntil(int lastRound, List<Experiment> experiments) throws IOException, InterruptedException {
+        if (roundCount == 0 && plan.needsWarmClients()) {
+            for (BenchSystem system : systems) {
+                measureOnNewCluster(KubernetesTraffic.clientWarmUp(), system, 0);
+            }
+        }
+        List<Experiment> shared =
+                experiments.stream().filter(Experiment::sharesCluster).toList();
+        List<Experiment> separate =
+                experiments.stream().filter(each -> !each.sharesCluster()).toList();
+        while (roundCount < lastRound) {
+            roundCount++;
+            List<BenchSystem> order = new ArrayList<>(systems);
+            if (roundCount % 2 == 0) {
+                Collections.reverse(order);
+            }
+            runOnWarmClusters(shared, order);
+            for (Experiment experiment : separate) {
+                for (BenchSystem system : order) {
+                    measureOnNewCluster(experiment, system, roundCount);
+                }
+            }
+        }
+    }
+
+    private void runOnWarmClusters(List<Experiment> experiments, List<BenchSystem> order)
+            throws IOException, InterruptedException {
         if (experiments.isEmpty()) {
             return;
         }
         List<BenchCluster> clusters = new ArrayList<>();
         try {
-            for (BenchSystem system : systems) {
+            for (BenchSystem system : order) {
                 clusters.add(BenchCluster.start(system, plan.memberCount(), false, data.resolve(system.name())));
             }
             for (BenchCluster cluster : clusters) {
-                warmUp(cluster);
+                warmUp(cluster, experiments);
             }
-            for (int round = 1; round <= plan.rounds(); round++) {
-                runRound(experiments, clusters, round);
-                Collections.reverse(clusters);
-            }
+            runRound(experiments, clusters, roundCount);
             for (BenchCluster cluster : clusters) {
                 cluster.requireWorking();
             }
@@ -77,7 +101,7 @@ final class Bench {
     }
 
     /** Writes all keys and gives the just-in-time compilers time for every path; not measured. */
-    private void warmUp(BenchCluster cluster) throws IOException {
+    private void warmUp(BenchCluster cluster, List<Experiment> experiments) throws IOException, InterruptedException {
         List<PreparedRequest> requests = new ArrayList<>(List.of(PreparedRequest.ranges()));
         if (plan.usesWholeApi()) {
             requests.add(0, PreparedRequest.puts(BenchPlan.VALUE_BYTES));
@@ -93,13 +117,18 @@ final class Bench {
             LoadDriver.run(new LoadDriver.LoadOptions(
                     cluster.leader().clientAddress(), request, 20, new LoadDriver.LoadModel(5, 0), 0, WARM_UP_NS));
         }
+        for (Experiment experiment : experiments) {
+            if (!experiment.cases().stream().allMatch(each -> each.operation().matches("put|range|idle"))) {
+                run(experiment, cluster, new CaseRecorder(cluster, plan, 0, this::nowNs));
+            }
+        }
     }
 
     private void runRound(List<Experiment> experiments, List<BenchCluster> clusters, int round)
             throws IOException, InterruptedException {
         for (BenchCluster cluster : clusters) {
             if (plan.usesWholeApi()) {
-                cluster.compact(); // every round starts with the same amount of data
+                cluster.compact(); // every system starts with the same amount of data
             }
         }
         for (Experiment experiment : experiments) {
@@ -123,23 +152,6 @@ final class Bench {
         }
     }
 
-    private void runOnNewClusters(List<Experiment> experiments) throws IOException, InterruptedException {
-        if (plan.needsWarmClients()) {
-            for (BenchSystem system : systems) {
-                measureOnNewCluster(KubernetesTraffic.clientWarmUp(), system, 0);
-            }
-        }
-        List<BenchSystem> order = new ArrayList<>(systems);
-        for (int round = 1; round <= plan.rounds(); round++) {
-            for (Experiment experiment : experiments) {
-                for (BenchSystem system : order) {
-                    measureOnNewCluster(experiment, system, round);
-                }
-            }
-            Collections.reverse(order);
-        }
-    }
-
     private void measureOnNewCluster(Experiment experiment, BenchSystem system, int round)
             throws IOException, InterruptedException {
         try (BenchCluster cluster = BenchCluster.start(
@@ -151,9 +163,8 @@ final class Bench {
         }
     }
 
-    private void measure(Experiment experiment, BenchCluster cluster, int round)
+    private static void run(Experiment experiment, BenchCluster cluster, CaseRecorder recorder)
             throws IOException, InterruptedException {
-        CaseRecorder recorder = new CaseRecorder(cluster, plan, round, this::nowNs);
         try {
             experiment.steps().run(cluster, recorder);
         } catch (IOException e) {
@@ -163,6 +174,12 @@ final class Bench {
                             + "; --cases selects other cases",
                     e);
         }
+    }
+
+    private void measure(Experiment experiment, BenchCluster cluster, int round)
+            throws IOException, InterruptedException {
+        CaseRecorder recorder = new CaseRecorder(cluster, plan, round, this::nowNs);
+        run(experiment, cluster, recorder);
         for (LatencyHistogram histogram : recorder.histograms()) {
             writer.latency(histogram);
         }

@@ -204,15 +204,23 @@ final class BenchCluster implements AutoCloseable {
         throw new IOException("no member of " + system.name() + " became leader; see " + directory);
     }
 
-    /** Kills the leader and returns the milliseconds until another member completes a write. */
-    double failoverMs() throws IOException {
+    enum LeaderFault {
+        KILLED,
+        SILENT
+    }
+
+    /** Returns the milliseconds from the fault until another member completes a write. */
+    double failoverMs(LeaderFault fault) throws IOException {
         BenchMember leader = leader();
         List<BenchMember> others =
                 members.stream().filter(member -> member != leader).toList();
         others.forEach(BenchMember::status); // connects now, so that the time to connect is not measured
-        long killedNs = System.nanoTime();
-        leader.kill();
-        return (firstWriteNs(others) - killedNs) / 1e6;
+        long failedNs = System.nanoTime();
+        switch (fault) {
+            case KILLED -> leader.kill();
+            case SILENT -> leader.freeze();
+        }
+        return (firstWriteNs(others) - failedNs) / 1e6;
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.binnacle.cli.Subcommand;
 import dev.binnacle.faults.host.Checkout;
 import dev.binnacle.faults.store.StoreFile;
 import dev.binnacle.reports.compare.BenchComparison;
+import dev.binnacle.reports.compare.Margins;
 import dev.binnacle.reports.compare.MedianTable;
 import dev.binnacle.reports.json.MalformedFileException;
 import dev.binnacle.reports.page.ReportWriter;
@@ -29,10 +30,11 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
@@ -43,7 +45,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * {@code ./binnacle bench}: measures, writes a run directory and its report, compares it with an accepted run and
+ * {@code ./binnacle bench}: measures, writes a run directory and its report, compares it with a baseline and
  * prints one verdict.
  */
 @Command(
@@ -53,17 +55,21 @@ import picocli.CommandLine.Option;
         exitCodeOnExecutionException = ExitCodes.ERROR,
         footerHeading = "%nExamples:%n",
         footer = {
-            "  ./binnacle bench                                 the standard cases, about three hours",
-            "  ./binnacle bench --quick                         the most important cases, about 4 minutes",
+            "  ./binnacle bench                                 the standard cases, which take hours",
+            "  ./binnacle bench --quick                         the most important cases",
             "  ./binnacle bench --etcd /opt/etcd-3.7/etcd       with another etcd than /usr/bin/etcd",
             "  ./binnacle bench --cases 'put-.*' --rounds 3",
             "  ./binnacle bench --store kine.store --quick      another store, in the cases that it supports",
             "  ./binnacle bench --quick --against runs/accepted --margin 0.1     fails if slower by more than 10 %%",
+            "  ./binnacle bench --quick --alone --previous ../base/binnacle --margin 0.2 --tail-margin 1",
             "",
-            "Exit codes: 0 measured (and no slower), 1 slower than the accepted run, 2 inconclusive, 3 failed.",
+            "Exit codes: 0 measured (and within the margin), 1 slower by more than the margin, 2 inconclusive, 3 failed.",
             "Run it on a quiet machine: the report shows how many cores other processes used."
         })
 public final class BenchCommand extends Subcommand {
+    /** Each look at the intervals is a chance of a wrong verdict, so a comparison takes only a few. */
+    private static final int LOOK_COUNT = 4;
+
     @Option(names = "--out", paramLabel = "DIR", description = "the run directory to create (default: runs/bench-TIME)")
     private @Nullable Path directory;
 
@@ -88,7 +94,7 @@ public final class BenchCommand extends Subcommand {
     @Option(
             names = "--previous",
             paramLabel = "FILE",
-            description = "launcher of another build of Binnacle, which takes turns with the others")
+            description = "launcher of another build of Binnacle to compare with in the same rounds")
     private @Nullable Path previous;
 
     @Option(
@@ -96,6 +102,12 @@ public final class BenchCommand extends Subcommand {
             paramLabel = "FILE",
             description = "also create pods through this API server (cases: pods, pods-warm)")
     private @Nullable Path apiServer;
+
+    @Option(
+            names = "--go-client",
+            paramLabel = "FILE",
+            description = "also load a large cluster with this build of fault-injection/go-client (cases: go-.*)")
+    private @Nullable Path goClient;
 
     @Option(
             names = "--growth",
@@ -117,6 +129,14 @@ public final class BenchCommand extends Subcommand {
     @Option(names = "--rounds", paramLabel = "N", description = "number of measurements of each case (default: 7)")
     private int rounds = 7;
 
+    @Option(
+            names = "--rounds-max",
+            paramLabel = "N",
+            description = "limit of the rounds while a comparison is undecided (default: 4 times --rounds)")
+    private @Nullable Integer roundsMax;
+
+    private int lastRound;
+
     @Option(names = "--seconds", paramLabel = "S", description = "seconds per measurement (default: 3, quick: 2)")
     private @Nullable Double seconds;
 
@@ -132,27 +152,38 @@ public final class BenchCommand extends Subcommand {
             description = "tolerated increase of the cost as a fraction (default: 0.1)")
     private double margin = 0.1;
 
+    @Option(
+            names = "--tail-margin",
+            paramLabel = "SHARE",
+            description = "the margin for p99 and failover, which vary most (default: as --margin)")
+    private @Nullable Double tailMargin;
+
     @Override
     public Integer call() throws IOException, MalformedFileException, InterruptedException {
         BenchPlan plan;
+        Margins margins;
         RunDirectory acceptedRun;
         try {
             plan = plan();
+            margins = new Margins(margin, tailMargin == null ? margin : tailMargin);
             acceptedRun = accepted == null ? null : RunDirectory.read(accepted);
         } catch (MalformedFileException | IllegalArgumentException e) {
             throw usageError(String.valueOf(e.getMessage()));
+        }
+        if (roundsMax != null && roundsMax < rounds) {
+            throw usageError("--rounds-max is " + roundsMax + ", but must be at least --rounds, which is " + rounds);
         }
         if (acceptedRun != null && !acceptedRun.run().isBench()) {
             throw usageError("--against needs the run of a bench, but " + accepted + " is a campaign");
         }
         try {
-            return measure(plan, acceptedRun);
+            return measure(plan, run -> comparisons(run, acceptedRun, margins));
         } catch (StatusRuntimeException | CompletionException e) {
             throw new IOException("a request of the benchmark failed: " + e.getMessage(), e);
         }
     }
 
-    private int measure(BenchPlan plan, @Nullable RunDirectory acceptedRun)
+    private int measure(BenchPlan plan, Function<RunDirectory, List<BenchComparison>> compare)
             throws IOException, MalformedFileException, InterruptedException {
         Path checkout = Checkout.root();
         List<BenchSystem> benchSystems = systems(plan.store(), checkout);
@@ -163,30 +194,55 @@ public final class BenchCommand extends Subcommand {
                         .format(started);
         Path runDirectory = directory == null ? Path.of("runs", id) : directory;
         Path data = Files.createDirectories(runDirectory.toAbsolutePath()).resolve("data");
-        List<Measurement> measurements;
+        RunIdentity identity = new RunIdentity(RunKind.BENCH, id, "", null);
+        RunEnvironment setup = setup(benchSystems, plan, checkout);
+        Function<List<ValidatorResult>, RunSummary> summary = validators -> new RunSummary(
+                identity,
+                setup,
+                new RunSummary.RunTiming(
+                        started, Duration.between(started, Instant.now()).toMillis()),
+                validators,
+                Activity.ofBench(plan.cases()));
         try (RunWriter writer = RunWriter.create(runDirectory)) {
-            measurements = new Bench(benchSystems, plan, data, writer, this::printMeasurement).run();
+            Bench bench = new Bench(benchSystems, plan, data, writer, this::printMeasurement);
+            List<BenchComparison> comparisons = runUntilDecided(
+                    bench,
+                    plan,
+                    () -> compare.apply(new RunDirectory(
+                            runDirectory,
+                            summary.apply(List.of()),
+                            List.of(),
+                            List.of(),
+                            List.of(),
+                            bench.measurements())));
             Files.deleteIfExists(data);
-            RunSummary.RunTiming timing = new RunSummary.RunTiming(
-                    started, Duration.between(started, Instant.now()).toMillis());
-            RunSummary measured = new RunSummary(
-                    new RunIdentity(RunKind.BENCH, id, "", null),
-                    setup(benchSystems, plan, checkout),
-                    timing,
-                    Stream.concat(
-                                    Stream.of(ResultSanity.check(measurements, plan.cases())),
-                                    ValidatorResult.notJudged(notJudged).stream())
-                            .toList(),
-                    Activity.ofBench(plan.cases()));
-            writer.finish(
-                    acceptedRun == null ? measured : withComparison(acceptedRun, measured, measurements, runDirectory));
+            List<ValidatorResult> validators = new ArrayList<>();
+            validators.add(ResultSanity.check(bench.measurements(), plan.cases()));
+            ValidatorResult.notJudged(notJudged).ifPresent(validators::add);
+            comparisons.forEach(comparison -> validators.add(comparison.result()));
+            writer.finish(summary.apply(validators));
         }
         RunDirectory runDirectoryRead = RunDirectory.read(runDirectory);
         Path page = runDirectory.resolve(ReportWriter.PAGE);
         ReportWriter.write(runDirectoryRead, page);
         MedianTable.lines(runDirectoryRead).forEach(out()::println);
-        ValidatorResult.notJudged(notJudged).ifPresent(list -> out().println(list.summary()));
         return printVerdict(runDirectoryRead.run(), page);
+    }
+
+    private List<BenchComparison> runUntilDecided(Bench bench, BenchPlan plan, Supplier<List<BenchComparison>> compare)
+            throws IOException, InterruptedException {
+        long furtherRounds = (roundsMax == null ? (long) LOOK_COUNT * rounds : roundsMax) - rounds;
+        lastRound = rounds;
+        bench.runUntil(lastRound, plan.experiments());
+        for (int look = 1; look < LOOK_COUNT; look++) {
+            List<String> undecided = BenchComparison.undecidedCases(compare.get());
+            lastRound = Math.toIntExact(rounds + furtherRounds * look / (LOOK_COUNT - 1));
+            if (!undecided.isEmpty() && lastRound > bench.roundCount()) {
+                out().println("Undecided after round " + bench.roundCount() + ": " + String.join(", ", undecided));
+                bench.runUntil(lastRound, plan.experimentsFor(undecided));
+            }
+        }
+        return compare.get();
     }
 
     /** The first system is the subject of the comparison with an accepted run. */
@@ -199,7 +255,7 @@ public final class BenchCommand extends Subcommand {
             systems.add(launcher == null ? BenchSystem.checkout(checkout) : BenchSystem.launcher("binnacle", launcher));
         }
         if (previous != null) {
-            systems.add(BenchSystem.launcher("previous", previous));
+            systems.add(BenchSystem.launcher(BenchComparison.PREVIOUS, previous));
         }
         if (!isBinnacleOnly && (store == null || etcd != null)) {
             systems.add(BenchSystem.etcd(etcd == null ? BenchSystem.DEBIAN_ETCD : etcd));
@@ -238,16 +294,9 @@ public final class BenchCommand extends Subcommand {
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException("--cases: " + e.getDescription() + " in " + cases);
         }
-        if (apiServer != null && !(Files.isRegularFile(apiServer) && Files.isExecutable(apiServer))) {
-            throw new IllegalArgumentException("--kube-apiserver: " + apiServer
-                    + " cannot be executed; name the program kube-apiserver of a Kubernetes release");
-        }
-        if (apiServer != null && ModuleLayer.boot().findModule("java.net.http").isEmpty()) {
-            throw new IllegalArgumentException(
-                    "--kube-apiserver needs a whole Java runtime; use a checkout or the archive no-runtime");
-        }
+        List<Experiment> external = externalExperiments();
         StoreFile store = storeFile == null ? null : StoreFile.read(storeFile);
-        List<BenchCase> allCases = new ArrayList<>(BenchPlan.casesOf(scope(), apiServer));
+        List<BenchCase> allCases = new ArrayList<>(BenchPlan.casesOf(scope(), external));
         if (store != null && store.api().isKubernetes() && scope() == BenchPlan.Scope.QUICK) {
             allCases.addAll(KubernetesTraffic.calmStart().cases()); // in place of the puts
         }
@@ -263,8 +312,27 @@ public final class BenchCommand extends Subcommand {
                 store == null ? selectedCases : supportedCases(store, selectedCases),
                 rounds,
                 measurementSeconds,
-                apiServer,
+                external,
                 store);
+    }
+
+    private List<Experiment> externalExperiments() {
+        if (apiServer != null && !(Files.isRegularFile(apiServer) && Files.isExecutable(apiServer))) {
+            throw new IllegalArgumentException("--kube-apiserver: " + apiServer
+                    + " cannot be executed; name the program kube-apiserver of a Kubernetes release");
+        }
+        if (apiServer != null && ModuleLayer.boot().findModule("java.net.http").isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--kube-apiserver needs a whole Java runtime; use a checkout or the archive no-runtime");
+        }
+        if (goClient != null && !(Files.isRegularFile(goClient) && Files.isExecutable(goClient))) {
+            throw new IllegalArgumentException("--go-client: " + goClient
+                    + " cannot be executed; create it with fault-injection/go-client/build FILE");
+        }
+        return Stream.concat(
+                        Stream.ofNullable(apiServer).map(PodCreation::through),
+                        Stream.ofNullable(goClient).flatMap(GoClient::experiments))
+                .toList();
     }
 
     private BenchPlan.Scope scope() {
@@ -292,14 +360,14 @@ public final class BenchCommand extends Subcommand {
                 BenchEnvironment.environment(checkout));
     }
 
-    private RunSummary withComparison(
-            RunDirectory acceptedRun, RunSummary measured, List<Measurement> measurements, Path runDirectory) {
-        RunDirectory currentRun =
-                new RunDirectory(runDirectory, measured, List.of(), List.of(), List.of(), measurements);
-        List<ValidatorResult> validators = new ArrayList<>(measured.validators());
-        validators.addAll(BenchComparison.compareAll(acceptedRun, currentRun, margin));
-        return new RunSummary(
-                measured.identity(), measured.environment(), measured.timing(), validators, measured.activity());
+    private static List<BenchComparison> comparisons(
+            RunDirectory run, @Nullable RunDirectory acceptedRun, Margins margins) {
+        List<BenchComparison> comparisons = new ArrayList<>();
+        BenchComparison.withPrevious(run, "binnacle", margins).ifPresent(comparisons::add);
+        if (acceptedRun != null) {
+            comparisons.addAll(BenchComparison.withAccepted(acceptedRun, run, margins));
+        }
+        return comparisons;
     }
 
     private void printMeasurement(Measurement measurement) {
@@ -321,15 +389,21 @@ public final class BenchCommand extends Subcommand {
                 .collect(Collectors.joining("  "));
         out().printf(
                         "  round %d/%d  %-22s %-9s %s%n",
-                        measurement.round(), rounds, measurement.benchCase(), measurement.system(), figures);
+                        measurement.round(), lastRound, measurement.benchCase(), measurement.system(), figures);
     }
 
     private int printVerdict(RunSummary run, Path page) {
-        ValidatorResult worst = run.validators().stream()
-                .max(Comparator.comparing(ValidatorResult::verdict))
-                .orElseThrow();
-        worst.evidence().forEach(evidence -> out().println("  " + evidence.text()));
-        out().println(run.verdict() + "  bench  " + worst.summary() + "  " + page);
+        for (ValidatorResult validator : run.validators()) {
+            if (validator.verdict() != run.verdict() || !validator.evidence().isEmpty()) {
+                out().println(validator.summary());
+                validator.details().forEach(detail -> out().println("  " + detail));
+            }
+        }
+        String reasons = run.validators().stream()
+                .filter(validator -> validator.verdict() == run.verdict())
+                .map(ValidatorResult::summary)
+                .collect(Collectors.joining(" "));
+        out().println(run.verdict() + "  bench  " + reasons + "  " + page);
         return switch (run.verdict()) {
             case VALID -> ExitCodes.SUCCESS;
             case INVALID -> ExitCodes.FAILURE;

@@ -166,6 +166,11 @@ final class BenchMember implements AutoCloseable {
         process.terminate(TimeUnit.SECONDS.toMillis(STOP_TIMEOUT_S));
     }
 
+    /** Sends SIGSTOP. */
+    void freeze() throws IOException {
+        ManagedProcess.signal("STOP", List.of(process));
+    }
+
     /** Sends SIGKILL. */
     void kill() {
         process.kill();

@@ -2,7 +2,6 @@ package dev.binnacle.faults.bench;
 
 import dev.binnacle.faults.store.StoreFile;
 import dev.binnacle.reports.run.BenchCase;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -13,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  * The cases to measure and the number of rounds.
  *
  * @param rounds in each round, every case is measured once for every system
- * @param apiServer the program kube-apiserver, or null to leave out the case that needs it
+ * @param external the experiments whose load comes from a program that the user has named
  * @param store the subject, to whose size and API all systems are limited; null if Binnacle is the subject
  */
 record BenchPlan(
         List<BenchCase> cases,
         int rounds,
         double seconds,
-        @Nullable Path apiServer,
+        List<Experiment> external,
         @Nullable StoreFile store) {
     static final int VALUE_BYTES = 256;
     static final int MEMBER_COUNT = 3;
@@ -37,13 +36,14 @@ record BenchPlan(
 
     BenchPlan {
         cases = List.copyOf(cases);
+        external = List.copyOf(external);
         if (rounds < 1 || !(seconds > 0)) {
             throw new IllegalArgumentException("--rounds and --seconds must be more than 0");
         }
     }
 
-    static List<BenchCase> casesOf(Scope scope, @Nullable Path apiServer) {
-        return experimentsOf(scope, apiServer).stream()
+    static List<BenchCase> casesOf(Scope scope, List<Experiment> external) {
+        return experimentsOf(scope, external).stream()
                 .flatMap(each -> each.cases().stream())
                 .toList();
     }
@@ -59,7 +59,7 @@ record BenchPlan(
 
     /** Another store is not asked for TLS, HTTP, learners, or requests outside its API. */
     static boolean supports(StoreFile store, BenchCase benchCase) {
-        if (benchCase.name().equals("failover")) {
+        if (benchCase.name().startsWith("failover")) {
             return store.memberCount() >= MEMBER_COUNT;
         }
         if (benchCase.name().equals(RollingRestart.NAME)) {
@@ -67,7 +67,7 @@ record BenchPlan(
         }
         return store.api().isKubernetes()
                 ? benchCase.name().matches("(range|kubernetes|start|idle).*")
-                : !benchCase.name().matches("large-.*|pods.*|first-health|first-json|objects-.*");
+                : !benchCase.name().matches("large-.*|go-.*|pods.*|first-health|first-json|objects-.*");
     }
 
     /** Whether a case measures Kubernetes' traffic from the first request on, and so has no warm-up of its own. */
@@ -77,12 +77,27 @@ record BenchPlan(
 
     /** The experiments that measure the cases of this plan. */
     List<Experiment> experiments() {
-        return experimentsOf(Scope.LONG, apiServer).stream()
+        return experimentsOf(Scope.LONG, external).stream()
                 .filter(each -> !Collections.disjoint(each.cases(), cases))
                 .toList();
     }
 
-    private static List<Experiment> experimentsOf(Scope scope, @Nullable Path apiServer) {
+    /**
+     * The experiments that measure some cases again under the same conditions. Those that share a cluster run all or
+     * not at all, because each leaves data and compiled code to the next.
+     */
+    List<Experiment> experimentsFor(List<String> caseNames) {
+        List<Experiment> all = experiments();
+        List<Experiment> named = all.stream()
+                .filter(each -> each.cases().stream().map(BenchCase::name).anyMatch(caseNames::contains))
+                .toList();
+        boolean needsSharedCluster = named.stream().anyMatch(Experiment::sharesCluster);
+        return all.stream()
+                .filter(each -> each.sharesCluster() ? needsSharedCluster : named.contains(each))
+                .toList();
+    }
+
+    private static List<Experiment> experimentsOf(Scope scope, List<Experiment> external) {
         List<Experiment> experiments = new ArrayList<>();
         for (String operation : OPERATIONS) {
             experiments.add(RequestExperiments.closedLoop(operation, 1, 1));
@@ -96,6 +111,7 @@ record BenchPlan(
                     KubernetesTraffic.updates(),
                     KubernetesTraffic.calmStart(),
                     RollingRestart.underLoad(),
+                    LifecycleExperiments.silentLeader(),
                     LifecycleExperiments.idle(),
                     LifecycleExperiments.firstRequests(),
                     RequestExperiments.putOnBusyCores(),
@@ -109,9 +125,7 @@ record BenchPlan(
                         .forEach(rate -> experiments.add(RequestExperiments.openLoop(operation, rate)));
             }
         }
-        if (apiServer != null) {
-            experiments.add(PodCreation.through(apiServer));
-        }
+        experiments.addAll(external);
         if (scope == Scope.LONG) {
             experiments.addAll(List.of(KubernetesTraffic.soak(), LargeStoreExperiments.objects(10_000_000)));
         }

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +55,7 @@ record BenchSystem(
     /** The Binnacle of a package or of another checkout. */
     static BenchSystem launcher(String name, Path launcher) throws IOException {
         String path = launcher.toAbsolutePath().toString();
-        return new BenchSystem(name, "API " + readVersion(path, "server", "--version"), List.of(path, "server"));
+        return new BenchSystem(name, readVersion(path, "server", "--version"), List.of(path, "server"));
     }
 
     static BenchSystem etcd(Path binary) throws IOException {
@@ -66,7 +66,6 @@ record BenchSystem(
         return new BenchSystem("etcd", readVersion(binary.toString(), "--version"), List.of(binary.toString()));
     }
 
-    /** Returns the version in the output of a command: the text after {@code etcd Version:}, or else the first line. */
     private static String readVersion(String... command) throws IOException {
         Process process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
@@ -76,10 +75,16 @@ record BenchSystem(
         if (exitCode != 0) {
             throw new IOException(String.join(" ", command) + " ended with " + exitCode + ": " + output.strip());
         }
-        Optional<String> etcdVersion = output.lines()
-                .filter(line -> line.startsWith("etcd Version: "))
-                .map(line -> line.substring("etcd Version: ".length()).strip())
-                .findFirst();
-        return etcdVersion.orElseGet(() -> output.lines().findFirst().orElse("unknown"));
+        return versionIn(output);
+    }
+
+    /** Every build of Binnacle prints the same version of etcd, so its own version comes first. */
+    static String versionIn(String output) {
+        return Stream.of("Binnacle Version: ", "etcd Version: ", "")
+                .flatMap(label -> output.lines()
+                        .filter(line -> line.startsWith(label))
+                        .map(line -> line.substring(label.length()).strip()))
+                .findFirst()
+                .orElse("unknown");
     }
 }

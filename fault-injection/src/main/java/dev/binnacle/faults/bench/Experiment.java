@@ -10,11 +10,15 @@ import java.util.List;
  * @param memberCount of the new cluster that each round gets, or {@link #WARM_CLUSTER}
  */
 record Experiment(List<BenchCase> cases, int memberCount, boolean usesTls, Steps steps) {
-    /** The experiment uses the three members that run from the first round to the last. */
+    /** The experiment shares three members with others of its round, after a warm-up. */
     static final int WARM_CLUSTER = 0;
 
     Experiment(List<BenchCase> cases, int memberCount, Steps steps) {
         this(cases, memberCount, false, steps);
+    }
+
+    boolean sharesCluster() {
+        return memberCount == WARM_CLUSTER;
     }
 
     @FunctionalInterface

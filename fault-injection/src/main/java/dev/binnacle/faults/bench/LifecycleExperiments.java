@@ -26,9 +26,19 @@ final class LifecycleExperiments {
         return new Experiment(List.of(start, failover), BenchPlan.MEMBER_COUNT, (cluster, recorder) -> {
             recorder.recordTime(start, Metric.START_MS, cluster.startMs());
             if (recorder.isSelected(failover)) {
-                recorder.recordTime(failover, Metric.FAILOVER_MS, cluster.failoverMs());
+                recorder.recordTime(failover, Metric.FAILOVER_MS, cluster.failoverMs(BenchCluster.LeaderFault.KILLED));
             }
         });
+    }
+
+    /** The leader's connections stay open, as when its machine hangs, so only a timeout reveals the failure. */
+    static Experiment silentLeader() {
+        BenchCase failover = Experiment.caseWithoutLoad("failover-silent", "failover");
+        return new Experiment(
+                List.of(failover),
+                BenchPlan.MEMBER_COUNT,
+                (cluster, recorder) -> recorder.recordTime(
+                        failover, Metric.FAILOVER_MS, cluster.failoverMs(BenchCluster.LeaderFault.SILENT)));
     }
 
     /** The first requests to one member, before the JVM has compiled their code. */

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.List;
 
 /**
  * The resources that processes have used since their start, read from {@code /proc}.
@@ -21,6 +20,11 @@ record ResourceUsage(long cpuNs, long rssBytes, long anonymousBytesMax, long wri
 
     private static final long PAGE_BYTES = 4096;
 
+    /** The numbers of utime and cutime in /proc/PID/stat. The system time follows each. */
+    private static final int OWN_TIMES_FIELD = 14;
+
+    private static final int CHILDREN_TIMES_FIELD = 16;
+
     static ResourceUsage of(Collection<Long> pids) throws IOException {
         long cpuNs = 0;
         long rssBytes = 0;
@@ -28,11 +32,7 @@ record ResourceUsage(long cpuNs, long rssBytes, long anonymousBytesMax, long wri
         long writtenBytes = 0;
         for (long pid : pids) {
             Path process = Path.of("/proc", Long.toString(pid));
-            // The fields after the command name, which may contain spaces, start with the third one; utime and stime
-            // are fields 14 and 15.
-            String stat = Files.readString(process.resolve("stat"));
-            String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-            cpuNs += (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) * TICK_NS;
+            cpuNs += cpuNs(process, OWN_TIMES_FIELD);
             // The second field has the resident pages, and the third those of them that belong to files.
             String[] pages = Files.readString(process.resolve("statm")).split(" ", -1);
             long residentBytes = Long.parseLong(pages[1]) * PAGE_BYTES;
@@ -46,9 +46,17 @@ record ResourceUsage(long cpuNs, long rssBytes, long anonymousBytesMax, long wri
         return new ResourceUsage(cpuNs, rssBytes, anonymousBytesMax, writtenBytes, machineCpuTimeNs());
     }
 
-    /** The processor time of this process. */
+    /** The processor time of this process and of its children that have ended, such as a program that sent a load. */
     static long ownCpuNs() throws IOException {
-        return of(List.of(ProcessHandle.current().pid())).cpuNs();
+        Path self = Path.of("/proc/self");
+        return cpuNs(self, OWN_TIMES_FIELD) + cpuNs(self, CHILDREN_TIMES_FIELD);
+    }
+
+    private static long cpuNs(Path process, int field) throws IOException {
+        // The fields after the command name, which may contain spaces, start with the third one.
+        String stat = Files.readString(process.resolve("stat"));
+        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+        return (Long.parseLong(fields[field - 3]) + Long.parseLong(fields[field - 2])) * TICK_NS;
     }
 
     double rssMiB() {

@@ -9,8 +9,10 @@ import dev.binnacle.reports.run.ValidatorResult.Evidence;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks that the measurements are conclusive: requests succeeded, and at most 1 % of them failed. */
 final class ResultSanity {
@@ -32,11 +34,16 @@ final class ResultSanity {
                         each.interval().fromNs(),
                         null))
                 .toList();
-        double otherCores = measurements.stream()
-                .mapToDouble(each -> each.metrics().getOrDefault(Metric.OTHER_CORES, 0.0))
-                .average()
-                .orElse(0);
-        String disturbance = String.format(Locale.ENGLISH, " Other processes used %.2f cores on average.", otherCores);
+        OptionalDouble otherCores = measurements.stream()
+                .flatMap(each -> Stream.ofNullable(each.metrics().get(Metric.OTHER_CORES)))
+                .mapToDouble(Double::doubleValue)
+                .average();
+        String disturbance = otherCores.isPresent()
+                ? String.format(
+                        Locale.ENGLISH,
+                        " Other processes used %.2f cores on average during the loads.",
+                        otherCores.getAsDouble())
+                : " These cases do not measure the load of other processes.";
         return new ValidatorResult(
                         "load",
                         invalidMeasurements.isEmpty() ? RunVerdict.VALID : RunVerdict.UNKNOWN,

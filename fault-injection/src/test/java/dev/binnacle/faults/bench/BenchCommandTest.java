@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BenchCommandTest {
-    private static final List<BenchCase> CASES = BenchPlan.casesOf(BenchPlan.Scope.STANDARD, null);
+    private static final List<BenchCase> CASES = BenchPlan.casesOf(BenchPlan.Scope.STANDARD, List.of());
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -39,6 +39,10 @@ class BenchCommandTest {
                 "--cases=( | bench: --cases: Unclosed group in (",
                 "--rounds=0 | bench: --rounds and --seconds must be more than 0",
                 "--rounds=many | Invalid value for option '--rounds'",
+                "--rounds-max=6 | must be at least --rounds, which is 7",
+                "--margin=NaN | must be fractions of 0 or more",
+                "--tail-margin=-1 | must be fractions of 0 or more",
+                "--go-client=missing | create it with fault-injection/go-client/build",
                 "--fast | Unknown option: '--fast'",
             })
     void an_invalid_option_is_reported_before_anything_is_measured(String argument, String message) {
@@ -91,9 +95,45 @@ class BenchCommandTest {
     @Test
     void the_clients_warm_up_beforehand_for_the_cases_that_begin_with_the_first_request() {
         assertThat(CASES)
-                .filteredOn(each -> new BenchPlan(List.of(each), 1, 1, null, null).needsWarmClients())
+                .filteredOn(each -> new BenchPlan(List.of(each), 1, 1, List.of(), null).needsWarmClients())
                 .extracting(BenchCase::name)
                 .containsExactly("kubernetes-first", "kubernetes-new-100");
+    }
+
+    @Test
+    void foreign_load_that_was_not_measured_is_not_called_zero() {
+        assertThat(ResultSanity.check(List.of(measured("put-1x1", 1000, 0)), CASES)
+                        .summary())
+                .endsWith("do not measure the load of other processes.");
+    }
+
+    @Test
+    void further_rounds_repeat_all_cases_that_share_a_cluster_with_an_undecided_one() {
+        BenchPlan plan = new BenchPlan(BenchPlan.casesOf(BenchPlan.Scope.QUICK, List.of()), 1, 1, List.of(), null);
+
+        assertThat(plan.experimentsFor(List.of("failover")))
+                .flatMap(Experiment::cases)
+                .map(BenchCase::name)
+                .containsExactly("start", "failover");
+        assertThat(plan.experimentsFor(List.of("range-1x1")))
+                .flatMap(Experiment::cases)
+                .map(BenchCase::name)
+                .containsExactly("put-1x1", "put-100x10", "range-1x1", "range-100x10");
+    }
+
+    @Test
+    void a_build_is_named_by_its_own_version() {
+        assertThat(BenchSystem.versionIn("etcd Version: 3.7.1\nBinnacle Version: 0.1.0 (commit a)\n"))
+                .isEqualTo("0.1.0 (commit a)");
+        assertThat(BenchSystem.versionIn("etcd Version: 3.7.1\nGit SHA: a\n")).isEqualTo("3.7.1");
+    }
+
+    @Test
+    void a_failed_request_of_the_go_client_counts_for_the_latency_but_not_for_the_rate() throws Exception {
+        LoadResult result = GoClient.resultOf(List.of("reads 5 true", "lists 900 true", "reads 70 false"), "reads", 1);
+
+        assertThat(List.of(result.ok(), result.failed(), result.latenciesUs().getMaxValue()))
+                .containsExactly(1L, 1L, 70L);
     }
 
     private static Measurement measured(String benchCase, double perSecond, double errors) {

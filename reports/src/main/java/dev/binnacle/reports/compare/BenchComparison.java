@@ -2,34 +2,27 @@ package dev.binnacle.reports.compare;
 
 import dev.binnacle.reports.run.BenchCase;
 import dev.binnacle.reports.run.Metric;
-import dev.binnacle.reports.run.Metric.BetterWhen;
 import dev.binnacle.reports.run.RunDirectory;
-import dev.binnacle.reports.run.RunSummary;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.TestedSystem;
 import dev.binnacle.reports.run.ValidatorResult;
 import dev.binnacle.reports.run.ValidatorResult.Evidence;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
- * Decides whether a system is slower than in an accepted run.
- *
- * <p>Each pair of case and metric is one hypothesis: the costs of this run are higher than those of the accepted
- * run times (1 + margin). It is tested by an exact one-sided Mann-Whitney test over the rounds. If both runs
- * measured the same reference system (same name and version), the value of each round is first divided by that of
- * the reference in the same round, which removes the influence of the machine. Holm's correction for the number of
- * hypotheses limits the probability of any false alarm to {@link #SIGNIFICANCE_LEVEL}. The rounds of one run share
- * conditions that differ between runs; the margin accounts for that.
+ * Decides whether a system is slower than a baseline, which is another build in the same run or an accepted run. Each
+ * case and metric gets a {@link CostRatio}. VALID needs every interval within its margin, and INVALID needs one wholly
+ * beyond it.
  */
 public final class BenchComparison {
-    /** The maximum probability of a false alarm over all hypotheses. */
-    public static final double SIGNIFICANCE_LEVEL = 0.05;
+    /** The name of the system that is another build of Binnacle. It may be a different build in each run. */
+    public static final String PREVIOUS = "previous";
 
     /** Metrics near the middle of the distribution; the extreme tail would need many more rounds. */
     public static final List<Metric> COMPARED_METRICS = List.of(
@@ -45,180 +38,215 @@ public final class BenchComparison {
             Metric.DURATION_MS,
             Metric.CPU_MS);
 
-    private final RunDirectory accepted;
-    private final RunDirectory current;
-    private final String system;
-    private final double margin;
-    private final Optional<String> reference;
-    private final boolean isSubject;
+    private final String name;
+    private final Side current;
+    private final String baselineText;
+    private final List<Row> rows = new ArrayList<>();
+    private final List<String> casesWithoutBaseline = new ArrayList<>();
 
-    /** A case and a metric with the costs of both runs; lower is better. */
-    private record MetricComparison(
-            String benchCase, Metric metric, double[] currentCosts, double[] acceptedCosts, double pValue) {
-        double ratio() {
-            return MedianRatio.median(currentCosts) / MedianRatio.median(acceptedCosts);
+    /** One system in one run. */
+    private record Side(RunDirectory run, String system) {
+        double[] costs(String benchCase, Metric metric, Optional<String> reference) {
+            MeasurementTable table = MeasurementTable.of(run);
+            return reference
+                    .map(other -> table.costsRelativeTo(system, other, benchCase, metric))
+                    .orElseGet(() -> table.costs(system, benchCase, metric));
+        }
+
+        double median(String benchCase, Metric metric) {
+            return MedianRatio.median(MeasurementTable.of(run).rounds(system, benchCase, metric));
         }
     }
 
-    private BenchComparison(RunDirectory accepted, RunDirectory current, String system, double margin) {
-        this.accepted = accepted;
+    private record Row(String benchCase, Metric metric, CostRatio ratio, double allowed, double before, double now) {
+        RunVerdict verdict() {
+            return ratio.verdict(allowed);
+        }
+
+        Evidence evidence() {
+            String interval = Double.isFinite(ratio.high())
+                    ? String.format(Locale.ENGLISH, "%.2f to %.2f", ratio.low(), ratio.high())
+                    : "too few rounds for an interval";
+            String result = switch (verdict()) {
+                case VALID -> "within";
+                case INVALID -> "beyond";
+                default -> "undecided at";
+            };
+            return Evidence.of(String.format(
+                            Locale.ENGLISH,
+                            "%s, %s: %.2f times the cost (%s), %s %.2f; the median went from %,.1f to %,.1f %s",
+                            benchCase,
+                            metric.label(),
+                            ratio.value(),
+                            interval,
+                            result,
+                            allowed,
+                            before,
+                            now,
+                            metric.unit())
+                    .strip());
+        }
+    }
+
+    private BenchComparison(
+            String name,
+            Side current,
+            Side baseline,
+            String baselineText,
+            Margins margins,
+            BiFunction<String, Metric, Optional<CostRatio>> ratios) {
+        this.name = name;
         this.current = current;
-        this.system = system;
-        this.margin = margin;
-        String subject = current.run().environment().systems().get(0).name();
-        this.isSubject = subject.equals(system);
-        this.reference = isSubject
-                ? reference(accepted.run(), current.run(), system)
-                : Optional.of(subject).filter(name -> hasMeasured(accepted, name));
-    }
-
-    /**
-     * Compares the results of one system in two benches.
-     *
-     * @param margin the tolerated increase of the cost, such as 0.1
-     * @return the result of the validator {@code no-slower-than-ID}: INVALID if the system is slower, UNKNOWN if
-     *     there are too few rounds
-     */
-    public static ValidatorResult compare(RunDirectory accepted, RunDirectory current, String system, double margin) {
-        if (!accepted.run().isBench() || !current.run().isBench()) {
-            throw new IllegalArgumentException("only benches can be compared, but "
-                    + (accepted.run().isBench() ? current : accepted).path() + " is a campaign");
+        this.baselineText = baselineText;
+        for (BenchCase benchCase : current.run.run().activity().cases()) {
+            String caseName = benchCase.name();
+            if (!baseline.run.run().activity().cases().contains(benchCase)) {
+                casesWithoutBaseline.add(caseName);
+                continue;
+            }
+            for (Metric metric : COMPARED_METRICS) {
+                ratios.apply(caseName, metric)
+                        .map(ratio -> new Row(
+                                caseName,
+                                metric,
+                                ratio,
+                                margins.allowedRatio(metric),
+                                baseline.median(caseName, metric),
+                                current.median(caseName, metric)))
+                        .ifPresent(rows::add);
+            }
         }
-        return new BenchComparison(accepted, current, system, margin).result();
     }
 
-    /**
-     * Compares every system of the current run. The first is its subject. Another one is slower only if it is so both
-     * in absolute values and relative to the subject: either alone may come from the machine, or from a faster subject.
-     */
-    public static List<ValidatorResult> compareAll(RunDirectory accepted, RunDirectory current, double margin) {
-        return current.run().environment().systems().stream()
-                .map(system -> compare(accepted, current, system.name(), margin))
+    /** Compares a system with {@link #PREVIOUS}, round by round; empty unless the run has both. */
+    public static Optional<BenchComparison> withPrevious(RunDirectory run, String system, Margins margins) {
+        if (!names(run).containsAll(List.of(system, PREVIOUS))) {
+            return Optional.empty();
+        }
+        Side current = new Side(run, system);
+        return Optional.of(new BenchComparison(
+                "no-slower-than-previous",
+                current,
+                new Side(run, PREVIOUS),
+                "the previous build",
+                margins,
+                (benchCase, metric) -> Optional.of(current.costs(benchCase, metric, Optional.of(PREVIOUS)))
+                        .filter(ratios -> ratios.length > 0)
+                        .map(CostRatio::ofPairs)));
+    }
+
+    /** Compares the first system of a run, its subject, with an accepted run, and then the others that both have. */
+    public static List<BenchComparison> withAccepted(RunDirectory accepted, RunDirectory run, Margins margins) {
+        if (!accepted.run().isBench() || !run.run().isBench()) {
+            throw new IllegalArgumentException("only benches can be compared, but "
+                    + (accepted.run().isBench() ? run : accepted).path() + " is a campaign");
+        }
+        List<String> others = names(run).stream()
+                .skip(1)
+                .filter(system -> !system.equals(PREVIOUS) && names(accepted).contains(system))
+                .toList();
+        Optional<String> reference = others.stream()
+                .filter(system -> version(run, system).equals(version(accepted, system)))
+                .findFirst();
+        return Stream.concat(
+                        Stream.of(ofSubject(accepted, new Side(run, names(run).get(0)), reference, margins)),
+                        others.stream().map(system -> ofOther(accepted, new Side(run, system), margins)))
                 .toList();
     }
 
-    private static boolean hasMeasured(RunDirectory run, String system) {
+    private static BenchComparison ofSubject(
+            RunDirectory accepted, Side current, Optional<String> reference, Margins margins) {
+        String id = accepted.run().identity().id();
+        Side baseline = new Side(accepted, current.system);
+        String method = reference
+                .map(system -> " (each round relative to " + system + ")")
+                .orElse(" (in absolute values, which include any change of the machine)");
+        return new BenchComparison(
+                "no-slower-than-" + id,
+                current,
+                baseline,
+                id + method,
+                margins,
+                (benchCase, metric) -> ratio(current, baseline, benchCase, metric, reference));
+    }
+
+    /**
+     * A further system is slower only if it is so both in absolute values and relative to the subject: either alone may
+     * come from the machine, or from a faster subject.
+     */
+    private static BenchComparison ofOther(RunDirectory accepted, Side current, Margins margins) {
+        String id = accepted.run().identity().id();
+        Side baseline = new Side(accepted, current.system);
+        Optional<String> subject = Optional.of(names(current.run).get(0));
+        return new BenchComparison(
+                current.system + "-no-slower-than-" + id,
+                current,
+                baseline,
+                id,
+                margins,
+                (benchCase, metric) -> Stream.of(subject, Optional.<String>empty())
+                        .flatMap(reference -> ratio(current, baseline, benchCase, metric, reference).stream())
+                        .reduce(CostRatio::min));
+    }
+
+    private static Optional<CostRatio> ratio(
+            Side current, Side baseline, String benchCase, Metric metric, Optional<String> reference) {
+        double[] now = current.costs(benchCase, metric, reference);
+        double[] before = baseline.costs(benchCase, metric, reference);
+        return now.length == 0 || before.length == 0 ? Optional.empty() : Optional.of(CostRatio.ofRuns(now, before));
+    }
+
+    private static List<String> names(RunDirectory run) {
         return run.run().environment().systems().stream()
-                .anyMatch(each -> each.name().equals(system));
-    }
-
-    private static Optional<String> reference(RunSummary accepted, RunSummary current, String system) {
-        return current.environment().systems().stream()
-                .filter(each -> !each.name().equals(system))
-                .filter(each -> accepted.environment().systems().stream().anyMatch(other -> isSame(other, each)))
                 .map(TestedSystem::name)
-                .findFirst();
+                .toList();
     }
 
-    private static boolean isSame(TestedSystem first, TestedSystem second) {
-        return first.name().equals(second.name()) && first.version().equals(second.version());
+    private static String version(RunDirectory run, String system) {
+        return run.run().environment().system(system).version();
     }
 
-    private ValidatorResult result() {
-        String name = (isSubject ? "" : system + "-") + "no-slower-than-"
-                + accepted.run().identity().id();
-        if (!isSubject && !hasMeasured(accepted, system)) {
-            return ValidatorResult.of(
-                    name, RunVerdict.NOT_APPLICABLE, "The accepted run did not measure " + system + ".", 0);
+    /** The cases in which more rounds could change the verdict of the run; none once a system is known to be slower. */
+    public static List<String> undecidedCases(List<BenchComparison> comparisons) {
+        if (comparisons.stream().anyMatch(each -> each.verdict() == RunVerdict.INVALID)) {
+            return List.of();
         }
-        List<MetricComparison> comparisons = comparisons();
-        comparisons.sort(Comparator.comparingDouble(MetricComparison::pValue));
-        List<Evidence> slower = new ArrayList<>();
-        for (int rank = 0; rank < comparisons.size(); rank++) {
-            MetricComparison comparison = comparisons.get(rank);
-            if (comparison.pValue() > SIGNIFICANCE_LEVEL / (comparisons.size() - rank)) {
-                break; // Holm's step-down procedure: after the first hypothesis that is not rejected, none is
-            }
-            slower.add(new Evidence(describe(comparison), null, null));
+        return comparisons.stream()
+                .flatMap(each -> each.rows.stream())
+                .filter(row -> row.verdict() == RunVerdict.UNKNOWN)
+                .map(Row::benchCase)
+                .distinct()
+                .toList();
+    }
+
+    private RunVerdict verdict() {
+        return RunVerdict.worst(rows.stream().map(Row::verdict).toList());
+    }
+
+    /** The evidence has every ratio, beginning with those that decide the verdict. */
+    public ValidatorResult result() {
+        String leftOut = casesWithoutBaseline.isEmpty()
+                ? ""
+                : " The accepted run lacks these cases: " + String.join(", ", casesWithoutBaseline) + ".";
+        return ValidatorResult.of(name, verdict(), summary() + leftOut, rows.size())
+                .withEvidence(rows.stream()
+                        .sorted(Comparator.comparing(Row::verdict).reversed())
+                        .map(Row::evidence)
+                        .toList());
+    }
+
+    private String summary() {
+        if (rows.isEmpty()) {
+            return "The runs have no case and metric in common for " + current.system + ".";
         }
-        long tooFewRoundsCount = comparisons.stream()
-                .filter(each -> hasTooFewRounds(each, comparisons.size()))
-                .count();
-        RunVerdict verdict = !slower.isEmpty()
-                ? RunVerdict.INVALID
-                : comparisons.isEmpty() || tooFewRoundsCount > 0 ? RunVerdict.UNKNOWN : RunVerdict.VALID;
-        return new ValidatorResult(
-                name,
-                verdict,
-                summary(verdict, comparisons.size(), slower.size(), tooFewRoundsCount),
-                (long) comparisons.size(),
-                null,
-                slower);
-    }
-
-    private List<MetricComparison> comparisons() {
-        List<MetricComparison> comparisons = new ArrayList<>();
-        for (BenchCase benchCase : current.run().activity().cases()) {
-            if (accepted.run().activity().cases().contains(benchCase)) {
-                for (Metric metric : COMPARED_METRICS) {
-                    Optional<MetricComparison> absolute =
-                            isSubject ? Optional.empty() : comparison(benchCase, metric, Optional.empty());
-                    Stream.concat(comparison(benchCase, metric, reference).stream(), absolute.stream())
-                            .max(Comparator.comparingDouble(MetricComparison::pValue))
-                            .ifPresent(comparisons::add);
-                }
-            }
-        }
-        return comparisons;
-    }
-
-    private Optional<MetricComparison> comparison(BenchCase benchCase, Metric metric, Optional<String> relativeTo) {
-        double[] currentCosts = costs(current, benchCase, metric, relativeTo);
-        double[] acceptedCosts = costs(accepted, benchCase, metric, relativeTo);
-        if (currentCosts.length == 0 || acceptedCosts.length == 0) {
-            return Optional.empty();
-        }
-        double[] allowedCosts =
-                Arrays.stream(acceptedCosts).map(cost -> cost * (1 + margin)).toArray();
-        return Optional.of(new MetricComparison(
-                benchCase.name(), metric, currentCosts, acceptedCosts, MannWhitney.pValue(currentCosts, allowedCosts)));
-    }
-
-    private double[] costs(RunDirectory run, BenchCase benchCase, Metric metric, Optional<String> relativeTo) {
-        MeasurementTable measurements = MeasurementTable.of(run);
-        double[] values = relativeTo
-                .map(referenceSystem ->
-                        measurements.roundsRelativeTo(system, referenceSystem, benchCase.name(), metric))
-                .orElseGet(() -> measurements.rounds(system, benchCase.name(), metric));
-        return Arrays.stream(values)
-                .map(value -> metric.betterWhen() == BetterWhen.HIGHER ? 1 / value : value)
-                .filter(Double::isFinite)
-                .toArray();
-    }
-
-    /** Whether even the clearest difference would not be significant. */
-    private static boolean hasTooFewRounds(MetricComparison comparison, int comparisons) {
-        return MannWhitney.smallestPValue(comparison.currentCosts().length, comparison.acceptedCosts().length)
-                > SIGNIFICANCE_LEVEL / comparisons;
-    }
-
-    private String describe(MetricComparison comparison) {
-        return String.format(
-                Locale.ENGLISH,
-                "%s, %s: %.2f times the accepted cost (allowed %.2f), p = %.1g",
-                comparison.benchCase(),
-                comparison.metric().label(),
-                comparison.ratio(),
-                1 + margin,
-                comparison.pValue());
-    }
-
-    private String summary(RunVerdict verdict, int comparisons, int slower, long tooFewRoundsCount) {
-        String acceptedRun = accepted.run().identity().id()
-                + reference.map(name -> ", each round relative to " + name).orElse(" in absolute values");
-        String allowedCosts = String.format(Locale.ENGLISH, "%.0f %%", margin * 100);
-        return switch (verdict) {
-            case INVALID ->
-                slower + " of " + comparisons + " metrics of " + system + " are worse by more than " + allowedCosts
-                        + " than in " + acceptedRun + ".";
-            case UNKNOWN ->
-                comparisons == 0
-                        ? "The runs have no case and metric in common for " + system + "."
-                        : "Too few rounds to compare " + tooFewRoundsCount + " of " + comparisons + " metrics of "
-                                + system + " with " + acceptedRun + ": measure more rounds or fewer cases.";
-            default ->
-                "None of " + comparisons + " metrics of " + system + " is significantly worse by more than "
-                        + allowedCosts + " than in " + acceptedRun + ".";
-        };
+        RunVerdict verdict = verdict();
+        long count = rows.stream().filter(row -> row.verdict() == verdict).count();
+        String metrics = " in " + count + " of " + rows.size() + " metrics";
+        return "Compared with " + baselineText + ", " + current.system
+                + switch (verdict) {
+                    case VALID -> " is within the margin" + metrics + ".";
+                    case INVALID -> " is worse by more than the margin" + metrics + ".";
+                    default -> " is undecided" + metrics + ": use a quieter machine, more rounds or wider margins.";
+                };
     }
 }

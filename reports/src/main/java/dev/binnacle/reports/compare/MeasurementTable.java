@@ -3,6 +3,7 @@ package dev.binnacle.reports.compare;
 import dev.binnacle.reports.run.Measurement;
 import dev.binnacle.reports.run.Metric;
 import dev.binnacle.reports.run.RunDirectory;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,9 @@ import java.util.TreeMap;
 
 /** The measurements of a bench, selected by system, case and metric. */
 public record MeasurementTable(List<Measurement> all) {
+    /** Stands for 0, so that a round without any throughput counts as very costly, and two zeros as equal. */
+    private static final double VALUE_MIN = 1e-3;
+
     public MeasurementTable {
         all = List.copyOf(all);
     }
@@ -23,17 +27,25 @@ public record MeasurementTable(List<Measurement> all) {
         return values(byRound(system, benchCase, metric).values());
     }
 
-    /**
-     * The value of each round divided by that of the reference system in the same round, so that the speed of the
-     * machine has no influence.
-     */
-    double[] roundsRelativeTo(String system, String reference, String benchCase, Metric metric) {
-        TreeMap<Integer, Double> systemByRound = byRound(system, benchCase, metric);
-        TreeMap<Integer, Double> referenceByRound = byRound(reference, benchCase, metric);
-        systemByRound.keySet().retainAll(referenceByRound.keySet());
-        systemByRound.replaceAll((round, value) ->
-                value / Optional.ofNullable(referenceByRound.get(round)).orElseThrow());
-        return values(systemByRound.values());
+    /** As {@link #rounds}, but positive, and lower is always better. */
+    double[] costs(String system, String benchCase, Metric metric) {
+        return Arrays.stream(rounds(system, benchCase, metric))
+                .map(value -> cost(value, metric))
+                .toArray();
+    }
+
+    /** The cost of each round divided by that of the reference in the same round, which cancels the machine's speed. */
+    double[] costsRelativeTo(String system, String reference, String benchCase, Metric metric) {
+        TreeMap<Integer, Double> references = byRound(reference, benchCase, metric);
+        return byRound(system, benchCase, metric).entrySet().stream()
+                .flatMapToDouble(round -> Optional.ofNullable(references.get(round.getKey())).stream()
+                        .mapToDouble(value -> cost(round.getValue(), metric) / cost(value, metric)))
+                .toArray();
+    }
+
+    private static double cost(double value, Metric metric) {
+        double positive = Math.max(value, VALUE_MIN);
+        return metric.betterWhen() == Metric.BetterWhen.HIGHER ? 1 / positive : positive;
     }
 
     private TreeMap<Integer, Double> byRound(String system, String benchCase, Metric metric) {

@@ -7,6 +7,7 @@ import dev.binnacle.reports.run.Metric;
 import dev.binnacle.reports.run.RunDirectory;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -27,14 +28,21 @@ final class BenchFigure {
             return median(binnacle) / median(etcd);
         }
 
+        double costRatio() {
+            return metric.betterWhen() == Metric.BetterWhen.HIGHER ? 1 / ratio() : ratio();
+        }
+
         boolean isBehind() {
-            return metric.betterWhen() == Metric.BetterWhen.HIGHER ? ratio() < 1 : ratio() > 1;
+            return costRatio() > 1;
         }
     }
 
     private BenchFigure() {}
 
-    /** @param lines each is {@code CASE METRIC LABEL}; its values come from the newest bench that has both systems */
+    /**
+     * @param lines each is {@code CASE METRIC LABEL}; its values come from the newest bench that has both systems.
+     *     Of several cases with commas between them, the one that is least favourable to Binnacle counts.
+     */
     static Figure of(List<RunDirectory> runs, @Nullable String picture, List<String> lines)
             throws MissingRunsException {
         List<Row> rows = new ArrayList<>();
@@ -64,24 +72,33 @@ final class BenchFigure {
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("'" + line
                         + "' is not CASE METRIC LABEL; the metrics are " + Arrays.toString(Metric.values())));
+        List<Row> rows = new ArrayList<>();
+        for (String benchCase : words[0].split(",", -1)) {
+            rows.add(row(runs, benchCase, metric, words[2]));
+        }
+        return Collections.max(rows, Comparator.comparingDouble(Row::costRatio));
+    }
+
+    private static Row row(List<RunDirectory> runs, String benchCase, Metric metric, String label)
+            throws MissingRunsException {
         return runs.stream()
                 .sorted(Comparator.comparing(
                                 (RunDirectory run) -> run.run().timing().started())
                         .reversed())
                 .map(MeasurementTable::of)
                 .map(table -> new Row(
-                        words[2],
+                        label,
                         metric,
-                        DoubleStream.of(table.rounds("binnacle", words[0], metric))
+                        DoubleStream.of(table.rounds("binnacle", benchCase, metric))
                                 .boxed()
                                 .toList(),
-                        DoubleStream.of(table.rounds("etcd", words[0], metric))
+                        DoubleStream.of(table.rounds("etcd", benchCase, metric))
                                 .boxed()
                                 .toList()))
                 .filter(row -> !row.binnacle().isEmpty() && !row.etcd().isEmpty())
                 .findFirst()
                 .orElseThrow(() ->
-                        new MissingRunsException("no bench has " + metric + " of " + words[0] + " for both systems"));
+                        new MissingRunsException("no bench has " + metric + " of " + benchCase + " for both systems"));
     }
 
     private static double median(List<Double> values) {

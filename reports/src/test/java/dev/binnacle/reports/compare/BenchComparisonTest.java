@@ -11,6 +11,7 @@ import dev.binnacle.reports.run.RunDirectory;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
 import dev.binnacle.reports.run.ValidatorResult.Evidence;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -18,41 +19,44 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BenchComparisonTest {
-    private static final double MARGIN = 0.1;
+    private static final Margins MARGIN = new Margins(0.25, 0.25);
 
     @TempDir
     Path directory;
 
     @Test
     void equal_speed_is_valid() throws Exception {
-        ValidatorResult validator = BenchComparison.compare(bench(1, 1), bench(2, 1), "binnacle", MARGIN);
+        ValidatorResult validator = compare(bench(1, 1), bench(2, 1), MARGIN);
 
         assertThat(validator.verdict()).isEqualTo(RunVerdict.VALID);
         assertThat(validator.name()).isEqualTo("no-slower-than-bench-2026-11-25-1");
-        assertThat(validator.summary()).startsWith("None of ").contains("worse by more than 10 %", "relative to etcd");
+        assertThat(validator.summary()).contains("is within the margin", "relative to etcd");
+        assertThat(validator.details())
+                .hasSize(52)
+                .allMatch(text -> text.contains("within 1.25; the median went from"));
     }
 
     @Test
     void twice_the_cost_is_invalid_and_each_slower_metric_is_named() throws Exception {
-        ValidatorResult validator = BenchComparison.compare(bench(1, 1), bench(2, 2), "binnacle", MARGIN);
+        ValidatorResult validator = compare(bench(1, 1), bench(2, 2), MARGIN);
 
         assertThat(validator.verdict()).isEqualTo(RunVerdict.INVALID);
         assertThat(validator.evidence())
                 .extracting(Evidence::text)
-                .anyMatch(
-                        text -> text.matches(
-                                "put-1x1, CPU per request: (1\\.9|2\\.0)\\d times the accepted cost \\(allowed 1\\.10\\), p = 0\\.000\\d"))
+                .filteredOn(text -> text.contains("beyond 1.25"))
+                .anyMatch(text -> text.matches("put-1x1, CPU per request: (1.9|2.0). times the cost .1... to 2.*"))
                 .anyMatch(text -> text.startsWith("failover, failover: "))
                 .noneMatch(text -> text.contains("memory"));
     }
 
     @Test
     void costs_within_the_margin_are_valid() throws Exception {
-        ValidatorResult validator = BenchComparison.compare(bench(1, 1), bench(2, 1.1), "binnacle", 0.9);
+        ValidatorResult validator = compare(bench(1, 1), bench(2, 1.1), new Margins(0.9, 0.9));
 
         assertThat(validator.verdict()).isEqualTo(RunVerdict.VALID);
     }
@@ -61,9 +65,7 @@ class BenchComparisonTest {
     void a_slower_machine_is_no_regression() throws Exception {
         RunDirectory slowMachine = changed(bench(2, 1), metric -> true, value -> value * 3);
 
-        assertThat(BenchComparison.compare(bench(1, 1), slowMachine, "binnacle", MARGIN)
-                        .verdict())
-                .isEqualTo(RunVerdict.VALID);
+        assertThat(compare(bench(1, 1), slowMachine, MARGIN).verdict()).isEqualTo(RunVerdict.VALID);
     }
 
     @Test
@@ -72,19 +74,18 @@ class BenchComparisonTest {
         List<Measurement> two =
                 few.measurements().stream().filter(each -> each.round() <= 2).toList();
 
-        ValidatorResult validator = BenchComparison.compare(bench(1, 1), with(few, two), "binnacle", MARGIN);
+        ValidatorResult validator = compare(bench(1, 1), with(few, two), MARGIN);
 
         assertThat(validator.verdict()).isEqualTo(RunVerdict.UNKNOWN);
-        assertThat(validator.summary()).startsWith("Too few rounds to compare").contains("measure more rounds");
+        assertThat(validator.summary()).contains("is undecided", "more rounds");
+        assertThat(validator.details()).allMatch(text -> text.contains("too few rounds"));
     }
 
     @Test
     void runs_without_a_case_in_common_cannot_be_compared() throws Exception {
         RunDirectory nothing = with(bench(2, 1), List.of());
 
-        assertThat(BenchComparison.compare(bench(1, 1), nothing, "binnacle", MARGIN)
-                        .verdict())
-                .isEqualTo(RunVerdict.UNKNOWN);
+        assertThat(compare(bench(1, 1), nothing, MARGIN).verdict()).isEqualTo(RunVerdict.UNKNOWN);
     }
 
     @Test
@@ -93,7 +94,7 @@ class BenchComparisonTest {
                 RunDirectory.read(CampaignFixture.write(directory.resolve("campaign"), 1, RunVerdict.VALID));
         RunDirectory bench = bench(1, 1);
 
-        assertThatThrownBy(() -> BenchComparison.compare(campaign, bench, "binnacle", MARGIN))
+        assertThatThrownBy(() -> compare(campaign, bench, MARGIN))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("is a campaign");
     }
@@ -108,7 +109,7 @@ class BenchComparisonTest {
                 .filter(each -> each.system().equals("etcd"))
                 .forEach(mixed::add);
 
-        assertThat(BenchComparison.compareAll(bench(1, 1), with(same, mixed), MARGIN))
+        assertThat(compareAll(bench(1, 1), with(same, mixed), MARGIN))
                 .extracting(ValidatorResult::verdict)
                 .containsExactly(RunVerdict.VALID, RunVerdict.INVALID);
     }
@@ -118,11 +119,83 @@ class BenchComparisonTest {
         RunDirectory accepted = bench(1, 1);
 
         for (RunDirectory current : List.of(bench(2, 0.5), changed(bench(3, 1), metric -> true, value -> value * 3))) {
-            assertThat(BenchComparison.compareAll(accepted, current, MARGIN)
+            assertThat(compareAll(accepted, current, new Margins(0.25, 0.5))
                             .get(1)
                             .verdict())
                     .isEqualTo(RunVerdict.VALID);
         }
+    }
+
+    @Test
+    void the_previous_build_is_no_reference_for_an_accepted_run() throws Exception {
+        RunDirectory accepted = withEtcdAsPrevious(bench(1, 1), 8);
+        RunDirectory unchanged = withEtcdAsPrevious(bench(2, 1), 1);
+
+        assertThat(compareAll(accepted, unchanged, MARGIN))
+                .extracting(ValidatorResult::verdict)
+                .containsExactly(RunVerdict.VALID);
+    }
+
+    @Test
+    void only_undecided_cases_get_more_rounds_and_only_while_nothing_is_slower() throws Exception {
+        // The fixture's Binnacle has 0.8 times the cost of the other system, so its factor is 1.6 here.
+        RunDirectory run = withEtcdAsPrevious(bench(1, 2), 1);
+
+        assertThat(undecided(run, new Margins(1, 0.6))).containsExactly("failover");
+        assertThat(undecided(run, new Margins(0.1, 0.6))).isEmpty();
+        assertThat(undecided(run, new Margins(1, 1))).isEmpty();
+    }
+
+    @Test
+    void a_build_that_serves_nothing_is_slower() throws Exception {
+        RunDirectory run = bench(2, 1);
+        List<Measurement> mixed = new ArrayList<>(run.measurements());
+        mixed.replaceAll(each -> each.system().equals("etcd")
+                ? each
+                : new Measurement(
+                        each.system(),
+                        each.benchCase(),
+                        each.round(),
+                        each.interval(),
+                        Map.of(Metric.PER_SECOND, 0.0)));
+
+        assertThat(compare(bench(1, 1), with(run, mixed), MARGIN).verdict()).isEqualTo(RunVerdict.INVALID);
+    }
+
+    private static List<String> undecided(RunDirectory run, Margins margins) {
+        return BenchComparison.undecidedCases(
+                List.of(BenchComparison.withPrevious(run, "binnacle", margins).orElseThrow()));
+    }
+
+    /** Keeps the start and the failover, and multiplies those of the previous build. */
+    private static RunDirectory withEtcdAsPrevious(RunDirectory run, double factor) throws Exception {
+        for (String name : List.of("run.json", "measurements.jsonl", "latency.hlog")) {
+            Path file = run.path().resolve(name);
+            Files.writeString(
+                    file,
+                    Files.readString(file).replace("\"etcd\"", "\"previous\"").replace("=etcd/", "=previous/"));
+        }
+        RunDirectory renamed = RunDirectory.read(run.path());
+        RunDirectory scaled = changed(renamed, metric -> true, value -> value * factor);
+        return with(
+                renamed,
+                Stream.concat(
+                                renamed.measurements().stream()
+                                        .filter(each -> each.system().equals("binnacle")),
+                                scaled.measurements().stream()
+                                        .filter(each -> each.system().equals("previous")))
+                        .filter(each -> each.benchCase().matches("start|failover"))
+                        .toList());
+    }
+
+    private static ValidatorResult compare(RunDirectory accepted, RunDirectory current, Margins margins) {
+        return compareAll(accepted, current, margins).get(0);
+    }
+
+    private static List<ValidatorResult> compareAll(RunDirectory accepted, RunDirectory current, Margins margins) {
+        return BenchComparison.withAccepted(accepted, current, margins).stream()
+                .map(BenchComparison::result)
+                .toList();
     }
 
     private RunDirectory bench(long seed, double slowdown) throws Exception {

@@ -104,6 +104,16 @@ class MarkdownPageTest {
     }
 
     @Test
+    void of_several_cases_the_least_favourable_one_is_shown() throws Exception {
+        addBench("put", 1, 50);
+        addBench("go", 2, 400);
+
+        update("bench\nput,go p99Us one\ngo,put p99Us other");
+
+        assertThat(Files.readString(page())).contains("| one | 400 µs |", "| other | 400 µs |");
+    }
+
+    @Test
     void a_timeline_shows_both_systems() throws Exception {
         addCampaign("binnacle", "0.1.0", NO_VIOLATION);
         addCampaign("etcd", "3.7.1", NO_VIOLATION);
@@ -212,12 +222,16 @@ class MarkdownPageTest {
 
     /** The p99 of etcd is 500 µs in each round. */
     private void addBench(long startedSeconds, double... binnacleP99Us) {
+        addBench("put", startedSeconds, binnacleP99Us);
+    }
+
+    private void addBench(String benchCase, long startedSeconds, double... binnacleP99Us) {
         List<Measurement> measurements = new ArrayList<>();
         TimeInterval interval = new TimeInterval(0, 1);
         for (int round = 1; round <= binnacleP99Us.length; round++) {
             measurements.add(new Measurement(
-                    "binnacle", "put", round, interval, Map.of(Metric.P99_US, binnacleP99Us[round - 1])));
-            measurements.add(new Measurement("etcd", "put", round, interval, Map.of(Metric.P99_US, 500.0)));
+                    "binnacle", benchCase, round, interval, Map.of(Metric.P99_US, binnacleP99Us[round - 1])));
+            measurements.add(new Measurement("etcd", benchCase, round, interval, Map.of(Metric.P99_US, 500.0)));
         }
         RunSummary run = new RunSummary(
                 new RunIdentity(RunIdentity.RunKind.BENCH, "id", "", null),

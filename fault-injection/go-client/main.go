@@ -1,0 +1,126 @@
+// The load of a large Kubernetes cluster through etcd's client for Go, which `binnacle bench --go-client` runs.
+// It prints one line for each request and watch event: KIND MICROSECONDS SUCCEEDED. A latency counts from the time
+// at which its request was due.
+package main
+
+import (
+	"bytes"
+	"context"
+	"flag"
+	"fmt"
+	"log"
+	"os"
+	"strings"
+	"sync"
+	"time"
+)
+
+var (
+	endpoints       = flag.String("endpoints", "", "client URLs of the members, with commas between them")
+	certFile        = flag.String("cert", "", "certificate of the client, which is also the authority of the members")
+	keyFile         = flag.String("key", "", "key of that certificate")
+	objectCount     = flag.Int("objects", 50000, "number of objects")
+	valueBytes      = flag.Int("bytes", 4096, "size of an object")
+	rate            = flag.Int("rate", 200, "updates a second, and as many reads")
+	duration        = flag.Duration("duration", 90*time.Second, "duration of the load")
+	listInterval    = flag.Duration("list", 15*time.Second, "time between two lists")
+	compactInterval = flag.Duration("compact", time.Minute, "time between two compactions")
+	isCached        = flag.Bool("cached", false, "read as with ConsistentGetFromCache, and watch without previous values")
+	fills           = flag.Bool("fill", false, "write all objects first")
+)
+
+const (
+	fillWriterCount = 120
+	// For the fill, and for the requests that are pending at the end of the load.
+	extraTime = 10 * time.Minute
+)
+
+var started = time.Now()
+
+// now is the time since the start of the program, which fits into a value.
+func now() time.Duration { return time.Since(started) }
+
+// samples stay in memory until the end, so that no request waits for a file.
+var samples struct {
+	sync.Mutex
+	lines bytes.Buffer
+}
+
+func record(kind string, due time.Duration, err error) {
+	latency := now() - due
+	samples.Lock()
+	defer samples.Unlock()
+	fmt.Fprintln(&samples.lines, kind, latency.Microseconds(), err == nil)
+}
+
+func require(what string, err error) {
+	if err != nil {
+		log.Fatalf("%s failed: %v", what, err)
+	}
+}
+
+func fill(ctx context.Context, servers []*apiServer) {
+	var writers sync.WaitGroup
+	for writer := range fillWriterCount {
+		writers.Go(func() {
+			for object := writer; object < *objectCount; object += fillWriterCount {
+				_, err := servers[writer%len(servers)].client.Put(ctx, keyOf(object), newValue(0))
+				require("the fill", err)
+			}
+		})
+	}
+	writers.Wait()
+}
+
+func load(ctx context.Context, servers []*apiServer) {
+	var requests sync.WaitGroup
+	interval := time.Second / time.Duration(*rate)
+	stepsPerList := max(1, int(*listInterval/interval))
+	stepsPerCompaction := max(1, int(*compactInterval/interval))
+	compacted, nextCompaction := int64(0), servers[0].watched.current()
+	first := now()
+	for step := range int(*duration / interval) {
+		due, server := first+time.Duration(step)*interval, servers[step%len(servers)]
+		time.Sleep(due - now())
+		requests.Go(func() { record("updates", due, server.update(ctx, due)) })
+		requests.Go(func() { record("reads", due, server.read(ctx)) })
+		if step%stepsPerList == stepsPerList/2 {
+			requests.Go(func() { record("lists", due, servers[step/stepsPerList%len(servers)].list(ctx)) })
+		}
+		// As in Kubernetes, a compaction keeps the revisions since the previous one.
+		if step > 0 && step%stepsPerCompaction == 0 {
+			if revision := nextCompaction; revision > compacted {
+				requests.Go(func() { require("a compaction", server.compact(ctx, revision)) })
+			}
+			compacted, nextCompaction = nextCompaction, servers[0].watched.current()
+		}
+	}
+	requests.Wait()
+}
+
+func main() {
+	log.SetFlags(0)
+	flag.Parse()
+	if *endpoints == "" || *objectCount < 1 || *valueBytes < dueBytes || *rate < 1 {
+		log.Fatalf("name -endpoints; -objects and -rate must be at least 1, and -bytes at least %d", dueBytes)
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), *duration+extraTime)
+	defer cancel()
+	var servers []*apiServer
+	for endpoint := range strings.SplitSeq(*endpoints, ",") {
+		servers = append(servers, &apiServer{client: connect(ctx, endpoint), lister: connect(ctx, endpoint)})
+	}
+	if *fills {
+		fill(ctx, servers)
+	}
+	for _, server := range servers {
+		server.watch(ctx)
+	}
+	load(ctx, servers)
+	for _, server := range servers {
+		require("the wait for the last events", server.awaitCurrentRevision(ctx))
+	}
+	samples.Lock()
+	_, err := samples.lines.WriteTo(os.Stdout)
+	require("the output", err)
+}
