@@ -8,15 +8,19 @@ started=$SECONDS
 stage='start'
 tests_total=0
 left_out=
+failed_stages=
 declare -A background=()
 
 verdict() {
     local exit_code=$? minutes=$(((SECONDS - started + 59) / 60))
     kill "${background[@]}" 2>/dev/null || true
-    if [ "$stage" = 'done' ]; then
-        echo "PASSED: $tests_total tests, ${minutes} min${left_out}"
+    if [ "$stage" != 'done' ]; then
+        echo "FAILED in: $failed_stages$stage (exit $exit_code, ${minutes} min)"
+    elif [ -n "$failed_stages" ]; then
+        echo "FAILED in: ${failed_stages%; } (${minutes} min)${left_out}"
+        exit 1
     else
-        echo "FAILED in: $stage (exit $exit_code, ${minutes} min)"
+        echo "PASSED: $tests_total tests, ${minutes} min${left_out}"
     fi
 }
 trap verdict EXIT
@@ -27,6 +31,20 @@ stage() {
     stage=$1
     echo
     echo "== $stage (after $(((SECONDS - started) / 60)):$(printf %02d $(((SECONDS - started) % 60))) min)"
+}
+
+# From here on, a command that fails does not end the script. The last line names its stage.
+continue_after_failures() {
+    set +e -E
+    trap 'note_failure $?' ERR
+}
+
+note_failure() { # exit code
+    [ "$BASH_SUBSHELL" -eq 0 ] || exit "$1" # a subshell cannot set the variable, so its parent must see the failure
+    if [[ "; $failed_stages" != *"; $stage; " ]]; then
+        echo "== failed with exit $1: $stage"
+        failed_stages+="$stage; "
+    fi
 }
 
 # Runs a command with the lowest priority. `await_background` prints its output, and fails if it has failed.
@@ -46,7 +64,7 @@ await_background() { # name
 # For a stage that this machine cannot run. The last line names it; in a workflow, which has all tools, it is a failure.
 not_run() { # reason
     echo "NOT RUN: $1"
-    [ -z "${GITHUB_ACTIONS:-}" ] || exit 1
+    [ -z "${GITHUB_ACTIONS:-}" ] || return 1
     left_out+="; NOT RUN: $stage ($1)"
 }
 

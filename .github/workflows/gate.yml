@@ -77,7 +77,7 @@ jobs:
   performance:
     if: github.event_name == 'pull_request'
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
         with: { ref: '${{ github.event.pull_request.base.sha }}', path: base }
@@ -85,13 +85,10 @@ jobs:
         with: { path: head }
       - uses: actions/setup-java@v4
         with: { distribution: temurin, java-version: '17', cache: maven }
-      - run: sudo apt-get update -qq && sudo apt-get install -y -qq etcd-server && sudo systemctl disable --now etcd
-      - name: the accepted figures, on this very machine
-        run: base/binnacle bench --quick --out runs/base
-      - name: no slower than those
+      - name: no slower than the base commit, which takes turns with it
         run: |
           set -o pipefail
-          head/binnacle bench --quick --out runs/head --against runs/base | tee bench.log
+          head/binnacle bench --quick --alone --previous base/binnacle --margin 0.2 --tail-margin 1 --out runs/head | tee bench.log
       - name: verdict
         if: always()
         run: tail -n 1 bench.log >> "$GITHUB_STEP_SUMMARY"

@@ -29,6 +29,8 @@ jobs:
         # The suite `packages` compares the names of the files with those in these two pages.
         run: |
           version=${GITHUB_REF_NAME#v}
+          # The edits below would otherwise make the build call itself dirty.
+          echo "MAVEN_ARGS=-Dbinnacle.commit=$(git rev-parse --short=8 HEAD)" >>"$GITHUB_ENV"
           former=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' pom.xml)
           ./mvnw -B -q versions:set -DnewVersion="$version" -DgenerateBackupPoms=false
           sed -i -e "s/$former/$version/g" -e "s/${former/-SNAPSHOT/\~snapshot}/$version/g" docs/getting-started/installation.md docs/operating/kubernetes.md
