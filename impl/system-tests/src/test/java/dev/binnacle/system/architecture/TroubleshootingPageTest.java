@@ -14,6 +14,7 @@ import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,13 @@ import org.junit.jupiter.api.Test;
 class TroubleshootingPageTest {
     private static final String HEALING = "impl/replication/src/main/java/dev/binnacle/replication/healing/";
     private static final String NODE = "impl/node/src/main/java/dev/binnacle/node/";
+
+    private static final Set<Status.Code> MISTAKES_OF_THE_CALLER = Set.of(
+            Status.Code.INVALID_ARGUMENT,
+            Status.Code.FAILED_PRECONDITION,
+            Status.Code.NOT_FOUND,
+            Status.Code.OUT_OF_RANGE,
+            Status.Code.UNIMPLEMENTED);
 
     private final String page = read("docs/operating/troubleshooting.md");
 
@@ -44,7 +52,7 @@ class TroubleshootingPageTest {
     }
 
     @Test
-    void every_error_of_the_api_is_on_the_page() throws IllegalAccessException {
+    void every_error_about_the_state_of_the_cluster_is_on_the_page() throws IllegalAccessException {
         List<Status> errors = new ArrayList<>();
         Arrays.stream(StoreError.values()).map(EtcdErrors::of).forEach(errors::add);
         Arrays.stream(RequestError.values()).map(EtcdErrors::of).forEach(errors::add);
@@ -58,6 +66,7 @@ class TroubleshootingPageTest {
 
         // What follows a semicolon is the remedy.
         assertThat(missingOf(errors.stream()
+                        .filter(error -> !MISTAKES_OF_THE_CALLER.contains(error.getCode()))
                         .map(error -> String.valueOf(error.getDescription())
                                 .replaceAll("^etcdserver: (request timed out, )?|;.*", ""))))
                 .isEmpty();
