@@ -117,11 +117,7 @@ public final class EtcdServices implements AutoCloseable {
                 new WatchResponseMapper(context.responseMapper(), limits.messageBytesMax());
         WatchMetrics watchMetrics = new WatchMetrics(context.metricFactory());
         return List.of(
-                new KvService(
-                                context,
-                                readExecutor,
-                                largeResponses,
-                                environment.memory().of(Share.WRITES))
+                new KvService(context, readExecutor, largeResponses, environment.memory())
                         .definition(methods, rangeStreamHandler),
                 new WatchService(
                                 member,

@@ -40,7 +40,9 @@ public final class Turns<T> {
         return size == 0;
     }
 
-    /** Whether the owner may add an element. It may have eight times what remains free, which leaves room for others. */
+    /**
+     * Whether the owner may add an element. It may have eight times what remains free, which leaves room for others.
+     */
     public boolean hasRoom(Object owner, int sizeMax) {
         return size + byOwner.getOrDefault(owner, Set.of()).size() / 8 < sizeMax;
     }

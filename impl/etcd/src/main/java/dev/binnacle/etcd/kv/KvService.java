@@ -13,7 +13,9 @@ import dev.binnacle.etcd.api.RequestOp;
 import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.etcd.api.TxnResponse;
 import dev.binnacle.etcd.memory.ClientMemory;
+import dev.binnacle.etcd.memory.MemoryAccount;
 import dev.binnacle.etcd.memory.Reservation;
+import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.etcd.parts.LargeResponses;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.InvalidRequestException;
@@ -51,13 +53,12 @@ public final class KvService {
     private final ReadExecutor readExecutor;
     private final LargeResponses largeResponses;
     private final ClientMemory writeMemory;
+    private final ClientMemory requestMemory;
 
     public KvService(
-            ServiceContext context,
-            ReadExecutor readExecutor,
-            LargeResponses largeResponses,
-            ClientMemory writeMemory) {
-        this.writeMemory = writeMemory;
+            ServiceContext context, ReadExecutor readExecutor, LargeResponses largeResponses, MemoryAccount memory) {
+        this.writeMemory = memory.of(Share.WRITES);
+        this.requestMemory = memory.of(Share.REQUESTS);
         this.member = context.member();
         this.requestMapper = context.requestMapper();
         this.responseMapper = context.responseMapper();
@@ -81,11 +82,17 @@ public final class KvService {
     private void range(RangeRequest request, UnaryCall<RangeResponse> call) throws InvalidRequestException {
         long startNs = System.nanoTime();
         RangeQuery query = requestMapper.range(request);
+        holdRead(call, request.getSerializedSize());
         if (request.getSerializable()) {
             range(member.view(), query, startNs, call);
         } else {
             member.linearizableView(call.<View>onResult(view -> range(view, query, startNs, call)));
         }
+    }
+
+    /** While a read waits, the member has its message and its query. */
+    private void holdRead(UnaryCall<?> call, int requestBytes) throws InvalidRequestException {
+        call.holdRequest(requestMemory, 2L * requestBytes);
     }
 
     private void range(View view, RangeQuery query, long startNs, UnaryCall<RangeResponse> call) {
@@ -201,7 +208,10 @@ public final class KvService {
                             call,
                             Result.Txn.class,
                             (revision, result) -> call.send(responseMapper.txn(revision, result))));
-        } else if (isSerializable(request)) {
+            return;
+        }
+        holdRead(call, request.getSerializedSize());
+        if (isSerializable(request)) {
             readOnlyTxn(member.view(), txn, startNs, call);
         } else {
             member.linearizableView(call.<View>onResult(view -> readOnlyTxn(view, txn, startNs, call)));

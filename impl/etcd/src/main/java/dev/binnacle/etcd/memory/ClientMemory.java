@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One share of the {@link MemoryAccount}. When it is full, connections that hold little go on with its reserve, others
- * are refused or wait in turn, and the calls of stalled clients end. Thread-safe; it takes a lock only while calls wait.
+ * are refused or wait in turn, and the calls of stalled clients end. Thread-safe; it takes a lock only while calls
+ * wait.
  */
 public final class ClientMemory {
     /** A client is stalled when the member has waited this long for it to take or to send anything. */
@@ -68,7 +69,9 @@ public final class ClientMemory {
         return newReservation(connection, Runnable::run, () -> {});
     }
 
-    /** @param endCall runs on {@code eventLoop} if the client is stalled; the call releases its memory once that is free */
+    /**
+     * @param endCall runs on {@code eventLoop} if the client is stalled; the call releases its memory once that is free
+     */
     public Reservation newReservation(ClientConnection connection, Executor eventLoop, Runnable endCall) {
         return new Reservation(this, connection, eventLoop, endCall);
     }

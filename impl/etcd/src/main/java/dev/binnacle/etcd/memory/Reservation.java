@@ -7,7 +7,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What one call holds of a share. It is added before the memory is taken, and released once that is free. Thread-safe. */
+/**
+ * What one call holds of a share. It is added before the memory is taken, and released once that is free. Thread-safe.
+ */
 public final class Reservation {
     private final ClientMemory memory;
     private final ClientConnection connection;

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 public enum Share {
     /** Open gRPC calls, beyond the first hundred of each connection. */
     CALLS(5),
-    /** Requests that have arrived in part. */
+    /** Requests that have arrived in part, and reads that wait for their turn. */
     REQUESTS(6),
     /** Writes until they are applied, with what they will add to the index. */
     WRITES(6),

@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import dev.binnacle.etcd.direct.PartWriter;
 import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.ClientMemory;
+import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.token.Credentials;
 import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.Result;
@@ -42,6 +43,7 @@ public final class UnaryCall<R> {
     private final PartWriter.Source partWriters;
     private final long startNs = System.nanoTime();
     private @Nullable Object request; // for the log of slow calls
+    private @Nullable Reservation requestMemory; // owned by the event loop
     private boolean isResponseCounted; // set before the result is passed to the event loop
     private volatile boolean isClosed; // written by the event loop
     private final Authenticator authenticator;
@@ -194,6 +196,23 @@ public final class UnaryCall<R> {
         }
     }
 
+    /** For a request that may wait, on the event loop. The memory is reserved until the call ends. */
+    public void holdRequest(ClientMemory share, long sizeBytes) throws InvalidRequestException {
+        if (sizeBytes >= UnreadResponses.COUNTED_BYTES_MIN && !isClosed && requestMemory == null) {
+            requestMemory = share.newReservation(connection());
+            if (!requestMemory.tryAdd(sizeBytes)) {
+                throw new InvalidRequestException(EtcdErrors.TOO_MANY_REQUESTS);
+            }
+        }
+    }
+
+    private void releaseRequest() {
+        request = null;
+        if (requestMemory != null) {
+            requestMemory.close();
+        }
+    }
+
     public UnreadResponses memory() {
         return memory;
     }
@@ -332,7 +351,7 @@ public final class UnaryCall<R> {
             SlowCallLog.write(
                     serverCall, request, response, responseSizeBytes, durationNs, metrics.waitsDuring(durationNs));
         }
-        request = null;
+        releaseRequest();
         return true;
     }
 
@@ -367,6 +386,7 @@ public final class UnaryCall<R> {
         if (!isClosed) {
             isClosed = true;
             metrics.recordHandled(Status.Code.CANCELLED, System.nanoTime() - startNs);
+            releaseRequest();
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 /** The memory of the responses of one call, from their creation until they have left this member. Thread-safe. */
 public final class UnreadResponses {
     /** A smaller response takes about as much memory as its refusal. */
-    private static final int COUNTED_BYTES_MIN = 1 << 10;
+    static final int COUNTED_BYTES_MIN = 1 << 10;
 
     /** The conversion to JSON takes about five times the size of a message. */
     private static final int JSON_FACTOR = 5;

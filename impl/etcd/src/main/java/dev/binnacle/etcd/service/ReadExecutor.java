@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Decides where a read runs. It begins on the event loop if it looks small, and otherwise in a pool. Both give it only a
- * slice of work and an eighth of the memory for a response. A read that needs more begins again on a thread for large
+ * Decides where a read runs. It begins on the event loop if it looks small, and otherwise in a pool. Both give it only
+ * a slice of work and an eighth of the memory for a response. A read that needs more begins again on a thread for large
  * reads, so it delays no small one. Connections take turns, and a read ends when its client has gone.
  */
 public final class ReadExecutor implements AutoCloseable, Executor {
@@ -96,7 +96,9 @@ public final class ReadExecutor implements AutoCloseable, Executor {
         }
     }
 
-    /** A read whose response has found no memory discards its result, and is repeated once memory is reserved for it. */
+    /**
+     * A read whose response has found no memory discards its result, and is repeated once memory is reserved for it.
+     */
     public void awaitMemory(UnreadResponses call, long sizeBytes, Runnable repeat, Consumer<Status> refuse) {
         call.await(sizeBytes, isReserved -> {
             if (isReserved) {

@@ -5,6 +5,7 @@ import static dev.binnacle.etcd.fixture.TestServer.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.etcd.ServerConfig;
+import dev.binnacle.etcd.api.Compare.CompareTarget;
 import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.etcd.api.RangeResponse;
@@ -15,6 +16,7 @@ import dev.binnacle.etcd.fixture.SteppedPool;
 import dev.binnacle.etcd.fixture.SteppedServer;
 import dev.binnacle.store.mvcc.StoreConfig;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Where a read runs: on the event loop, in the pool, or alone because its response is large. */
@@ -110,5 +112,24 @@ class ReadExecutorTest {
 
         assertThat(List.of(server.reads, server.largeReads, server.passwords)).allMatch(SteppedPool::isShutdown);
         assertThat(read(ALL).outcome()).isEqualTo("UNAVAILABLE: etcdserver: server stopped");
+    }
+
+    @Test
+    void a_read_that_needs_more_than_a_slice_leaves_the_event_loop_and_then_the_pool() {
+        IntStream.range(0, 5_000).forEach(number -> server.put("k" + number, ""));
+        server.reads.isPaused = true;
+        server.largeReads.isPaused = true;
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        txn.addCompareBuilder()
+                .setKey(ALL.getKey())
+                .setRangeEnd(ALL.getRangeEnd())
+                .setTarget(CompareTarget.VALUE);
+
+        var call = server.call(KVGrpc.getTxnMethod(), txn.build());
+        server.step(server.reads);
+        assertThat(call.outcome()).isEqualTo("open");
+        server.step(server.largeReads);
+
+        assertThat(call.response().getSucceeded()).isTrue();
     }
 }

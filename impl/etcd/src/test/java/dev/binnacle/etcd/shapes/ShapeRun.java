@@ -31,7 +31,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** One client of a {@link Shape} and a well-behaved one, on the real store and services with the limits of a small heap. */
+/**
+ * One client of a {@link Shape} and a well-behaved one, on the real store and services with the limits of a small heap.
+ */
 final class ShapeRun {
     private static final long HEAP_BYTES = 32 << 20;
     private static final int BYTES_PER_UNIT = 32;

@@ -123,8 +123,8 @@ public final class LeaseClock {
 
     /**
      * At most {@code countMax} expired leases, earliest deadline first. If more have expired, the last quarter are the
-     * latest ones, so that a lock does not outlive its time behind a mass of other leases. A lease that is not revoked is
-     * returned again after 3 s.
+     * latest ones, so that a lock does not outlive its time behind a mass of other leases. A lease that is not revoked
+     * is returned again after 3 s.
      */
     public List<Long> expired(long nowMs, int countMax) {
         NavigableSet<LeaseDeadline> all = byNextCheck.headSet(new LeaseDeadline(Long.MAX_VALUE, 0, nowMs, nowMs), true);

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * The changes of one key that are not compacted, oldest first. The newest change, {@code size() - 1}, is stored in
  * fields, because most reads need it and most keys have no other.
  *
- * <p>Immutable for readers. Successive histories of a key share the pages of older changes; they grow at the end, beyond
- * the part that earlier histories read. A history can therefore have only one successor.
+ * <p>Immutable for readers. Successive histories of a key share the pages of older changes; they grow at the end,
+ * beyond the part that earlier histories read. A history can therefore have only one successor.
  */
 abstract sealed class KeyHistory implements KeyTree.Counted {
     private final long main;

@@ -59,8 +59,8 @@ public final class StoredEvents {
     }
 
     /**
-     * Visits about {@code recordsMax} records, and returns how many keys and records it has visited. A response has only
-     * whole revisions, so a large revision needs several calls.
+     * Visits about {@code recordsMax} records, and returns how many keys and records it has visited. A response has
+     * only whole revisions, so a large revision needs several calls.
      *
      * @throws CompactedException if a compaction that is newer than the view has removed the first revision
      */

@@ -31,6 +31,9 @@ public final class WatchHub {
     /** Between two calls of {@link #catchUp}. The unit is about the work of reading one small record. */
     static final int PUBLISHING_WORK_MAX = 16_384;
 
+    /** Beyond the slice, so that a small write with few watchers is not delayed by the writes before it. */
+    private static final int WORK_PER_REVISION_MIN = 64;
+
     private static final int HELD_PART_COUNT_MAX = 32;
     private static final int READ_BYTES_PER_WORK = 2048;
     private static final int SENT_EVENTS_PER_WORK = 32;
@@ -95,6 +98,7 @@ public final class WatchHub {
                 view.revision() >= revision, "the view includes the published revision", view.revision(), revision);
         published = revision;
         heldBytes = 0;
+        publishingWork = Math.min(publishingWork, PUBLISHING_WORK_MAX - WORK_PER_REVISION_MIN);
         for (Event event : events) {
             WatchedEvent withPrevious = addToGroups(event, view);
             // A watcher that is behind now may need this value as well.

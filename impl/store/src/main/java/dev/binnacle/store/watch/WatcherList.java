@@ -4,7 +4,9 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Watchers in the order of their arrival. They are its links, so each is in one list, which it leaves in constant time. */
+/**
+ * Watchers in the order of their arrival. They are its links, so each is in one list, which it leaves in constant time.
+ */
 sealed class WatcherList permits WatcherGroup {
     private @Nullable Watcher first;
 

@@ -181,6 +181,21 @@ class WatchLimitsTest {
     }
 
     @Test
+    void a_write_with_few_watchers_is_published_even_after_one_that_has_used_up_the_slice() {
+        Client demanding = new Client();
+        Client modest = new Client();
+        for (int count = 0; count < WatchHub.PUBLISHING_WORK_MAX; count++) {
+            demanding.request(new WatchRequest.Create(0, KeyRange.single(bytes("k")), 0, NO_OPTIONS));
+        }
+        modest.request(new WatchRequest.Create(0, KeyRange.single(bytes("own")), 0, NO_OPTIONS));
+
+        putTimes(1);
+        apply(put("own", ""));
+
+        assertThat(modest.responses).containsExactly("created", "[3]");
+    }
+
+    @Test
     void a_read_that_a_compaction_overtakes_delivers_nothing_and_cancels_only_who_is_behind_it() {
         putTimes(3);
         Client behind = watch(2);
