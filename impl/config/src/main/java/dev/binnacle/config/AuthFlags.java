@@ -2,13 +2,18 @@ package dev.binnacle.config;
 
 import dev.binnacle.config.MemberConfig.AuthSettings;
 import dev.binnacle.config.MemberConfig.AuthSettings.SignedTokens;
+import dev.binnacle.etcd.auth.PasswordHasher;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The flags {@code --auth-token}, {@code --auth-token-ttl} and {@code --bcrypt-cost}. */
+/** The flags {@code --auth-token}, {@code --auth-token-ttl}, {@code --bcrypt-cost} and {@code --root-password}. */
 final class AuthFlags {
     private static final int BCRYPT_COST_MIN = 4;
     private static final int BCRYPT_COST_MAX = 31;
@@ -25,7 +30,29 @@ final class AuthFlags {
         return new AuthSettings(
                 signedTokens(values.text("auth-token")),
                 values.intOrDefault("auth-token-ttl"),
-                isPossible ? cost : BCRYPT_COST_DEFAULT);
+                isPossible ? cost : BCRYPT_COST_DEFAULT,
+                rootPassword(values));
+    }
+
+    /** As in Bitnami's image, the file wins, and line breaks at its end do not count. */
+    private static String rootPassword(FlagValues values) throws ConfigException {
+        String file = values.text("root-password-file");
+        String password;
+        try {
+            password = file.isEmpty()
+                    ? values.text("root-password")
+                    : Files.readString(Path.of(file)).replaceFirst("[\\r\\n]+\\z", "");
+        } catch (IOException e) {
+            throw ConfigException.invalid("--root-password-file: cannot read " + file + " ("
+                    + e.getClass().getSimpleName() + ")");
+        }
+        if (password.isEmpty() && !file.isEmpty()) {
+            throw ConfigException.invalid("--root-password-file: " + file + " is empty");
+        }
+        if (password.getBytes(StandardCharsets.UTF_8).length > PasswordHasher.BYTES_MAX) {
+            throw ConfigException.invalid("the password of root is longer than " + PasswordHasher.BYTES_MAX + " bytes");
+        }
+        return password;
     }
 
     /** Returns nothing for simple tokens. */

@@ -6,11 +6,13 @@ import dev.binnacle.config.DiscoverySettings.RegistryTls;
 import dev.binnacle.config.DiscoverySettings.Timeouts;
 import dev.binnacle.config.MemberConfig.InitialClusterSettings;
 import dev.binnacle.config.MemberConfig.UrlSettings;
+import dev.binnacle.replication.config.ClusterState;
 import dev.binnacle.transport.PeerUrl;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -65,7 +67,7 @@ final class ClusterFlags {
     /** As in etcd, a member that joins a cluster has the URLs with which it was added. */
     private List<URI> advertisedPeerUrls(List<URI> listenPeer) throws ConfigException {
         List<URI> added = initialMembers().getOrDefault(values.text("name"), List.of());
-        return joinsExisting() && !values.isSet("initial-advertise-peer-urls") && !added.isEmpty()
+        return state() != ClusterState.NEW && !values.isSet("initial-advertise-peer-urls") && !added.isEmpty()
                 ? added
                 : advertised("initial-advertise-peer-urls", listenPeer);
     }
@@ -97,19 +99,35 @@ final class ClusterFlags {
             throw invalid("multiple discovery or bootstrap flags are set. Choose one of \"initial-cluster\","
                     + " \"discovery-endpoints\" or \"discovery-srv\"");
         }
+        if (discovery.isPresent() && state() == ClusterState.AUTO) {
+            throw invalid(
+                    "--initial-cluster-state auto needs --initial-cluster: discovery may miss a member that has data");
+        }
         Map<String, List<URI>> initial = initialMembers();
         return new InitialClusterSettings(
                 values.text("name"),
                 initial.isEmpty() ? Map.of(values.text("name"), urls.initialAdvertisePeer()) : initial,
-                joinsExisting(),
+                state(),
+                restore(),
                 values.text("initial-cluster-token"),
                 values.bool("strict-reconfig-check"),
                 values.intFrom(0, "max-learners"),
                 discovery);
     }
 
-    private boolean joinsExisting() throws ConfigException {
-        return values.choice("initial-cluster-state").equals("existing");
+    private ClusterState state() throws ConfigException {
+        return ClusterState.valueOf(values.choice("initial-cluster-state").toUpperCase(Locale.ROOT));
+    }
+
+    private Optional<RestoreSource> restore() throws ConfigException {
+        String text = values.text("initial-restore").strip();
+        if (!text.isEmpty() && state() != ClusterState.AUTO) {
+            throw invalid(
+                    "--initial-restore needs --initial-cluster-state auto, which restores only if all members are empty");
+        }
+        return text.isEmpty()
+                ? Optional.empty()
+                : Optional.of(RestoreSource.parse(text, values.text("backup-key-file")));
     }
 
     /** Empty if {@code --initial-cluster} is not given. */

@@ -68,7 +68,16 @@ public final class ConfigLoader {
         if (hasVariables || flags.keySet().stream().anyMatch(name -> !name.equals("config-file"))) {
             warnings.add("a config file is given: all other flags and variables are ignored");
         }
-        return YamlSource.read(file, warnings);
+        Map<String, String> values = new HashMap<>(YamlSource.read(file, warnings));
+        // Ignoring these would leave a new store open to all.
+        for (String name : List.of("root-password", "root-password-file")) {
+            String value = flags.getOrDefault(
+                    name, environment.getOrDefault(FlagTable.FLAGS.get(name).environmentVariable(), ""));
+            if (!value.isEmpty()) {
+                values.putIfAbsent(name, value);
+            }
+        }
+        return values;
     }
 
     private static Map<String, String> mergeEnvironment(

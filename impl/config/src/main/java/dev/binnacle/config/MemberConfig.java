@@ -4,6 +4,7 @@ import dev.binnacle.backup.location.BackupUrl;
 import dev.binnacle.backup.ship.RetentionPolicy;
 import dev.binnacle.etcd.MonitoringConfig;
 import dev.binnacle.etcd.ServerConfig;
+import dev.binnacle.replication.config.ClusterState;
 import dev.binnacle.replication.config.MemberPaths;
 import dev.binnacle.replication.config.ReplicaConfig;
 import java.net.URI;
@@ -46,7 +47,7 @@ public record MemberConfig(
                 new ReplicaConfig.Cluster(
                         cluster.memberName,
                         cluster.initialMembers,
-                        cluster.joinsExisting,
+                        cluster.state,
                         cluster.token,
                         cluster.checksReconfiguration,
                         cluster.learnersMax),
@@ -66,7 +67,8 @@ public record MemberConfig(
         InitialClusterSettings found = new InitialClusterSettings(
                 cluster.memberName,
                 initialMembers,
-                cluster.joinsExisting,
+                cluster.state,
+                cluster.restore,
                 token,
                 cluster.checksReconfiguration,
                 cluster.learnersMax,
@@ -120,7 +122,8 @@ public record MemberConfig(
     /**
      * @param memberName {@code --name}
      * @param initialMembers {@code --initial-cluster}: member name to its peer URLs
-     * @param joinsExisting {@code --initial-cluster-state existing}
+     * @param state {@code --initial-cluster-state}
+     * @param restore {@code --initial-restore}
      * @param token {@code --initial-cluster-token}
      * @param checksReconfiguration {@code --strict-reconfig-check}
      * @param learnersMax {@code --max-learners}
@@ -129,7 +132,8 @@ public record MemberConfig(
     public record InitialClusterSettings(
             String memberName,
             Map<String, List<URI>> initialMembers,
-            boolean joinsExisting,
+            ClusterState state,
+            Optional<RestoreSource> restore,
             String token,
             boolean checksReconfiguration,
             int learnersMax,
@@ -213,8 +217,10 @@ public record MemberConfig(
      * @param signedTokens {@code --auth-token jwt,...}; empty for simple ones
      * @param tokenTtlSeconds {@code --auth-token-ttl}, lifetime of a simple token
      * @param bcryptCost {@code --bcrypt-cost}
+     * @param rootPassword {@code --root-password}, or the content of its file; empty for none
      */
-    public record AuthSettings(Optional<SignedTokens> signedTokens, int tokenTtlSeconds, int bcryptCost) {
+    public record AuthSettings(
+            Optional<SignedTokens> signedTokens, int tokenTtlSeconds, int bcryptCost, String rootPassword) {
         /** {@code jwt,sign-method=,pub-key=,priv-key=,ttl=}; the keys are files, empty where not given. */
         public record SignedTokens(String signMethod, String publicKey, String privateKey, long ttlMs) {}
     }

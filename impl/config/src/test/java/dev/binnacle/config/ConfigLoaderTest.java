@@ -60,7 +60,7 @@ class ConfigLoaderTest {
     @Test
     void tokens_are_simple_unless_a_key_to_sign_them_is_named() throws ConfigException {
         assertThat(load("--auth-token-ttl=60", "--bcrypt-cost=12").auth())
-                .isEqualTo(new MemberConfig.AuthSettings(Optional.empty(), 60, 12));
+                .isEqualTo(new MemberConfig.AuthSettings(Optional.empty(), 60, 12, ""));
         assertThat(load("--auth-token=jwt,sign-method=RS256,priv-key=a.pem,pub-key=b.pem,ttl=10m")
                         .auth()
                         .signedTokens())
@@ -183,7 +183,7 @@ class ConfigLoaderTest {
                 .isEqualTo(new MemberConfig.StorageSettings(10_000, 5_000, 0, 100, 10_000, 1_000, 10, 0, true, false));
         assertThat(config.timing().watchProgressMs()).isEqualTo(600_000);
         assertThat(config.monitoring().slowCallMin()).hasMillis(300);
-        assertThat(config.auth()).isEqualTo(new MemberConfig.AuthSettings(Optional.empty(), 300, 10));
+        assertThat(config.auth()).isEqualTo(new MemberConfig.AuthSettings(Optional.empty(), 300, 10, ""));
         assertThat(config.cluster().learnersMax()).isZero();
         assertThat(config.clientPort().limits().streamsPerConnectionMax()).isEqualTo(Integer.MAX_VALUE);
         assertThat(config.clientPort().keepAlive().interval()).hasNanos(Long.MAX_VALUE);

@@ -199,12 +199,20 @@ record UpkeepRules(ObservedCluster cluster) {
         if (known.stream().map(ObservedMember::release).distinct().count() < 2) {
             return Optional.empty();
         }
+        boolean isMove = known.stream()
+                        .map(member -> member.release().startsWith("etcd "))
+                        .distinct()
+                        .count()
+                > 1;
+        String advice = isMove
+                ? "Members of etcd and of Binnacle cannot talk to each other. Move all remaining members at once."
+                : "Finish the upgrade, one member at a time, or go back to the earlier release.";
         return Optional.of(
                 ClusterFinding.of(FindingKind.MIXED_RELEASES, List.of(), "the members run different releases")
                         .with(Severity.NOTICE)
                         .because(known.stream()
                                 .map(member -> member.name() + " runs " + member.release() + ".")
                                 .toList())
-                        .advising("Finish the upgrade, one member at a time, or go back to the earlier release.", ""));
+                        .advising(advice, ""));
     }
 }

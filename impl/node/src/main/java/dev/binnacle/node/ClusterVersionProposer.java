@@ -15,16 +15,18 @@ final class ClusterVersionProposer implements StoreObserver {
 
     private final ConsensusState state;
     private final Consumer<Command> proposer;
+    private final RootPassword rootPassword;
     private long appliedTerm;
     private boolean isSet;
 
-    private ClusterVersionProposer(ConsensusState state, Consumer<Command> proposer) {
+    private ClusterVersionProposer(ConsensusState state, Consumer<Command> proposer, RootPassword rootPassword) {
+        this.rootPassword = rootPassword;
         this.state = state;
         this.proposer = proposer;
     }
 
-    static void register(NodeContext node) {
-        ClusterVersionProposer version = new ClusterVersionProposer(node.state(), node::proposeAsRoot);
+    static void register(NodeContext node, RootPassword rootPassword) {
+        ClusterVersionProposer version = new ClusterVersionProposer(node.state(), node::proposeAsRoot, rootPassword);
         node.store().addObserver(version);
         node.store().timers().repeat(RETRY, () -> version.propose(node.store().view()));
     }
@@ -42,7 +44,10 @@ final class ClusterVersionProposer implements StoreObserver {
     private boolean propose(View view) {
         isSet |= view.clusterVersion().compareTo(EtcdVersion.CLUSTER) >= 0;
         if (!isSet && state.isLeader() && !view.members().isEmpty()) {
-            proposer.accept(new Command.SetClusterVersion(EtcdVersion.CLUSTER));
+            proposer.accept(
+                    rootPassword.isDue(view)
+                            ? rootPassword.nextCommand(view.authState())
+                            : new Command.SetClusterVersion(EtcdVersion.CLUSTER));
         }
         return !isSet;
     }

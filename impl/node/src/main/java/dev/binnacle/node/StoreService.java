@@ -32,6 +32,7 @@ final class StoreService implements Service {
     private final CorruptionChecks corruptionChecks;
     private final @Nullable MemberBackup backup;
     private final LocalMember localMember;
+    private final RootPassword rootPassword;
 
     /** @param journal null without a continuous backup */
     StoreService(
@@ -51,7 +52,8 @@ final class StoreService implements Service {
         this.maintenance = new Maintenance(context, space::quotaBytes);
         this.corruptionChecks = new CorruptionChecks(context);
         this.backup = journal == null ? null : new MemberBackup(context, journal, replica.dataDir());
-        ClusterVersionProposer.register(context);
+        this.rootPassword = new RootPassword(context, environment.random());
+        ClusterVersionProposer.register(context, rootPassword);
         environment.addMonitors(context);
         NodeMetrics.register(context, replica.membership());
         StoreMetrics metrics = new StoreMetrics(context.metrics(), context.store());
@@ -97,6 +99,11 @@ final class StoreService implements Service {
     @Override
     public boolean isReady() {
         return !context.store().view().clusterVersion().isEmpty();
+    }
+
+    @Override
+    public boolean mayServeBeforeReady() {
+        return !rootPassword.isDue(context.store().view());
     }
 
     @Override

@@ -1,13 +1,12 @@
 package dev.binnacle.recovery;
 
 import dev.binnacle.backup.console.OpenBackup;
-import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.read.Catalog;
 import dev.binnacle.backup.read.Moment;
 import dev.binnacle.backup.read.Replay;
-import dev.binnacle.backup.read.ReplayException;
 import dev.binnacle.backup.read.Run;
-import dev.binnacle.backup.read.StateBuilder;
+import dev.binnacle.datadir.restore.BackupContents;
+import dev.binnacle.datadir.restore.SnapshotRestore;
 import dev.binnacle.replication.config.StartException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -58,7 +57,7 @@ final class BackupRestore {
     }
 
     SnapshotRestore.Copied restore(
-            String url, RestoreCommand.Output output, String keyFile, PrintStream out, PrintStream err)
+            String url, SnapshotRestore.Output output, String keyFile, PrintStream out, PrintStream err)
             throws StartException {
         try (OpenBackup backup = new OpenBackup(
                 OpenBackup.urlOf(url), List.of(OpenBackup.keyOf(keyFile)), OpenBackup.retryLimitOf(retryFor), err)) {
@@ -66,38 +65,15 @@ final class BackupRestore {
             Catalog catalog = backup.readCatalog();
             Replay replay = backup.find(catalog, moment, timeline);
             Run run = replay.run();
-            Point[] reached = {run.last()};
-            SnapshotRestore.Copied copied = replay(replay, output, reached, err);
+            BackupContents contents = new BackupContents(replay);
+            SnapshotRestore.Copied copied = contents.writeTo(output, warning -> err.println("warning: " + warning));
             out.println("timeline " + catalog.labelOf(run.folder()) + " of " + catalog.url() + " at "
-                    + reached[0].describe());
+                    + contents.reached().describe());
             out.println("For the other members, use --point "
-                    + Moment.AtPoint.of(run.folder(), reached[0]).token() + ".");
+                    + Moment.AtPoint.of(run.folder(), contents.reached()).token() + ".");
             return copied;
         } catch (IOException | IllegalArgumentException e) {
             throw new StartException(String.valueOf(e.getMessage()), e);
-        }
-    }
-
-    /** A damaged base is replaced by the one before it, and the changes in between. */
-    private static SnapshotRestore.Copied replay(
-            Replay first, RestoreCommand.Output output, Point[] reached, PrintStream err)
-            throws IOException, StartException {
-        Replay replay = first;
-        while (true) {
-            Replay attempt = replay;
-            try {
-                return output.write(database -> {
-                    StateBuilder builder = new StateBuilder(database);
-                    reached[0] = attempt.passOn(builder);
-                    return new SnapshotRestore.Copied(
-                            builder.recordCount(), reached[0].revision(), reached[0].index(), 1);
-                });
-            } catch (ReplayException e) {
-                replay = attempt.fromEarlierBase()
-                        .filter(earlier -> e.file().equals(attempt.base()))
-                        .orElseThrow(() -> e);
-                err.println("warning: " + e.getMessage() + "; beginning with the base before it");
-            }
         }
     }
 }

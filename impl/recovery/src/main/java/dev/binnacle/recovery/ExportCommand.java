@@ -10,6 +10,7 @@ import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.disk.DataDirOwner;
 import dev.binnacle.datadir.disk.StoppedMember;
 import dev.binnacle.datadir.migration.EtcdReturn;
+import dev.binnacle.datadir.restore.SnapshotFile;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.statemachine.storage.BackendException;
 import dev.binnacle.statemachine.storage.CopyStream;

@@ -9,27 +9,28 @@ import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.log.LogSetup;
 import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.disk.DataDirOwner;
-import dev.binnacle.datadir.disk.StoreFiles;
-import dev.binnacle.datadir.migration.EtcdGuard;
-import dev.binnacle.recovery.SnapshotRestore.Copied;
-import dev.binnacle.recovery.SnapshotRestore.RevisionBump;
+import dev.binnacle.datadir.restore.SnapshotFile;
+import dev.binnacle.datadir.restore.SnapshotRestore;
+import dev.binnacle.datadir.restore.SnapshotRestore.Copied;
+import dev.binnacle.datadir.restore.SnapshotRestore.Output;
+import dev.binnacle.datadir.restore.SnapshotRestore.RevisionBump;
 import dev.binnacle.replication.config.StartException;
-import dev.binnacle.replication.disk.DiskFiles;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.statemachine.file.DirectoryTree;
-import dev.binnacle.statemachine.file.DurableFiles;
 import dev.binnacle.statemachine.storage.BackendException;
+import dev.binnacle.statemachine.storage.CopyStream;
+import dev.binnacle.store.mvcc.KeySpace;
+import dev.binnacle.store.mvcc.StoreConfig;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -59,6 +60,7 @@ import picocli.CommandLine.Parameters;
             "      --initial-cluster n1=http://10.0.0.1:2380,n2=http://10.0.0.2:2380,n3=http://10.0.0.3:2380"
         })
 public final class RestoreCommand extends DataDirCommand {
+    private static final int RECORDS_PER_COMPACTION_STEP = 1000;
     private static final Set<String> LISTED_FLAGS = Set.of(
             "name",
             "config-file",
@@ -130,11 +132,6 @@ public final class RestoreCommand extends DataDirCommand {
         }
     }
 
-    /** Where the contents go. After a failure, nothing of them is left there. */
-    interface Output {
-        Copied write(SnapshotRestore.Contents contents) throws IOException, StartException;
-    }
-
     private Copied restore(Output output, Map<String, String> flags) throws StartException {
         if (OpenBackup.isBackup(source) || source.contains("://")) {
             return fromBackup.restore(source, output, flags.getOrDefault("backup-key-file", ""), out(), err());
@@ -172,10 +169,25 @@ public final class RestoreCommand extends DataDirCommand {
         }
     }
 
+    /** Writes a snapshot in etcd's format, without the records that are compacted. */
     private static Copied toSnapshot(SnapshotRestore.Contents contents, Path file, RevisionBump bump)
             throws IOException, StartException {
         SnapshotFile.requireAbsent(file);
-        return SnapshotRestore.toSnapshot(contents, file, bump);
+        return new ScratchDatabase(file.toAbsolutePath().resolveSibling("")).withBackend(backend -> {
+            Copied copied = SnapshotRestore.copy(contents, backend, bump);
+            KeySpace keySpace = KeySpace.open(backend, StoreConfig.DEFAULT);
+            keySpace.markApplied(Math.max(copied.appliedIndex(), 1), 1);
+            boolean hasMore = true;
+            while (hasMore) {
+                hasMore = keySpace.compactStep(RECORDS_PER_COMPACTION_STEP);
+            }
+            try (CopyStream database = backend.openEtcdDatabase().join()) {
+                SnapshotFile.write(database, file);
+            } catch (CompletionException e) {
+                throw new IOException("cannot read the restored database: " + e.getMessage(), e);
+            }
+            return copied;
+        });
     }
 
     private static Copied toDataDir(SnapshotRestore.Contents contents, MemberConfig config, RevisionBump bump)
@@ -186,23 +198,12 @@ public final class RestoreCommand extends DataDirCommand {
         requireEmpty(dataDir.root(), unfinished.root());
         requireEmpty(dataDir.wal(), unfinished.root());
         DataDirOwner owner = new DataDirOwner(dataDir);
-        DirectoryTree.delete(unfinished.root()); // of a restore that was killed
-        DiskFiles.createPrivateDirectory(dataDir.root());
-        DiskFiles.createPrivateDirectory(unfinished.member());
         try {
-            Copied restored = SnapshotRestore.toDatabase(
-                    contents, unfinished.database(), StoreFiles.backendConfig(config), initialState.members(), bump);
-            EtcdGuard.install(unfinished);
             List<URI> peerUrls = DataDirRecord.urlsOfOthers(
                     initialState.members(), initialState.identity().memberId());
-            DiskFiles.markRestored(
-                    unfinished.paths(),
-                    DataDirRecord.create(new SecureRandom(), 0, DataDirRecord.Origin.RESTORED, peerUrls));
-            Files.move(unfinished.member(), dataDir.member(), StandardCopyOption.ATOMIC_MOVE);
-            DurableFiles.DISK.forceDirectory(dataDir.root());
-            return restored;
+            DataDirRecord record = DataDirRecord.create(new SecureRandom(), 0, DataDirRecord.Origin.RESTORED, peerUrls);
+            return SnapshotRestore.toDataDir(contents, config, initialState.members(), record, bump);
         } finally {
-            DirectoryTree.delete(unfinished.root());
             owner.giveFiles();
         }
     }

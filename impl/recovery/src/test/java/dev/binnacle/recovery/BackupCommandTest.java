@@ -2,6 +2,7 @@ package dev.binnacle.recovery;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.backup.format.BackupFile;
 import dev.binnacle.backup.format.BackupKey;
@@ -13,6 +14,11 @@ import dev.binnacle.backup.format.TimelineFolder;
 import dev.binnacle.backup.location.BackupTarget;
 import dev.binnacle.backup.location.BackupUrl;
 import dev.binnacle.cli.Main;
+import dev.binnacle.config.ConfigException;
+import dev.binnacle.config.ConfigLoader;
+import dev.binnacle.config.MemberConfig;
+import dev.binnacle.datadir.restore.InitialRestore;
+import dev.binnacle.replication.system.SystemClock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -255,5 +262,53 @@ class BackupCommandTest {
 
         assertThat(files("")).isEqualTo(before);
         assertThat(backup().resolve(".unfinished")).doesNotExist();
+    }
+
+    /** A member that is about to found a cluster, with its own backup in {@code target}. */
+    private InitialRestore founding(Path target, String restore) throws IOException, ConfigException {
+        String keyFile = directory.resolve("key").toString();
+        MemberConfig config = ConfigLoader.load(
+                        Map.of(
+                                "data-dir",
+                                directory.resolve("data").toString(),
+                                "initial-cluster-state",
+                                "auto",
+                                "initial-restore",
+                                restore,
+                                "backup-key-file",
+                                keyFile,
+                                "backup-url",
+                                target.toString()),
+                        Map.of())
+                .config();
+        return new InitialRestore(config, new SystemClock());
+    }
+
+    @Test
+    void a_backup_with_data_forbids_an_empty_cluster_and_names_the_value_that_restores_it() throws Exception {
+        String obstacle = founding(backup(), "").obstacle().orElseThrow();
+
+        assertThat(obstacle).contains("holds the data of a cluster", "revision 34");
+        assertThat(founding(backup(), obstacle.replaceFirst(".*--initial-restore=", ""))
+                        .obstacle())
+                .isEmpty();
+        assertThat(founding(directory.resolve("unused"), "").obstacle()).isEmpty();
+    }
+
+    @Test
+    void a_later_timeline_forbids_the_same_restore_unless_the_cluster_gets_another_backup() throws Exception {
+        String value = "file://" + backup() + "@20";
+        Files.createDirectory(backup().resolve("000002-00000001"));
+
+        assertThat(founding(backup(), value).obstacle().orElseThrow()).contains("--initial-restore does not name");
+        assertThat(founding(directory.resolve("unused"), value).obstacle()).isEmpty();
+    }
+
+    @Test
+    void a_founding_restores_only_a_moment_that_means_the_same_for_ever() {
+        for (String moment : List.of("", "@latest", "@15m ago")) {
+            assertThatThrownBy(() -> founding(backup(), "file://" + backup() + moment))
+                    .hasMessageContaining("must end with @ and a point");
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.binnacle.replication;
 
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.raft.Invariant;
+import dev.binnacle.replication.config.ClusterState;
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.healing.ReplacementRequest;
@@ -11,6 +12,7 @@ import dev.binnacle.replication.runtime.Worker;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.replication.storage.Findings;
+import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.replication.storage.MemberStorage;
 import dev.binnacle.replication.storage.StartRules;
 import dev.binnacle.replication.storage.StorageOpener;
@@ -29,6 +31,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,9 +75,9 @@ public final class Member<D extends DurableState> {
         OPENING,
         /** Runs a node. */
         RUNNING,
-        /** Has lost data. Asks the others for a new generation, looks for its files, and changes none. */
+        /** Has lost data or was removed. Asks the others for a new generation or id, and changes no file. */
         WAITING,
-        /** Has got a new generation, and sets its files aside. */
+        /** Has got a new generation or id, and sets its files aside. */
         REPLACING,
         ENDED;
 
@@ -123,7 +126,8 @@ public final class Member<D extends DurableState> {
         this.listener = listener;
         this.worker = new Worker(environment.scheduler().newExecutor("member"), this::onFailure);
         this.opener = new StorageOpener<>(config, environment.files(), environment.random());
-        this.peerClient = new PeerClient(environment.network()::openPeerClient, worker);
+        this.peerClient = new PeerClient(
+                environment.network()::openPeerClient, environment.network().addresses(), worker);
     }
 
     /** Returns at once. If the member cannot start, {@link #termination} says why. */
@@ -174,12 +178,64 @@ public final class Member<D extends DurableState> {
         if (storage.isPresent()) {
             run(storage.get());
         } else {
-            then(
-                    environment.network().discoverMembers(),
-                    found -> then(
-                            Bootstrap.initialState(found, opener.read(), peerClient),
-                            state -> run(opener.create(state))));
+            then(environment.network().discoverMembers(), this::findCluster);
         }
+    }
+
+    private void findCluster(ReplicaConfig found) throws IOException, StartException {
+        if (found.cluster().state() == ClusterState.AUTO) {
+            opener.reserveId(found.cluster().otherUrls());
+        }
+        bootstrap(found, search -> search.findCluster(environment.initialData()), state -> {
+            if (state.isPresent()) {
+                run(opener.create(state.get()));
+            } else {
+                open();
+            }
+        });
+    }
+
+    /** A supervisor would only start a removed member again. With the state auto, it waits until it is added again. */
+    private void awaitAddition() throws IOException, StartException {
+        bootstrap(config, Bootstrap::awaitAddition, state -> {
+            if (state.isPresent()) {
+                LOG.info("this member was added again; it sets its former files aside, and joins under its new id");
+                then(enter(State.REPLACING, false), done -> run(opener.replace(state.get(), 0)));
+            } else {
+                openAgain();
+            }
+        });
+    }
+
+    private void bootstrap(
+            ReplicaConfig found,
+            Function<Bootstrap, CompletableFuture<Optional<InitialState>>> goal,
+            Step<Optional<InitialState>> next)
+            throws IOException, StartException {
+        Findings files = opener.read();
+        WaitingPorts ports = new WaitingPorts(application, environment.network());
+        Bootstrap search = new Bootstrap(found, files, peerClient, worker, environment.clock(), ports);
+        phase.closing = isGraceful -> {
+            search.cancel();
+            return ports.close();
+        };
+        CompletableFuture<Optional<InitialState>> result = goal.apply(search);
+        cancelOnOtherFiles(search, result, files.id());
+        then(result.thenCompose(state -> ports.close().thenApply(done -> state)), next);
+    }
+
+    /** A volume may be mounted late, and an operator may restore or empty the data dir of a member that waits. */
+    private void cancelOnOtherFiles(Bootstrap search, CompletableFuture<?> result, long dataDirId) {
+        if (result.isDone()) {
+            return;
+        }
+        then(worker.sleep(LOOK_INTERVAL), slept -> {
+            Findings now = opener.look();
+            if (now.action(false) != StartRules.Action.TRY_AGAIN && now.id() != dataDirId) {
+                search.cancel();
+            }
+            cancelOnOtherFiles(search, result, dataDirId);
+        });
     }
 
     private void run(MemberStorage<D> storage) {
@@ -210,7 +266,7 @@ public final class Member<D extends DurableState> {
             LOG.warn("timed out waiting for the cluster: until it has a leader, this member serves only serializable"
                     + " reads and snapshots");
         }
-        then(started.hasData() ? CompletableFuture.completedFuture(true) : started.ready(), done -> {
+        then(started.mayServeWithoutLeader() ? CompletableFuture.completedFuture(true) : started.ready(), done -> {
             started.acceptCalls();
             LOG.info("ready to serve client requests");
             listener.onReady();
@@ -225,6 +281,8 @@ public final class Member<D extends DurableState> {
                 && !config.storage().forcesNewCluster()) {
             LOG.warn("{}", reason.reason());
             openAgain();
+        } else if (reason.isRemoval() && config.cluster().state() == ClusterState.AUTO) {
+            then(enter(State.WAITING, true), done -> awaitAddition());
         } else {
             healOrEnd(reason, true);
         }

@@ -160,9 +160,9 @@ final class Node {
         return membership.ready();
     }
 
-    /** Whether this member has the data of its cluster, or is one of the initial members. */
-    boolean hasData() {
-        return !members().isEmpty() && !context.condition().isHealing();
+    /** Whether this member has the data of its cluster, or is one of the initial members, and its service agrees. */
+    boolean mayServeWithoutLeader() {
+        return !members().isEmpty() && !context.condition().isHealing() && service.mayServeBeforeReady();
     }
 
     /** Whether this member has started with data, in a cluster whose other members can serve without it. */

@@ -3,6 +3,7 @@ package dev.binnacle.replication;
 import dev.binnacle.replication.config.Release;
 import dev.binnacle.replication.config.ReplicaLimits;
 import dev.binnacle.replication.consensus.agent.CoreFactory;
+import dev.binnacle.replication.membership.InitialData;
 import dev.binnacle.replication.runtime.Clock;
 import dev.binnacle.replication.runtime.Scheduler;
 import dev.binnacle.replication.storage.MemberFiles;
@@ -32,5 +33,9 @@ public interface ReplicaEnvironment<D extends DurableState> {
     /** The release that the member names in its handshakes. */
     default Release release() {
         return Release.CURRENT;
+    }
+
+    default InitialData initialData() {
+        return InitialData.NONE;
     }
 }

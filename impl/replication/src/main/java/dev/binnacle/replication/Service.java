@@ -34,6 +34,11 @@ public interface Service {
         return true;
     }
 
+    /** Whether a member that has found no leader for some seconds may accept calls. */
+    default boolean mayServeBeforeReady() {
+        return true;
+    }
+
     /** If not, the log is compacted more often, and keeps nothing for slow followers. Asked after a batch. */
     default boolean hasAmpleDiskSpace() {
         return true;

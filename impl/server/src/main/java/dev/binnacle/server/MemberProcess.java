@@ -65,6 +65,9 @@ public final class MemberProcess {
                 .addKeyValue("commit", Release.CURRENT.commit())
                 .addKeyValue("etcd-version", EtcdVersion.SERVER)
                 .addKeyValue("java-version", System.getProperty("java.version"))
+                .addKeyValue(
+                        "data-dir",
+                        loaded.config().directories().dataDir().toAbsolutePath().toString())
                 .log("starting Binnacle");
         loaded.warnings().forEach(LOG::warn);
         return runMember(loaded.config());

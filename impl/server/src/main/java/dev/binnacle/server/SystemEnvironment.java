@@ -6,12 +6,14 @@ import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.MemoryLimits;
 import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.disk.StoreFiles;
+import dev.binnacle.datadir.restore.InitialRestore;
 import dev.binnacle.etcd.monitoring.MemoryMetrics;
 import dev.binnacle.node.MemberEnvironment;
 import dev.binnacle.node.Network;
 import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.consensus.agent.CoreFactory;
+import dev.binnacle.replication.membership.InitialData;
 import dev.binnacle.replication.runtime.Clock;
 import dev.binnacle.replication.runtime.Scheduler;
 import dev.binnacle.replication.storage.MemberFiles;
@@ -51,6 +53,11 @@ public final class SystemEnvironment implements MemberEnvironment {
     @Override
     public Optional<ShippingSetup> backup() {
         return backup;
+    }
+
+    @Override
+    public InitialData initialData() {
+        return new InitialRestore(config, clock);
     }
 
     @Override

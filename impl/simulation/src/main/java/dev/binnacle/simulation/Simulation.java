@@ -3,6 +3,7 @@ package dev.binnacle.simulation;
 import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.simulation.cluster.SimulatedCluster;
 import dev.binnacle.simulation.machine.EventQueue;
+import dev.binnacle.simulation.machine.FoundedCluster;
 import dev.binnacle.simulation.machine.LostCluster;
 import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.machine.RebuiltCluster;
@@ -223,6 +224,12 @@ public final class Simulation {
         } else {
             rest.awaitEndOfLeases();
             rest.check();
+        }
+        if (scenario.ending() == RunEnding.FOUNDING
+                && !backup.isUsed()
+                && !scenario.config().isPhysical()) {
+            cluster.clients().onDisturbance();
+            FoundedCluster.run(cluster.machines(), scenario, deadlines::pass);
         }
     }
 

@@ -75,10 +75,11 @@ public record CertificateNames(List<String> dnsNames, List<InetAddress> addresse
         if (isDecidedWithoutLookup(clientAddress)) {
             return addresses.isEmpty() || addresses.contains(clientAddress);
         }
-        return dnsNames.stream()
+        // The address comes first, as in etcd: it takes one lookup, and names that no server knows can take long.
+        return HostNames.namesOf(clientAddress).stream().anyMatch(this::coversNameOfClient)
+                || dnsNames.stream()
                         .anyMatch(name -> !name.startsWith("*.")
-                                && HostNames.addressesOf(name).contains(clientAddress))
-                || HostNames.namesOf(clientAddress).stream().anyMatch(this::coversNameOfClient);
+                                && HostNames.addressesOf(name).contains(clientAddress));
     }
 
     private boolean coversNameOfClient(String name) {

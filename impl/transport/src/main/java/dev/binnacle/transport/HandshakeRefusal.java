@@ -7,7 +7,8 @@ public enum HandshakeRefusal {
     /** The members belong to different clusters. */
     CLUSTER_ID(
             "cluster ID mismatch",
-            "Check --initial-cluster and --initial-cluster-token, and stop the member that belongs to another cluster"),
+            "Check --initial-cluster and --initial-cluster-token, and stop the member that belongs to another cluster."
+                    + " To let it join, start it with an empty data dir and --initial-cluster-state existing"),
     /** The URL belongs to a different member than expected. */
     MEMBER_ID(
             "member ID mismatch",

@@ -28,7 +28,7 @@ public record Timeline(String name, long clusterId, boolean isOfEtcd, long creat
         return String.format(Locale.ROOT, "%06d-%08x", number, random.nextInt());
     }
 
-    private static int numberOf(String name) {
+    public static int numberOf(String name) {
         return Integer.parseInt(name.substring(0, name.indexOf('-')));
     }
 

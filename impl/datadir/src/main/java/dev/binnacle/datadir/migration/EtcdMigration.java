@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -166,6 +167,10 @@ public final class EtcdMigration {
     }
 
     private void migrate() throws IOException {
+        Optional<String> obstacle = EtcdGuard.obstacle(dataDir);
+        if (obstacle.isPresent()) {
+            throw new IOException(obstacle.get());
+        }
         LOG.info("taking over the data of etcd in {}", dataDir.member());
         try (EtcdWalFiles wal = openWal(dataDir, EtcdWalFiles.Lock.EXCLUSIVE);
                 EtcdMemberData data = EtcdMemberData.read(config, wal)) {

@@ -143,6 +143,7 @@ public final class MoveForecast {
             checkDisk(dataDir.wal(), estimate.logDiskBytes());
         }
         checkPermissions();
+        EtcdGuard.obstacle(dataDir).ifPresent(obstacles::add);
         checkHeap(estimate.heapBytes());
         long quotaBytes = config.storage().quotaBytes();
         if (quotaBytes > 0 && estimate.dataBytes() >= quotaBytes) {
@@ -159,10 +160,12 @@ public final class MoveForecast {
     private void describe(Alarm alarm) {
         warnings.add(String.format(
                 Locale.ROOT,
-                "member %x has the alarm %s, and the move keeps it. The cluster refuses writes until you remove its"
-                        + " cause and run 'etcdctl alarm disarm'",
+                "member %x has the alarm %s, and the move keeps it. %s",
                 alarm.memberId(),
-                alarm.kind()));
+                alarm.kind(),
+                alarm.kind() == Alarm.Kind.NOSPACE
+                        ? "That member ends it by itself when it starts and has enough space"
+                        : "The cluster refuses writes until you remove its cause and run 'etcdctl alarm disarm'"));
     }
 
     private void describeMembers(EtcdMemberData data) {

@@ -9,7 +9,7 @@ import java.util.Map;
  *
  * @param peerUrls at which the other members reach this one; not empty
  * @param clientUrls that this member publishes. Without any, the list of members never shows that it has started, and
- *     only the handshake with a former peer reveals that it has lost its data dir
+ *     only a peer that knows its former data dir reveals a loss
  */
 public record ReplicaConfig(
         MemberPaths paths, List<URI> peerUrls, List<URI> clientUrls, Cluster cluster, Timing timing, Storage storage) {
@@ -20,14 +20,14 @@ public record ReplicaConfig(
 
     /**
      * @param initialMembers the peer URLs of each member, by name; they count only while the data dir is empty
-     * @param joinsExisting whether an empty member joins a running cluster, instead of founding one
+     * @param state what an empty member may do
      * @param token gives clusters with the same URLs different ids
      * @param checksReconfiguration whether changes of the members that could cost the quorum are refused
      */
     public record Cluster(
             String memberName,
             Map<String, List<URI>> initialMembers,
-            boolean joinsExisting,
+            ClusterState state,
             String token,
             boolean checksReconfiguration,
             int learnersMax) {

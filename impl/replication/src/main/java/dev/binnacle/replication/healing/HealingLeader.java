@@ -15,6 +15,7 @@ import dev.binnacle.replication.peer.PeerReleases;
 import dev.binnacle.replication.peer.PeerRpcCodec;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.peer.PeerRpcCodec.NewGeneration;
+import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.statemachine.request.RequestFailure;
@@ -68,15 +69,19 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
         this.releases =
                 new PeerReleases(node.registry(), () -> node.peers().stats().keySet());
         applier.addObserver(this);
-        peers.serve(
-                PeerRpcCodec.MEMBERS,
-                (wantsHistory, callback) -> callback.succeed(new ClusterMembers(
-                        identity.clusterId(),
-                        applier.applied().members(),
-                        wantsHistory ? admission.record().history() : 0)));
+        peers.serve(PeerRpcCodec.MEMBERS, (wantsHistory, callback) -> callback.succeed(describeCluster(wantsHistory)));
         peers.serve(
                 PeerRpcCodec.REPLACE_DATA_DIR,
                 (request, callback) -> replaceDataDir(request.id(), request.flag(), callback));
+    }
+
+    private ClusterMembers describeCluster(boolean isDetailed) {
+        List<ClusterMember> members = applier.applied().members();
+        DataDirRecord record = admission.record();
+        var sender = new PeerRpcCodec.Sender(identity.memberId(), 0, record.allDataDirs(identity.memberId()));
+        return isDetailed
+                ? new ClusterMembers(identity.clusterId(), members, record.history(), sender)
+                : new ClusterMembers(identity.clusterId(), members);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.binnacle.replication.healing;
 
 import dev.binnacle.replication.config.ReplicaConfig;
-import dev.binnacle.replication.membership.Bootstrap;
 import dev.binnacle.replication.peer.PeerClient;
 import dev.binnacle.replication.peer.PeerRpcCodec;
 import dev.binnacle.replication.runtime.Clock;
@@ -10,6 +9,7 @@ import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.replication.storage.Findings;
 import dev.binnacle.replication.storage.InitialState;
+import dev.binnacle.replication.storage.StartRules;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.wal.format.WalIdentity;
@@ -118,7 +118,7 @@ public final class ReplacementRequest {
         for (URI url : List.copyOf(urls)) {
             if (asked.add(url)) {
                 var unused = client.askForMembers(List.of(url), TIMEOUT, false)
-                        .thenAccept(answers -> onMembers(url, answers.clusters().get(url)));
+                        .thenAccept(answers -> onMembers(url, answers.replies().get(url)));
             }
         }
         if (clock.nowNs() - nextReportNs >= 0) {
@@ -137,15 +137,15 @@ public final class ReplacementRequest {
             witnessHeardNs = clock.nowNs();
         }
         Optional<ClusterMember> self =
-                cluster == null ? Optional.empty() : Bootstrap.findSelf(config, cluster.members());
-        if (cluster == null || result.isDone()) {
+                cluster == null ? Optional.empty() : client.addresses().findSelf(config, cluster.members());
+        if (cluster == null || result.isDone() || (cluster.members().isEmpty() && !cluster.isOfEmptyMember())) {
             asked.remove(url);
+        } else if (cluster.isOfEmptyMember() && !loss.witnesses().contains(url)) {
+            asked.remove(url);
+            knowing.remove(url);
         } else if (self.isEmpty()) {
             onRefusal(url, 0, RequestFailure.MEMBER_NOT_FOUND);
-        } else if (loss.evidence() == DataLostException.Evidence.UNUSED_FILES
-                && cluster.history() != 0
-                && self.get().generation() == 0
-                && !self.get().hasStarted()) {
+        } else if (needsNoGeneration(cluster, self.get())) {
             grant(self.get().memberId(), cluster, cluster.history(), 0);
         } else if (!mayReplaceFiles(url, cluster, self.get().memberId())) {
             asked.remove(url);
@@ -174,6 +174,16 @@ public final class ReplacementRequest {
                 }
             });
         }
+    }
+
+    /** Whether the member has never run in this cluster, which was restored or has added it again. */
+    private boolean needsNoGeneration(PeerRpcCodec.ClusterMembers cluster, ClusterMember self) {
+        boolean wasRejoining = files.recordState() == StartRules.RecordState.REPLACING && self.isNewlyAdded();
+        return loss.evidence() == DataLostException.Evidence.UNUSED_FILES
+                && (cluster.history() != 0 || wasRejoining)
+                && self.generation() == 0
+                && !self.hasStarted()
+                && !cluster.sender().dataDirs().containsKey(self.memberId());
     }
 
     private boolean mayReplaceFiles(URI url, PeerRpcCodec.ClusterMembers cluster, long memberId) {

@@ -1,152 +1,222 @@
 package dev.binnacle.replication.membership;
 
-import dev.binnacle.replication.config.PeerAddresses;
+import dev.binnacle.replication.config.ClusterState;
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.peer.EmptyMemberHandler;
 import dev.binnacle.replication.peer.PeerClient;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
+import dev.binnacle.replication.runtime.Clock;
+import dev.binnacle.replication.runtime.Worker;
 import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.replication.storage.Findings;
 import dev.binnacle.replication.storage.InitialState;
-import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.transport.PeerHandler;
 import dev.binnacle.wal.format.WalIdentity;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The identity and first log entries of a member without data: from its flags in a new cluster, from the other members
- * in an existing one.
+ * Finds the cluster of a member that has none: it asks the other members until {@link FoundingRule} has decided, and
+ * says why it waits. Owned by the worker of the member.
  */
 public final class Bootstrap {
+    private static final Logger LOG = LoggerFactory.getLogger(Bootstrap.class);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RETRY = Duration.ofMillis(500);
 
-    /**
-     * The other members of a new cluster may not run yet. One that answers later corrects this member in its handshake.
-     */
-    private static final Duration FOUNDING_TIMEOUT = Duration.ofSeconds(1);
+    /** Each attempt sends requests to the target of a backup. */
+    private static final Duration DATA_RETRY = Duration.ofSeconds(10);
 
-    /** With little processor time, a new JVM can spend a whole timeout on loading the code for its first request. */
-    private static final int JOIN_ATTEMPT_COUNT = 3;
+    /** As in etcd. With the state {@code auto}, a member waits for its name without a limit. */
+    private static final Duration NAME_TIMEOUT = Duration.ofSeconds(30);
 
-    private Bootstrap() {}
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(30);
 
-    /**
-     * Fails with a {@link StartException}, at once or later.
-     *
-     * @param found with the initial members, also if they were discovered
-     * @param files if they are empty, this fails with a {@link DataLostException} if another member answers and knows
-     *     that this one has run before
-     */
-    public static CompletableFuture<InitialState> initialState(ReplicaConfig found, Findings files, PeerClient client)
-            throws StartException {
-        boolean joins = found.cluster().joinsExisting() || files.hasJoinedRestoredCluster();
-        InitialState.checkOwnName(found);
-        List<URI> urls = joins || files.isEmpty() ? found.cluster().otherUrls() : List.of();
-        // A founder waits for all answers, because any of the others may have restored data.
-        return (joins
-                        ? askToJoin(client, urls, JOIN_ATTEMPT_COUNT)
-                        : client.askForMembers(urls, FOUNDING_TIMEOUT, true))
-                .thenApply(answers -> {
-                    if (files.isEmpty()) {
-                        answers.clusters().forEach((url, cluster) -> requireNotStarted(found, url, cluster));
-                    }
-                    try {
-                        return joins ? joinCluster(found, answers) : foundCluster(found, answers);
-                    } catch (StartException e) {
-                        throw new CompletionException(e);
-                    }
-                });
+    private final ReplicaConfig config;
+    private final Findings files;
+    private final PeerClient client;
+    private final Worker worker;
+    private final Clock clock;
+    private final Ports ports;
+    private final CompletableFuture<Optional<InitialState>> result = new CompletableFuture<>();
+
+    private String reported = "";
+    private long reportedNs;
+
+    /** The ports of a member that waits. The first call opens each. */
+    public interface Ports {
+        void tellClients(String reason) throws StartException;
+
+        void answerPeers(PeerHandler handler) throws StartException;
     }
 
-    private static CompletableFuture<PeerClient.Answers> askToJoin(
-            PeerClient client, List<URI> urls, int attemptCount) {
-        return client.askForMembers(urls, REQUEST_TIMEOUT, false)
-                .thenCompose(answers -> answers.clusters().isEmpty() && attemptCount > 1
-                        ? askToJoin(client, urls, attemptCount - 1)
-                        : CompletableFuture.completedFuture(answers));
+    private interface Step {
+        void run() throws StartException;
+    }
+
+    /** @param config with the initial members, also if they were discovered */
+    public Bootstrap(ReplicaConfig config, Findings files, PeerClient client, Worker worker, Clock clock, Ports ports) {
+        this.config = config;
+        this.files = files;
+        this.client = client;
+        this.worker = worker;
+        this.clock = clock;
+        this.ports = ports;
     }
 
     /**
-     * If other members of the same cluster were restored, this one begins with an empty log and receives their data.
+     * Completes with the state for new files, or without one if the member must look at its files again. Fails with a
+     * {@link StartException}, or with a {@link DataLostException} if the member must heal.
      */
-    private static InitialState foundCluster(ReplicaConfig config, PeerClient.Answers answers) throws StartException {
-        InitialState state = InitialState.ofNewCluster(config);
-        return answers.clusters().values().stream()
-                .filter(cluster -> cluster.history() != 0
-                        && cluster.clusterId() == state.identity().clusterId())
-                .findFirst()
-                .map(cluster -> new InitialState(state.identity(), cluster.members(), List.of(), cluster.history()))
-                .orElse(state);
+    public CompletableFuture<Optional<InitialState>> findCluster(InitialData data) {
+        run(() -> awaitOwnName(data, clock.nowNs() + NAME_TIMEOUT.toNanos()));
+        return result;
     }
 
-    private static void requireNotStarted(ReplicaConfig config, URI witness, ClusterMembers cluster) {
-        if (findSelf(config, cluster.members())
-                .filter(ClusterMember::hasStarted)
-                .isPresent()) {
-            throw DataLostException.ofUnusedFiles(
-                    "the data dir " + config.paths().root() + " is empty, but the member at " + witness
-                            + " knows that this member has already been bootstrapped",
-                    List.of(witness));
-        }
+    /** For a member that was removed. Completes when the same cluster has added its URLs again, under a new id. */
+    public CompletableFuture<Optional<InitialState>> awaitAddition() {
+        WalIdentity removed = Objects.requireNonNull(files.logIdentity());
+        Set<URI> urls = new TreeSet<>(config.cluster().otherUrls());
+        urls.addAll(Objects.requireNonNull(files.record()).peerUrls());
+        run(() -> askForAddition(removed, List.copyOf(urls)));
+        return result;
     }
 
-    /** The member with the peer URLs of {@code --initial-advertise-peer-urls}. */
-    public static Optional<ClusterMember> findSelf(ReplicaConfig config, List<ClusterMember> members) {
-        return members.stream()
-                .filter(member -> hasUrls(member, config.peerUrls()))
-                .findFirst();
+    /** Ends the requests, and completes without a state. */
+    public void cancel() {
+        result.complete(Optional.empty());
     }
 
-    private static InitialState joinCluster(ReplicaConfig config, PeerClient.Answers answers) throws StartException {
-        if (answers.clusters().isEmpty()) {
-            throw new StartException(
-                    "cannot fetch cluster info from peer urls: could not retrieve cluster information from "
-                            + "the given URLs (" + String.join("; ", answers.failures())
-                            + "); check --initial-cluster and that the cluster is running");
-        }
-        ClusterMembers cluster = answers.clusters().values().iterator().next();
-        checkSameMembers(config.cluster().initialMembers(), cluster.members());
-
-        Optional<ClusterMember> self = findSelf(config, cluster.members());
-        if (self.isPresent()) {
-            return new InitialState(
-                    new WalIdentity(cluster.clusterId(), self.get().memberId()),
-                    cluster.members(),
-                    List.of(),
-                    cluster.history());
-        }
-        throw new StartException("no member of the existing cluster has the peer URLs "
-                + join(config.peerUrls())
-                + "; add this member first (etcdctl member add), then start it with the same URLs");
-    }
-
-    private static boolean hasUrls(ClusterMember member, List<URI> urls) {
-        return PeerAddresses.areSame(member.peerUrls().stream().map(URI::create).toList(), urls);
-    }
-
-    private static void checkSameMembers(Map<String, List<URI>> initial, List<ClusterMember> members)
-            throws StartException {
-        if (initial.size() != members.size()) {
-            throw new StartException("error validating peerURLs: member count is unequal: --initial-cluster lists "
-                    + initial.size() + " members, the existing cluster has " + members.size());
-        }
-        for (Map.Entry<String, List<URI>> each : initial.entrySet()) {
-            boolean isKnown = members.stream().anyMatch(member -> hasUrls(member, each.getValue()));
-            if (!isKnown) {
-                throw new StartException(
-                        "error validating peerURLs: unmatched member: --initial-cluster has " + each.getKey() + "="
-                                + join(each.getValue()) + ", which is not a member of the existing cluster");
+    private void run(Step step) {
+        try {
+            if (!result.isDone()) {
+                step.run();
             }
+        } catch (StartException | RuntimeException e) {
+            result.completeExceptionally(e);
         }
     }
 
-    private static String join(List<URI> urls) {
-        return urls.stream().map(URI::toString).sorted().collect(Collectors.joining(","));
+    private void runAfter(Duration delay, Step step) {
+        worker.schedule(delay, () -> run(step));
+    }
+
+    private void awaitOwnName(InitialData data, long deadlineNs) throws StartException {
+        ReplicaConfig.Cluster cluster = config.cluster();
+        List<URI> listed = cluster.initialMembers().getOrDefault(cluster.memberName(), config.peerUrls());
+        Optional<String> unknown = client.addresses().unknownHost(listed, config.peerUrls());
+        boolean waits = cluster.state() == ClusterState.AUTO
+                ? !client.addresses().areSame(listed, config.peerUrls())
+                : unknown.isPresent() && clock.nowNs() - deadlineNs < 0;
+        if (waits) {
+            report(
+                    unknown.map(host -> "its own name " + host + " has no address yet")
+                            .orElse(
+                                    "its URLs in --initial-cluster and --initial-advertise-peer-urls lead to different addresses"));
+            runAfter(RETRY, () -> awaitOwnName(data, deadlineNs));
+        } else {
+            ask(new FoundingRule(config, files, client.addresses(), data.source()), data);
+        }
+    }
+
+    private void ask(FoundingRule rule, InitialData data) {
+        boolean awaitsAll = config.cluster().state() != ClusterState.EXISTING;
+        var unused = client.askForMembers(rule.urlsToAsk(), REQUEST_TIMEOUT, awaitsAll)
+                .thenAccept(answers -> run(() -> follow(rule.decide(answers), rule, data)));
+    }
+
+    private void follow(FoundingRule.Decision decision, FoundingRule rule, InitialData data) throws StartException {
+        if (decision instanceof FoundingRule.Begin begin) {
+            result.complete(Optional.of(begin.state()));
+        } else if (decision instanceof FoundingRule.Heal heal) {
+            throw DataLostException.ofUnusedFiles(
+                    "the data dir " + config.paths().root() + " is empty, but the member at " + heal.witness()
+                            + " knows that this member has already been bootstrapped",
+                    List.of(heal.witness()));
+        } else if (decision instanceof FoundingRule.AllEmpty empty) {
+            found(empty.state(), rule, data);
+        } else if (decision instanceof FoundingRule.Wait wait) {
+            askLater(wait.reason(), RETRY, rule, data);
+        } else {
+            ask(rule, data);
+        }
+    }
+
+    private void askLater(String reason, Duration delay, FoundingRule rule, InitialData data) throws StartException {
+        if (files.isEmpty()) {
+            ports.answerPeers(new EmptyMemberHandler(rule.own()));
+        }
+        report(reason);
+        runAfter(delay, () -> ask(rule, data));
+    }
+
+    /** Only one member restores, and sends its data to the others, so that all have the same. */
+    private void found(InitialState state, FoundingRule rule, InitialData data) throws StartException {
+        String restorer = Collections.min(config.cluster().initialMembers().keySet());
+        try {
+            if (!data.source().isEmpty() && !restorer.equals(config.cluster().memberName())) {
+                askLater(
+                        "all members are empty, and " + restorer + " is to restore " + data.source()
+                                + "; its log says how far it is",
+                        RETRY,
+                        rule,
+                        data);
+                return;
+            }
+            Optional<String> obstacle = data.obstacle();
+            if (obstacle.isPresent()) {
+                askLater("all members are empty, but " + obstacle.get(), DATA_RETRY, rule, data);
+            } else if (data.source().isEmpty()) {
+                LOG.info("all initial members are empty; founding a new cluster");
+                result.complete(Optional.of(state));
+            } else {
+                ports.answerPeers(new EmptyMemberHandler(rule.own()));
+                report("all members are empty, and it restores " + data.source());
+                data.restore(
+                        state.members(),
+                        Objects.requireNonNull(files.record()).restored().withPeers(state.peers()));
+                result.complete(Optional.empty());
+            }
+        } catch (IOException e) {
+            askLater("all members are empty, but it cannot use the backup: " + e.getMessage(), DATA_RETRY, rule, data);
+        }
+    }
+
+    private void askForAddition(WalIdentity removed, List<URI> urls) throws StartException {
+        report("it was removed from the cluster. Stop it, or add it again with etcdctl member add");
+        var unused = client.askForMembers(urls, REQUEST_TIMEOUT, true)
+                .thenAccept(answers -> run(() -> {
+                    for (ClusterMembers cluster : answers.clusters().values()) {
+                        client.addresses()
+                                .findSelf(config, cluster.members())
+                                .filter(self -> cluster.clusterId() == removed.clusterId()
+                                        && cluster.history() == files.history())
+                                .filter(self -> self.isNewlyAdded() && self.memberId() != removed.memberId())
+                                .ifPresent(self ->
+                                        result.complete(Optional.of(FoundingRule.joining(cluster, self.memberId()))));
+                    }
+                    runAfter(RETRY, () -> askForAddition(removed, urls));
+                }));
+    }
+
+    private void report(String reason) throws StartException {
+        String line = "this member waits for its cluster: " + reason;
+        ports.tellClients(line);
+        if (!line.equals(reported) || clock.nowNs() - reportedNs >= REPORT_INTERVAL.toNanos()) {
+            reported = line;
+            reportedNs = clock.nowNs();
+            LOG.warn("{}", line);
+        }
     }
 }

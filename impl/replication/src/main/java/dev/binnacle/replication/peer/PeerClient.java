@@ -1,5 +1,6 @@
 package dev.binnacle.replication.peer;
 
+import dev.binnacle.replication.config.PeerAddresses;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.runtime.Worker;
 import dev.binnacle.statemachine.request.ResponseCallback;
@@ -19,19 +20,32 @@ import org.jspecify.annotations.Nullable;
 public final class PeerClient implements AutoCloseable {
     private final Supplier<Transport> opener;
     private final Worker worker;
+    private final PeerAddresses addresses;
     private @Nullable Transport transport; // owned by the worker
 
     /** @param opener called for the first request; its transport does not listen */
-    public PeerClient(Supplier<Transport> opener, Worker worker) {
+    public PeerClient(Supplier<Transport> opener, PeerAddresses addresses, Worker worker) {
         this.opener = opener;
+        this.addresses = addresses;
         this.worker = worker;
     }
 
+    public PeerAddresses addresses() {
+        return addresses;
+    }
+
     /**
-     * @param clusters what the members that have answered know, by their URL
-     * @param failures why the others have not
+     * @param replies by the URL that was asked
+     * @param failures why a URL has given no list of members
      */
-    public record Answers(SortedMap<URI, ClusterMembers> clusters, List<String> failures) {}
+    public record Answers(SortedMap<URI, ClusterMembers> replies, List<String> failures) {
+        /** The replies that list members. */
+        public SortedMap<URI, ClusterMembers> clusters() {
+            SortedMap<URI, ClusterMembers> clusters = new TreeMap<>(replies);
+            clusters.values().removeIf(reply -> reply.members().isEmpty());
+            return clusters;
+        }
+    }
 
     /**
      * Asks all URLs at once. Completes when all requests have ended, or else with the first answer that has members.
@@ -44,13 +58,15 @@ public final class PeerClient implements AutoCloseable {
             var unused = request(url, PeerRpcCodec.MEMBERS, true, timeout)
                     .thenApply(PeerRpcCodec.MEMBERS.reply().decoder())
                     .whenComplete((cluster, failure) -> {
-                        if (failure == null && !cluster.members().isEmpty()) {
-                            answers.clusters.put(url, cluster);
-                        } else {
+                        if (failure == null) {
+                            answers.replies.put(url, cluster);
+                        }
+                        if (failure != null || cluster.members().isEmpty()) {
                             answers.failures.add(
                                     url + ": " + (failure == null ? "it has not joined yet" : messageOf(failure)));
                         }
-                        if (remaining.decrementAndGet() == 0 || (!awaitsAll && !answers.clusters.isEmpty())) {
+                        if (remaining.decrementAndGet() == 0
+                                || (!awaitsAll && !answers.clusters().isEmpty())) {
                             result.complete(answers);
                         }
                     });

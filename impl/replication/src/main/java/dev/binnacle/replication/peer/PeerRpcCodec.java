@@ -1,6 +1,7 @@
 package dev.binnacle.replication.peer;
 
 import dev.binnacle.replication.peer.PeerRequest.Codec;
+import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.members.MemberCodec;
 import dev.binnacle.statemachine.members.MemberCommand;
@@ -9,6 +10,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The encodings that several peer requests share, and the two requests of a member that does not run yet. All numbers
@@ -32,8 +35,9 @@ public final class PeerRpcCodec {
             new Codec<>(PeerRpcCodec::encode, PeerRpcCodec::decodeClusterMembers);
 
     /**
-     * Needs no member id, so that a new member can send it. If the request has a body and the cluster was restored, -1
-     * (4) and the history of the cluster (8) follow the members.
+     * Needs no member id, so that a new member can send it. If the request has a body, -1 (4), the history of the
+     * cluster (8) and the {@link Sender} follow the members. Earlier releases send no sender and no history of 0, and
+     * ignore the sender.
      */
     public static final PeerRequest<Boolean, ClusterMembers> MEMBERS = new PeerRequest<>(
             4,
@@ -87,8 +91,52 @@ public final class PeerRpcCodec {
         }
     }
 
-    /** The reply to {@link #MEMBERS}. */
-    public record ClusterMembers(long clusterId, List<ClusterMember> members, long history) {
+    /**
+     * Who has answered. The URL does not tell, because a name may lead to an old address.
+     *
+     * @param plan a hash of the cluster that an empty member would found; 0 from all others
+     * @param dataDirs that of the sender, and those with which it knows other members, by member id
+     */
+    public record Sender(long memberId, long plan, Map<Long, KnownDataDir> dataDirs) {
+        public static final Sender UNKNOWN = new Sender(0, 0, Map.of());
+
+        /** The id (8), the plan (8), a count (4), and for each data dir its member (8), generation (4) and id (8). */
+        private byte[] encode() {
+            ByteBuffer buffer = ByteBuffer.allocate((1 + dataDirs.size()) * (2 * Long.BYTES + Integer.BYTES));
+            buffer.putLong(memberId).putLong(plan).putInt(dataDirs.size());
+            dataDirs.forEach(
+                    (id, known) -> buffer.putLong(id).putInt(known.generation()).putLong(known.id()));
+            return buffer.array();
+        }
+
+        private static Sender decode(ByteBuffer buffer) {
+            Sender sender = new Sender(buffer.getLong(), buffer.getLong(), new TreeMap<>());
+            for (int count = buffer.getInt(); count > 0; count--) {
+                sender.dataDirs.put(buffer.getLong(), new KnownDataDir(buffer.getInt(), buffer.getLong()));
+            }
+            return sender;
+        }
+    }
+
+    /**
+     * The reply to {@link #MEMBERS}.
+     *
+     * @param members none if the sender is empty, or has not received them yet
+     */
+    public record ClusterMembers(long clusterId, List<ClusterMember> members, long history, Sender sender) {
+        public static ClusterMembers ofEmptyMember(Sender sender) {
+            return new ClusterMembers(0, List.of(), 0, sender);
+        }
+
+        /** Whether the sender has no data, and belongs to no cluster. */
+        public boolean isOfEmptyMember() {
+            return clusterId == 0;
+        }
+
+        public ClusterMembers(long clusterId, List<ClusterMember> members, long history) {
+            this(clusterId, members, history, Sender.UNKNOWN);
+        }
+
         public ClusterMembers(long clusterId, List<ClusterMember> members) {
             this(clusterId, members, 0);
         }
@@ -96,7 +144,9 @@ public final class PeerRpcCodec {
 
     private static byte[] encode(ClusterMembers cluster) {
         List<byte[]> encoded = new ArrayList<>();
-        int size = Long.BYTES + (cluster.history == 0 ? 0 : Integer.BYTES + Long.BYTES);
+        byte[] sender = cluster.sender.equals(Sender.UNKNOWN) ? new byte[0] : cluster.sender.encode();
+        boolean hasHistory = cluster.history != 0 || sender.length > 0;
+        int size = Long.BYTES + (hasHistory ? Integer.BYTES + Long.BYTES : 0) + sender.length;
         for (ClusterMember member : cluster.members) {
             byte[] bytes = MemberCodec.encode(new MemberCommand.AddMember(member));
             encoded.add(bytes);
@@ -104,8 +154,8 @@ public final class PeerRpcCodec {
         }
         ByteBuffer buffer = ByteBuffer.allocate(size).putLong(cluster.clusterId);
         encoded.forEach(bytes -> buffer.putInt(bytes.length).put(bytes));
-        if (cluster.history != 0) {
-            buffer.putInt(-1).putLong(cluster.history);
+        if (hasHistory) {
+            buffer.putInt(-1).putLong(cluster.history).put(sender);
         }
         return buffer.array();
     }
@@ -116,7 +166,10 @@ public final class PeerRpcCodec {
         List<ClusterMember> members = new ArrayList<>();
         while (buffer.hasRemaining()) {
             if (buffer.getInt(buffer.position()) == -1) {
-                return new ClusterMembers(clusterId, members, buffer.getLong(buffer.position() + Integer.BYTES));
+                long history =
+                        buffer.position(buffer.position() + Integer.BYTES).getLong();
+                return new ClusterMembers(
+                        clusterId, members, history, buffer.hasRemaining() ? Sender.decode(buffer) : Sender.UNKNOWN);
             }
             MemberCommand command = MemberCodec.decode(readBytes(buffer), 0);
             if (!(command instanceof MemberCommand.AddMember add)) {

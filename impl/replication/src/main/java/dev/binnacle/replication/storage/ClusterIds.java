@@ -1,11 +1,13 @@
 package dev.binnacle.replication.storage;
 
+import dev.binnacle.statemachine.members.ClusterMember;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Ids of clusters and members, computed as in etcd: the first eight bytes of a SHA-1 hash. Members that start with the
@@ -29,6 +31,14 @@ public final class ClusterIds {
         ByteBuffer bytes = ByteBuffer.allocate(initialMemberIds.size() * Long.BYTES);
         initialMemberIds.stream().sorted(Long::compareUnsigned).forEach(bytes::putLong);
         return hash(bytes.array());
+    }
+
+    /** Is the same for empty members that would found the same cluster, with the data of the same source. */
+    public static long ofPlan(List<ClusterMember> members, String source) {
+        return hash(members.stream()
+                        .map(member -> member.memberId() + "=" + member.name() + ",")
+                        .collect(Collectors.joining())
+                + source);
     }
 
     private static String joinedSorted(List<String> peerUrls) {

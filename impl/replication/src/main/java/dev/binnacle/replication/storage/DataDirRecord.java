@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * The id of a data dir, and those with which it has met the other members. Log and database carry the same id in a
- * {@link Label}. A member contacts no other member before its record is {@link Stage#COMPLETE}.
+ * {@link Label}. A member takes no part in Raft before its record is {@link Stage#COMPLETE}.
  *
  * @param id random, never 0
  * @param generation of the member; see {@link dev.binnacle.raft.ServerIds}
@@ -91,6 +91,20 @@ public record DataDirRecord(
         SortedMap<Long, KnownDataDir> more = new TreeMap<>(peers);
         more.put(memberId, dataDir);
         return new DataDirRecord(id, generation, origin, history, stage, formerId, more, peerUrls);
+    }
+
+    /** The record of the same data dir, once a backup has been restored into it. */
+    public DataDirRecord restored() {
+        return new DataDirRecord(id, generation, Origin.RESTORED, 0, stage, formerId, peers, peerUrls);
+    }
+
+    public DataDirRecord withPeers(Map<Long, KnownDataDir> dataDirs) {
+        return new DataDirRecord(id, generation, origin, history, stage, formerId, new TreeMap<>(dataDirs), peerUrls);
+    }
+
+    /** The data dirs of the other members, and this one under {@code memberId}. */
+    public Map<Long, KnownDataDir> allDataDirs(long memberId) {
+        return withPeer(memberId, new KnownDataDir(generation, id)).peers;
     }
 
     public DataDirRecord withPeerUrls(List<URI> urls) {

@@ -7,6 +7,7 @@ import dev.binnacle.raft.HardState;
 import dev.binnacle.replication.config.PeerAddresses;
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.members.MemberCodec;
 import dev.binnacle.statemachine.members.MemberCommand;
@@ -18,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The identity and the first entries of a member without data.
@@ -25,8 +27,26 @@ import java.util.Set;
  * @param members all members of the cluster, ascending by id
  * @param entries first entries of the log of a new cluster; empty when joining one
  * @param history of the cluster; see {@link DataDirRecord#history}
+ * @param peers the data dirs with which the other members have agreed to the founding, by member id
  */
-public record InitialState(WalIdentity identity, List<ClusterMember> members, List<Entry> entries, long history) {
+public record InitialState(
+        WalIdentity identity,
+        List<ClusterMember> members,
+        List<Entry> entries,
+        long history,
+        Map<Long, KnownDataDir> peers) {
+    /** For a member that learns the data dirs of the others at the first contact. */
+    public InitialState(WalIdentity identity, List<ClusterMember> members, List<Entry> entries, long history) {
+        this(identity, members, entries, history, Map.of());
+    }
+
+    /** @param dataDirs may include that of this member */
+    public InitialState withPeers(Map<Long, KnownDataDir> dataDirs) {
+        Map<Long, KnownDataDir> others = new TreeMap<>(dataDirs);
+        others.remove(identity.memberId());
+        return new InitialState(identity, members, entries, history, others);
+    }
+
     /**
      * The first entries count as committed, because all members start with the same flags and so with the same
      * entries.
@@ -37,7 +57,11 @@ public record InitialState(WalIdentity identity, List<ClusterMember> members, Li
 
     /** Uses the flags only. */
     public static InitialState ofNewCluster(ReplicaConfig config) throws StartException {
-        checkOwnName(config);
+        return ofNewCluster(config, PeerAddresses.SYSTEM);
+    }
+
+    public static InitialState ofNewCluster(ReplicaConfig config, PeerAddresses addresses) throws StartException {
+        checkOwnName(config, addresses);
         checkDistinctUrls(config.cluster().initialMembers());
         return createCluster(config);
     }
@@ -55,7 +79,7 @@ public record InitialState(WalIdentity identity, List<ClusterMember> members, Li
     }
 
     /** Fails unless {@code --initial-cluster} lists this member with its peer URLs. */
-    public static void checkOwnName(ReplicaConfig config) throws StartException {
+    private static void checkOwnName(ReplicaConfig config, PeerAddresses addresses) throws StartException {
         Map<String, List<URI>> initial = config.cluster().initialMembers();
         String name = config.cluster().memberName();
         List<URI> own = initial.get(name);
@@ -63,7 +87,7 @@ public record InitialState(WalIdentity identity, List<ClusterMember> members, Li
             throw new StartException("couldn't find local name \"" + name + "\" in the initial cluster configuration; "
                     + "--initial-cluster must list every member as name=URL, including this one");
         }
-        if (!PeerAddresses.areSame(own, config.peerUrls())) {
+        if (!addresses.areSame(own, config.peerUrls())) {
             throw new StartException("--initial-cluster has " + name + "=" + join(own)
                     + " but --initial-advertise-peer-urls is "
                     + join(config.peerUrls())

@@ -93,7 +93,7 @@ public final class StorageOpener<D extends DurableState> {
             throw new StartException("this data dir was restored, but " + found.problem() + "; no file was changed."
                     + " Mount the missing volume, or give --wal-dir a directory without a log, or restore again");
         } else if (action == StartRules.Action.HEAL && record != null && found.recordState() == RecordState.REPLACING) {
-            // No leader gives out generation 0, so the member was about to join a restored cluster.
+            // No leader gives out generation 0. The member was about to join a restored cluster, or with a new id.
             throw record.generation() == 0
                     ? DataLostException.ofUnusedFiles(found.problem(), List.of())
                     : DataLostException.ofFiles(found.problem());
@@ -101,6 +101,15 @@ public final class StorageOpener<D extends DurableState> {
             throw DataLostException.ofFiles(found.problem());
         }
         return found;
+    }
+
+    /** Gives an empty data dir its id, so that it is still the same one for the other founders after a crash. */
+    public void reserveId(List<URI> peerUrls) throws IOException, StartException {
+        Findings found = read();
+        if (found.isEmpty() && found.recordState() == RecordState.ABSENT) {
+            files.writeRecord(
+                    DataDirRecord.create(random, 0, Origin.EMPTY, peerUrls).encode());
+        }
     }
 
     /**
@@ -120,8 +129,10 @@ public final class StorageOpener<D extends DurableState> {
             if (log.lastIndex() > 0) { // an earlier call has come this far, or a volume has been mounted since
                 return withDatabase(found, wal, log, state.members(), record);
             }
-            if (found.isEmpty() && record != null && record.history() != state.history()) {
-                record = record.withHistory(state.history());
+            if (found.isEmpty()
+                    && record != null
+                    && (record.history() != state.history() || !record.peers().equals(state.peers()))) {
+                record = record.withHistory(state.history()).withPeers(state.peers());
                 files.writeRecord(record.encode());
             }
             if (!state.entries().isEmpty()) {
@@ -168,9 +179,11 @@ public final class StorageOpener<D extends DurableState> {
     /** Sets all files aside, and creates empty ones for the generation that the cluster has given this member. */
     public MemberStorage<D> replace(InitialState state, int generation) throws IOException, StartException {
         Invariant.check(state.entries().isEmpty(), "a replaced data dir gets its entries from the leader");
+        ClusterMember self =
+                ClusterMember.find(state.members(), state.identity().memberId());
         Invariant.check(
-                generation > 0 || state.history() != 0,
-                "files are replaced only for a new generation or a restored cluster");
+                generation > 0 || state.history() != 0 || (self != null && self.isNewlyAdded()),
+                "files are replaced only for a new generation, a restored cluster or a new member");
         Findings lost = read();
         FormerFiles former = FormerFiles.of(lost, files);
         if (former == FormerFiles.WITH_DATA) {

@@ -3,6 +3,7 @@ package dev.binnacle.replication.counter;
 import dev.binnacle.replication.Member;
 import dev.binnacle.replication.PeerPorts;
 import dev.binnacle.replication.ReplicaEnvironment;
+import dev.binnacle.replication.config.ClusterState;
 import dev.binnacle.replication.config.MemberPaths;
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.ReplicaLimits;
@@ -29,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -89,7 +91,13 @@ final class CounterMain {
                 MemberPaths.at(Path.of(arguments[0])),
                 own,
                 own,
-                new ReplicaConfig.Cluster(arguments[1], members, arguments[2].equals("existing"), "counter", false, 1),
+                new ReplicaConfig.Cluster(
+                        arguments[1],
+                        members,
+                        ClusterState.valueOf(arguments[2].toUpperCase(Locale.ROOT)),
+                        "counter",
+                        false,
+                        1),
                 new ReplicaConfig.Timing(100, 1_000, 7_000, true, true, 100),
                 new ReplicaConfig.Storage(20, 5, true, false));
         Environment environment = new Environment(

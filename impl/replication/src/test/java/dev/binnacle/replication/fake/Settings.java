@@ -1,6 +1,7 @@
 package dev.binnacle.replication.fake;
 
 import dev.binnacle.replication.ScriptedReplica;
+import dev.binnacle.replication.config.ClusterState;
 import dev.binnacle.replication.config.MemberPaths;
 import dev.binnacle.replication.config.ReplicaConfig;
 import java.net.URI;
@@ -13,7 +14,7 @@ import java.util.stream.LongStream;
 /** The settings of the first of the {@link Members}. They begin with the defaults of the server. */
 public final class Settings {
     private List<Long> initialIds = List.of(1L);
-    private boolean joinsExisting;
+    private ClusterState state = ClusterState.NEW;
     private boolean checksReconfiguration = true;
     private ReplicaConfig.Storage storage = new ReplicaConfig.Storage(10_000, 5_000, true, false);
 
@@ -23,7 +24,12 @@ public final class Settings {
     }
 
     public Settings joining() {
-        joinsExisting = true;
+        state = ClusterState.EXISTING;
+        return this;
+    }
+
+    public Settings auto() {
+        state = ClusterState.AUTO;
         return this;
     }
 
@@ -44,7 +50,7 @@ public final class Settings {
                 MemberPaths.at(Path.of("m1")),
                 List.of(Members.peerUrl(1)),
                 List.of(URI.create("http://127.0.0.1:2379")),
-                new ReplicaConfig.Cluster("m1", members, joinsExisting, "token", checksReconfiguration, 1),
+                new ReplicaConfig.Cluster("m1", members, state, "token", checksReconfiguration, 1),
                 new ReplicaConfig.Timing(100, 1_000, ScriptedReplica.REQUEST_TIMEOUT_MS, true, true, 100),
                 storage);
     }

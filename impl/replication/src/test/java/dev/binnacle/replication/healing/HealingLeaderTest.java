@@ -67,8 +67,10 @@ class HealingLeaderTest {
     void the_history_of_the_cluster_is_told_only_to_those_who_ask_for_it() {
         List<ClusterMember> members = Members.voters(1, 2, 3);
 
-        assertThat(node.receive(PeerRpcCodec.MEMBERS, true).value())
-                .isEqualTo(new ClusterMembers(BareReplica.CLUSTER_ID, members, HISTORY));
+        ClusterMembers reply = node.receive(PeerRpcCodec.MEMBERS, true).value();
+        assertThat(reply).isEqualTo(new ClusterMembers(BareReplica.CLUSTER_ID, members, HISTORY, reply.sender()));
+        assertThat(reply.sender().memberId()).isEqualTo(1);
+        assertThat(reply.sender().dataDirs()).containsKey(1L);
         assertThat(node.receive(PeerRpcCodec.MEMBERS, false).value())
                 .isEqualTo(new ClusterMembers(BareReplica.CLUSTER_ID, members));
     }

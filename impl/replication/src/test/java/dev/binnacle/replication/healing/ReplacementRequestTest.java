@@ -2,6 +2,7 @@ package dev.binnacle.replication.healing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.replication.config.PeerAddresses;
 import dev.binnacle.replication.fake.FakeProcess;
 import dev.binnacle.replication.fake.FakeTransport.SentRequest;
 import dev.binnacle.replication.fake.LogLines;
@@ -65,7 +66,7 @@ class ReplacementRequestTest {
         StartRules.PartState absent = StartRules.PartState.ABSENT;
         var files = new Findings(
                 StartRules.RecordState.IN_USE, absent, absent, null, logIdentity, new Label(5, history), "");
-        PeerClient client = new PeerClient(() -> environment.peerClient, worker);
+        PeerClient client = new PeerClient(() -> environment.peerClient, PeerAddresses.SYSTEM, worker);
         var request = new ReplacementRequest(environment.replicaConfig, loss, files, client, worker, clock);
         status = request::status;
         cancel = request::cancel;

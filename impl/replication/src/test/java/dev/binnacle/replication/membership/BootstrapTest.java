@@ -3,6 +3,7 @@ package dev.binnacle.replication.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.replication.config.PeerAddresses;
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.fake.FakeTransport;
@@ -12,10 +13,13 @@ import dev.binnacle.replication.fake.Settings;
 import dev.binnacle.replication.peer.PeerClient;
 import dev.binnacle.replication.peer.PeerRpcCodec;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
+import dev.binnacle.replication.peer.PeerRpcCodec.Sender;
 import dev.binnacle.replication.runtime.ManualClock;
 import dev.binnacle.replication.runtime.ManualExecutor;
 import dev.binnacle.replication.runtime.Worker;
+import dev.binnacle.replication.storage.ClusterIds;
 import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
 import dev.binnacle.replication.storage.DataDirRecord.Origin;
 import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.replication.storage.Findings;
@@ -23,9 +27,14 @@ import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.replication.storage.Label;
 import dev.binnacle.replication.storage.StartRules;
 import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.transport.PeerHandler;
 import dev.binnacle.wal.format.WalIdentity;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +46,11 @@ class BootstrapTest {
 
     private final ManualClock clock = new ManualClock();
     private final FakeTransport transport = new FakeTransport(clock);
-    private final PeerClient client =
-            new PeerClient(() -> transport, new Worker(new ManualExecutor(clock), failure -> {}));
+    private final List<String> reasons = new ArrayList<>();
+    private final Map<String, Optional<String>> names = new HashMap<>();
+    private final Worker worker = new Worker(new ManualExecutor(clock), failure -> {});
+    private final PeerClient client = new PeerClient(
+            () -> transport, new PeerAddresses(host -> names.getOrDefault(host, Optional.of(host))), worker);
     private Findings files = findings(StartRules.RecordState.ABSENT, StartRules.PartState.ABSENT, /* record= */ null);
 
     private static Settings among(long... ids) {
@@ -54,8 +66,63 @@ class BootstrapTest {
         return new DataDirRecord(5, 0, origin, history, DataDirRecord.Stage.CREATING, 0, new TreeMap<>(), List.of());
     }
 
-    private CompletableFuture<InitialState> start(Settings settings) throws StartException {
-        return Bootstrap.initialState(settings.config(), files, client);
+    private CompletableFuture<InitialState> start(Settings settings) {
+        return start(settings.config());
+    }
+
+    private CompletableFuture<InitialState> start(ReplicaConfig config) {
+        Bootstrap.Ports ports = new Bootstrap.Ports() {
+            @Override
+            public void tellClients(String reason) {
+                reasons.add(reason);
+            }
+
+            @Override
+            public void answerPeers(PeerHandler handler) {}
+        };
+        return new Bootstrap(config, files, client, worker, clock, ports)
+                .findCluster(InitialData.NONE)
+                .thenApply(Optional::orElseThrow);
+    }
+
+    private CompletableFuture<InitialState> startWithAuto() {
+        files = findings(StartRules.RecordState.NEW, StartRules.PartState.ABSENT, recordOf(Origin.EMPTY, 0));
+        return start(among(1, 2, 3).auto());
+    }
+
+    private static List<ClusterMember> founders() throws StartException {
+        return InitialState.ofNewCluster(among(1, 2, 3).config()).members();
+    }
+
+    private static long idOf(int number) {
+        return ClusterIds.ofInitialMember(List.of(Members.peerUrl(number).toString()), "token");
+    }
+
+    private static ClusterMembers empty(int number, long dataDirId, String source) throws StartException {
+        return ClusterMembers.ofEmptyMember(new Sender(
+                idOf(number),
+                ClusterIds.ofPlan(founders(), source),
+                Map.of(idOf(number), new KnownDataDir(0, dataDirId))));
+    }
+
+    private static ClusterMembers founderThatKnows(long dataDirId) throws StartException {
+        return new ClusterMembers(
+                clusterIdOfFlags(),
+                founders(),
+                0,
+                new Sender(
+                        idOf(2), 0, Map.of(idOf(1), new KnownDataDir(0, dataDirId), idOf(2), new KnownDataDir(0, 7))));
+    }
+
+    /** Answers one round. The remaining members are silent. */
+    private void answer(ClusterMembers... replies) {
+        List<SentRequest> requests = transport.takeRequests();
+        for (int i = 0; i < replies.length; i++) {
+            requests.get(i).answer(PeerRpcCodec.MEMBERS, replies[i]);
+        }
+        requests.forEach(SentRequest::lose);
+        clock.settle();
+        clock.advance(Duration.ofSeconds(1));
     }
 
     private void answerAll(ClusterMembers cluster) {
@@ -68,14 +135,14 @@ class BootstrapTest {
     }
 
     @Test
-    void a_founder_starts_from_its_flags_when_all_others_have_failed_to_answer_within_a_second() throws Exception {
+    void a_founder_starts_from_its_flags_when_all_others_have_failed_to_answer_within_five_seconds() throws Exception {
         CompletableFuture<InitialState> state = start(among(1, 2, 3));
         List<SentRequest> requests = transport.takeRequests();
         requests.forEach(SentRequest::lose);
         clock.settle();
 
         assertThat(requests).map(SentRequest::receiver).containsExactly(Members.peerUrl(2), Members.peerUrl(3));
-        assertThat(requests).map(SentRequest::timeout).containsOnly(Duration.ofSeconds(1));
+        assertThat(requests).map(SentRequest::timeout).containsOnly(Duration.ofSeconds(5));
         assertThat(state)
                 .isCompletedWithValueMatching(initial -> initial.entries().size() == 3);
     }
@@ -84,25 +151,129 @@ class BootstrapTest {
     void a_founder_waits_for_all_answers_and_joins_the_restored_members_of_its_cluster() throws Exception {
         CompletableFuture<InitialState> state = start(among(1, 2, 3));
         List<SentRequest> requests = transport.takeRequests();
-        requests.get(0).answer(PeerRpcCodec.MEMBERS, new ClusterMembers(clusterIdOfFlags(), AFTER_ADDING));
+        requests.get(0).answer(PeerRpcCodec.MEMBERS, new ClusterMembers(clusterIdOfFlags(), founders()));
         clock.settle();
         assertThat(state).isNotDone();
 
-        requests.get(1).answer(PeerRpcCodec.MEMBERS, new ClusterMembers(clusterIdOfFlags(), AFTER_ADDING, 77));
+        requests.get(1).answer(PeerRpcCodec.MEMBERS, new ClusterMembers(clusterIdOfFlags(), founders(), 77));
         clock.settle();
 
         WalIdentity identity =
                 InitialState.ofNewCluster(among(1, 2, 3).config()).identity();
-        assertThat(state).isCompletedWithValue(new InitialState(identity, AFTER_ADDING, List.of(), 77));
+        assertThat(state).isCompletedWithValue(new InitialState(identity, founders(), List.of(), 77));
     }
 
     @Test
-    void a_founder_ignores_the_restored_members_of_another_cluster() throws Exception {
+    void a_founder_waits_if_its_flags_describe_another_cluster_than_that_of_its_peers() throws Exception {
         CompletableFuture<InitialState> state = start(among(1, 2, 3));
 
-        answerAll(new ClusterMembers(clusterIdOfFlags() + 1, AFTER_ADDING, 77));
+        answerAll(new ClusterMembers(clusterIdOfFlags() + 1, founders(), 77));
 
-        assertThat(state).isCompletedWithValueMatching(initial -> initial.history() == 0);
+        assertThat(state).isNotDone();
+        assertThat(reasons).last().asString().contains("--initial-cluster-token");
+    }
+
+    @Test
+    void a_founder_waits_for_a_cluster_that_does_not_list_it_even_after_that_falls_silent() {
+        CompletableFuture<InitialState> state = start(among(1, 2, 3));
+
+        answer(new ClusterMembers(9, Members.voters(2)));
+        answer();
+
+        assertThat(state).isNotDone();
+        assertThat(reasons).last().asString().contains("etcdctl member add m1");
+    }
+
+    private static ClusterMember added(int number) {
+        return new ClusterMember(number, "", List.of(Members.peerUrl(number).toString()), List.of(), true);
+    }
+
+    @Test
+    void an_added_member_joins_although_its_state_is_new() {
+        CompletableFuture<InitialState> state = start(among(1, 2, 3));
+
+        answer(new ClusterMembers(9, List.of(added(1), Members.voter(2))));
+
+        assertThat(state)
+                .isCompletedWithValueMatching(initial -> initial.identity().equals(new WalIdentity(9, 1)));
+    }
+
+    @Test
+    void a_member_does_not_take_the_id_of_another_one_whose_name_leads_to_its_address() {
+        names.put("127.0.0.3", Optional.of("127.0.0.1"));
+        CompletableFuture<InitialState> state = start(among(1, 2, 3));
+
+        answer(new ClusterMembers(9, List.of(added(3), Members.voter(2))));
+        answer(new ClusterMembers(9, List.of(added(3), added(1), Members.voter(2))));
+
+        assertThat(state)
+                .isCompletedWithValueMatching(initial -> initial.identity().memberId() == 1);
+    }
+
+    @Test
+    void with_auto_a_cluster_is_founded_when_two_rounds_show_the_same_empty_data_dirs() throws Exception {
+        CompletableFuture<InitialState> state = startWithAuto();
+        answer(empty(2, 7, ""), empty(3, 9, ""));
+        answer(empty(2, 7, ""), empty(3, 11, ""));
+        assertThat(state).isNotDone();
+
+        answer(empty(2, 7, ""), empty(3, 11, ""));
+
+        assertThat(state)
+                .isCompletedWithValueMatching(initial -> initial.peers()
+                        .equals(Map.of(idOf(2), new KnownDataDir(0, 7), idOf(3), new KnownDataDir(0, 11))));
+    }
+
+    @Test
+    void with_auto_an_answer_counts_for_its_sender_and_not_for_the_url() throws Exception {
+        CompletableFuture<InitialState> state = startWithAuto();
+
+        answerAll(empty(2, 7, ""));
+        clock.advance(Duration.ofSeconds(1));
+        answerAll(empty(2, 7, ""));
+
+        assertThat(state).isNotDone();
+        assertThat(reasons).last().asString().contains("it needs an answer from m3,");
+    }
+
+    @Test
+    void with_auto_members_that_would_restore_different_data_wait() throws Exception {
+        CompletableFuture<InitialState> state = startWithAuto();
+
+        answer(empty(2, 7, ""), empty(3, 9, "a backup"));
+
+        assertThat(state).isNotDone();
+        assertThat(reasons).last().asString().contains("would found another cluster");
+    }
+
+    @Test
+    void with_auto_a_member_waits_while_two_clusters_answer() throws Exception {
+        CompletableFuture<InitialState> state = startWithAuto();
+
+        answer(founderThatKnows(5), new ClusterMembers(9, Members.voters(1, 3)));
+
+        assertThat(state).isNotDone();
+        assertThat(reasons).last().asString().contains("belong to different clusters");
+    }
+
+    @Test
+    void with_auto_one_founder_that_knows_this_data_dir_is_enough() throws Exception {
+        CompletableFuture<InitialState> state = startWithAuto();
+
+        answer(founderThatKnows(5));
+
+        assertThat(state)
+                .isCompletedWithValueMatching(initial -> initial.entries().size() == 3);
+    }
+
+    @Test
+    void a_member_that_is_known_with_another_data_dir_heals_although_it_has_never_published_client_urls()
+            throws Exception {
+        CompletableFuture<InitialState> state = startWithAuto();
+
+        answer(founderThatKnows(3));
+
+        assertThatThrownBy(() -> state.getNow(null)).hasCauseInstanceOf(DataLostException.class);
     }
 
     @Test
@@ -154,8 +325,8 @@ class BootstrapTest {
     void a_joining_member_that_its_flags_do_not_list_asks_nobody() {
         ReplicaConfig config = among(2).joining().config();
 
-        assertThatThrownBy(() -> Bootstrap.initialState(config, files, client).getNow(null))
-                .isInstanceOf(StartException.class)
+        assertThatThrownBy(() -> start(config).getNow(null))
+                .hasCauseInstanceOf(StartException.class)
                 .hasMessageContaining("couldn't find local name \"m1\"");
         assertThat(transport.takeRequests()).isEmpty();
     }

@@ -2,6 +2,7 @@ package dev.binnacle.replication.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.replication.config.PeerAddresses;
 import dev.binnacle.replication.fake.FakeTransport;
 import dev.binnacle.replication.fake.FakeTransport.SentRequest;
 import dev.binnacle.replication.fake.Members;
@@ -27,7 +28,8 @@ class PeerClientTest {
 
     private final ManualClock clock = new ManualClock();
     private final List<FakeTransport> opened = new ArrayList<>();
-    private final PeerClient client = new PeerClient(this::open, new Worker(new ManualExecutor(clock), failure -> {}));
+    private final PeerClient client =
+            new PeerClient(this::open, PeerAddresses.SYSTEM, new Worker(new ManualExecutor(clock), failure -> {}));
 
     private Transport open() {
         opened.add(new FakeTransport(clock));

@@ -2,6 +2,7 @@ package dev.binnacle.server.discovery;
 
 import dev.binnacle.config.DiscoverySettings;
 import dev.binnacle.config.MemberConfig;
+import dev.binnacle.replication.config.ClusterState;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.storage.ClusterIds;
 import java.net.URI;
@@ -45,7 +46,7 @@ public final class ClusterDiscovery {
         String name = config.cluster().memberName();
         List<URI> peerUrls = config.urls().initialAdvertisePeer();
         if (discovery instanceof DiscoverySettings.Registry registry) {
-            if (config.cluster().joinsExisting()) {
+            if (config.cluster().state() == ClusterState.EXISTING) {
                 throw new StartException("--discovery-endpoints is only for new clusters;"
                         + " list the members of the existing one with --initial-cluster");
             }

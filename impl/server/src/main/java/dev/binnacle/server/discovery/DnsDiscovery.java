@@ -61,7 +61,7 @@ final class DnsDiscovery {
         int number = 0;
         for (URI url : found) {
             URI own = ownUrls.stream()
-                    .filter(each -> PeerAddresses.haveSameAddress(each, url))
+                    .filter(each -> PeerAddresses.SYSTEM.haveSameAddress(each, url))
                     .findFirst()
                     .orElse(null);
             if (own != null && !String.valueOf(own.getScheme()).equals(url.getScheme())) {

@@ -5,12 +5,14 @@ import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.MemoryLimits;
 import dev.binnacle.raft.RaftConfig;
+import dev.binnacle.replication.membership.InitialData;
 import dev.binnacle.simulation.scenario.SimulationConfig;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The flags and memory limits of one member. Those that need not be equal in a cluster may differ, by the seed. */
@@ -26,6 +28,8 @@ final class MemberFlags {
     private final SimulationConfig.MemberSettings settings;
     private final boolean isPhysical;
     private final Map<String, String> flags = new HashMap<>();
+    private Optional<String> fixedState = Optional.empty();
+    private InitialData initialData = InitialData.NONE;
     private int queuedCountMax = 1 << 9;
     private long pendingSizeBytesMax = 1 << 20;
 
@@ -110,12 +114,25 @@ final class MemberFlags {
                 initialCluster.stream()
                         .map(each -> nameOf(each) + "=" + peerUrlOf(each))
                         .collect(Collectors.joining(",")));
-        set("initial-cluster-state", joinsExisting ? "existing" : "new");
+        set("initial-cluster-state", fixedState.orElse(joinsExisting ? "existing" : "new"));
         try {
             return ConfigLoader.load(flags, Map.of()).config();
         } catch (ConfigException e) {
             throw new IllegalArgumentException("the settings of the scenario give invalid flags: " + e.getMessage(), e);
         }
+    }
+
+    /** The member has this {@code --initial-cluster-state} for its whole life. */
+    void fixState(String state) {
+        fixedState = Optional.of(state);
+    }
+
+    void setInitialData(InitialData data) {
+        initialData = data;
+    }
+
+    InitialData initialData() {
+        return initialData;
     }
 
     void forceNewCluster() {

@@ -78,20 +78,27 @@ public final class RestoredCluster {
                         machine.acceptsCalls() && hasBackup(machine.clientPort().view()));
     }
 
+    static MemoryBackend backupFor(List<ClusterMember> members) {
+        MemoryBackend contents = new MemoryBackend();
+        contents.append(2, 0, new MvccKeyValue(KEY, 2, 2, 1, KEY, 0));
+        KeySpace keySpace = KeySpace.open(contents, StoreConfig.DEFAULT);
+        keySpace.bootstrap(members);
+        keySpace.markApplied(members.size() + 1L, 1);
+        contents.flush();
+        return contents;
+    }
+
     private static boolean hasBackup(View view) {
-        return view.members().stream().allMatch(ClusterMember::hasStarted)
-                && view.range(RangeQuery.single(KEY)).result() instanceof Result.Range range
-                && range.count() == 1;
+        return view.members().stream().allMatch(ClusterMember::hasStarted) && hasKeyOfBackup(view);
+    }
+
+    static boolean hasKeyOfBackup(View view) {
+        return view.range(RangeQuery.single(KEY)).result() instanceof Result.Range range && range.count() == 1;
     }
 
     private void restore(Machine machine, long downMs) {
         InitialState state = stateOf(machine);
-        MemoryBackend contents = new MemoryBackend();
-        contents.append(2, 0, new MvccKeyValue(KEY, 2, 2, 1, KEY, 0));
-        KeySpace keySpace = KeySpace.open(contents, StoreConfig.DEFAULT);
-        keySpace.bootstrap(state.members());
-        keySpace.markApplied(machines.size() + 1L, 1);
-        contents.flush();
+        MemoryBackend contents = backupFor(state.members());
         machine.wipe(Machine.Loss.DATA_DIR, downMs);
         machine.dataDir()
                 .restore(

@@ -184,6 +184,10 @@ final class SimulatedDataDir {
         labels.put(MemberFiles.Part.DATABASE, restored.label().encode());
     }
 
+    Optional<WalIdentity> identity() {
+        return log.identity();
+    }
+
     boolean isRestored() {
         return isRestored;
     }

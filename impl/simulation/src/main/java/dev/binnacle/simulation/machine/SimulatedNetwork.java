@@ -32,6 +32,7 @@ public final class SimulatedNetwork {
     private final long seed;
     private final Map<Integer, Link> links = new TreeMap<>();
     private final Map<URI, SimulatedTransport> listeners = new HashMap<>();
+    private final SimulatedNames names = new SimulatedNames();
     private final TcpNetwork tcp;
     private final Traffic traffic = new Traffic();
     private SimulationConfig.NetworkSettings settings;
@@ -60,6 +61,10 @@ public final class SimulatedNetwork {
                 from << 8 | to, key -> new Link(new SimulationRandom(seed + key * 0x9E3779B97F4A7C15L)));
     }
 
+    SimulatedNames names() {
+        return names;
+    }
+
     void listen(URI url, SimulatedTransport transport) {
         listeners.put(url, transport);
     }
@@ -67,7 +72,7 @@ public final class SimulatedNetwork {
     /** Null if no process listens there. */
     @Nullable
     SimulatedTransport listenerAt(URI url) {
-        SimulatedTransport listener = listeners.get(url);
+        SimulatedTransport listener = names.resolve(url).map(listeners::get).orElse(null);
         return listener != null && listener.isOpen() ? listener : null;
     }
 

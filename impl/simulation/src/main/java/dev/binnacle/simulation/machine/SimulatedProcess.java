@@ -9,11 +9,13 @@ import dev.binnacle.node.MemberEnvironment;
 import dev.binnacle.node.Network;
 import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.replication.ClientPort;
+import dev.binnacle.replication.config.PeerAddresses;
 import dev.binnacle.replication.config.Release;
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.consensus.agent.CoreFactory;
 import dev.binnacle.replication.log.WalAgent;
+import dev.binnacle.replication.membership.InitialData;
 import dev.binnacle.replication.peer.RejectingHandler;
 import dev.binnacle.replication.runtime.Agent;
 import dev.binnacle.replication.runtime.AgentRunner;
@@ -247,6 +249,16 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
     @Override
     public CompletionStage<ReplicaConfig> discoverMembers() {
         return CompletableFuture.completedFuture(config.replica());
+    }
+
+    @Override
+    public PeerAddresses addresses() {
+        return new PeerAddresses(machine.context().network().names()::addressOf);
+    }
+
+    @Override
+    public InitialData initialData() {
+        return machine.flags().initialData();
     }
 
     @Override

@@ -13,13 +13,16 @@ public enum RunEnding {
     /** A majority begins anew and takes a write, and then the former members return. Only files choose this. */
     REBUILD,
     /** The same without a write. */
-    REBUILD_EMPTY;
+    REBUILD_EMPTY,
+    /** As {@link #REST}. Then another cluster is founded, unless the run is physical or has a continuous backup. */
+    FOUNDING;
 
     /** For generated scenarios, and for files that name no ending. */
     static RunEnding ofSeed(long seed) {
         return switch ((int) (seed % 8)) {
             case 1 -> RECOVERY;
             case 3 -> RESTORE;
+            case 4 -> FOUNDING;
             default -> REST;
         };
     }

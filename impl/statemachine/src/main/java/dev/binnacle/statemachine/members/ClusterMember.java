@@ -55,6 +55,11 @@ public record ClusterMember(
         return !clientUrls.isEmpty();
     }
 
+    /** Whether it was added to a running cluster, and has not published itself. Initial members always have a name. */
+    public boolean isNewlyAdded() {
+        return name.isEmpty() && !hasStarted();
+    }
+
     public ClusterMember promoted() {
         return new ClusterMember(memberId, name, peerUrls, clientUrls, false, new Healing(generation(), false));
     }

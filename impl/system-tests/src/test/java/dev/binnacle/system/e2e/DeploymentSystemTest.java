@@ -1,6 +1,7 @@
 package dev.binnacle.system.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader;
@@ -129,7 +130,7 @@ class DeploymentSystemTest {
                 EtcdClient client = new EtcdClient(ports[0])) {
             member.awaitReady();
             assertThat(config.cluster().memberName()).isEqualTo("etcd-0");
-            assertThat(client.put("k", "v")).isEqualTo(2);
+            assertThatThrownBy(() -> client.put("k", "v")).hasMessageContaining("user name is empty");
         }
     }
 

@@ -42,7 +42,8 @@ public final class HandshakeCheck {
         if (areDifferent(hello.clusterId(), clusterId)) {
             return HandshakeRefusal.CLUSTER_ID;
         }
-        if (areDifferent(hello.toMemberId(), memberId)) {
+        // A server without an id waits for its cluster, and takes only the requests of others that do.
+        if (areDifferent(hello.toMemberId(), memberId) || (memberId == 0 && hello.fromMemberId() != 0)) {
             return HandshakeRefusal.MEMBER_ID;
         }
         if (hello.fromMemberId() != 0 && !handler.acceptsMember(hello.fromMemberId())) {
@@ -58,6 +59,9 @@ public final class HandshakeCheck {
 
     /** Returns the text that both sides log. */
     static String describe(HandshakeRefusal refusal, Hello hello, HelloReply reply) {
+        if (refusal == HandshakeRefusal.MEMBER_ID && reply.memberId() == 0) {
+            return "the server has no data and has not joined yet; its log says what it waits for";
+        }
         String detail = switch (refusal) {
             case PROTOCOL_VERSION -> "the client uses version " + hello.version();
             case CLUSTER_ID ->

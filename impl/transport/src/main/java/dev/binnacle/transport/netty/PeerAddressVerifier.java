@@ -66,8 +66,10 @@ final class PeerAddressVerifier extends ByteToMessageDecoder {
         dnsResolver.run(() -> {
             boolean isCovered = certificateNames.coversClientAddress(remote);
             context.executor().execute(() -> {
-                context.channel().config().setAutoRead(true);
-                acceptOrRefuse(context, isCovered, remote, certificateNames);
+                if (context.channel().isActive()) { // the client may have given up during the lookup
+                    context.channel().config().setAutoRead(true);
+                    acceptOrRefuse(context, isCovered, remote, certificateNames);
+                }
             });
         });
     }

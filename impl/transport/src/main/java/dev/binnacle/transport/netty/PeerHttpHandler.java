@@ -27,6 +27,9 @@ final class PeerHttpHandler extends SimpleChannelInboundHandler<FullHttpRequest>
     private static final int HEADER_BYTES_MAX = 1 << 20; // as in etcd
     private static final String CLUSTER_ID_HEADER = "X-Etcd-Cluster-ID";
 
+    /** Members of etcd ask for this to receive the messages of Raft. */
+    private static final String ETCD_STREAM_PATH = "/raft/stream/";
+
     private final TransportContext transportContext;
     private final PeerServer server;
 
@@ -48,6 +51,13 @@ final class PeerHttpHandler extends SimpleChannelInboundHandler<FullHttpRequest>
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
+        if (request.uri().startsWith(ETCD_STREAM_PATH)) {
+            transportContext.rateLimitedLogger.warn(
+                    "etcd",
+                    "the peer at " + PeerServer.remoteAddress(context.channel())
+                            + " runs etcd, which cannot talk to Binnacle. Do not move one member at a time: stop all members of etcd,"
+                            + " and start Binnacle on their data dirs. In a StatefulSet with the new image, delete all pods");
+        }
         PeerHttpResponse peerResponse = request.decoderResult().isSuccess()
                 ? transportContext.handler.onHttpRequest(
                         request.method().name(),

@@ -1,19 +1,28 @@
-package dev.binnacle.recovery;
+package dev.binnacle.datadir.restore;
 
 import dev.binnacle.backend.BackendConfig;
 import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.backup.format.TableChange;
 import dev.binnacle.backup.read.StateBuilder;
+import dev.binnacle.config.MemberConfig;
+import dev.binnacle.datadir.DataDir;
+import dev.binnacle.datadir.disk.StoreFiles;
+import dev.binnacle.datadir.migration.EtcdGuard;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.disk.DiskFiles;
+import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.statemachine.file.DirectoryTree;
+import dev.binnacle.statemachine.file.DurableFiles;
 import dev.binnacle.statemachine.members.ClusterMember;
-import dev.binnacle.statemachine.storage.CopyStream;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.storage.StorageBackend;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 
 /**
  * Fills a new database from a snapshot or a backup: keys with their history, leases, alarms, users and roles. The
@@ -22,19 +31,18 @@ import java.util.concurrent.CompletionException;
  * <p>The state counts as applied at an index above all entries of a new log. So restored members start their log after
  * it, and a member that was started without the restored data receives a snapshot from them.
  */
-final class SnapshotRestore {
+public final class SnapshotRestore {
     private static final byte[] NO_BYTES = {};
-    private static final int RECORDS_PER_COMPACTION_STEP = 1000;
 
     private SnapshotRestore() {}
 
     /** What is restored. */
-    interface Contents {
+    public interface Contents {
         Copied copyTo(StorageBackend database) throws IOException;
     }
 
     /** What was restored, and the log entry that it ended with. */
-    record Copied(long recordCount, long revision, long appliedIndex, long appliedTerm) {}
+    public record Copied(long recordCount, long revision, long appliedIndex, long appliedTerm) {}
 
     /**
      * Raises the revision above that of the snapshot, so that clients do not take old revisions for new ones.
@@ -42,8 +50,43 @@ final class SnapshotRestore {
      * @param marksCompacted whether all earlier revisions are marked as compacted, which cancels watches that start
      *     there
      */
-    record RevisionBump(long revisionCount, boolean marksCompacted) {
-        static final RevisionBump NONE = new RevisionBump(0, false);
+    public record RevisionBump(long revisionCount, boolean marksCompacted) {
+        public static final RevisionBump NONE = new RevisionBump(0, false);
+    }
+
+    /** Where the contents go. After a failure, nothing of them is left there. */
+    public interface Output {
+        Copied write(Contents contents) throws IOException, StartException;
+    }
+
+    /** Builds the files beside their place, and then moves them there. The data dir must have no data. */
+    public static Copied toDataDir(
+            Contents contents,
+            MemberConfig config,
+            List<ClusterMember> members,
+            DataDirRecord record,
+            RevisionBump bump)
+            throws IOException {
+        DataDir dataDir = DataDir.of(config);
+        DataDir unfinished = dataDir.whileRestoring();
+        DirectoryTree.delete(unfinished.root()); // of a restore that was killed
+        DiskFiles.createPrivateDirectory(dataDir.root());
+        DiskFiles.createPrivateDirectory(unfinished.member());
+        try {
+            Copied restored =
+                    toDatabase(contents, unfinished.database(), StoreFiles.backendConfig(config), members, bump);
+            EtcdGuard.install(unfinished);
+            DiskFiles.markRestored(unfinished.paths(), record);
+            // An empty member has a record. The move replaces only an empty directory.
+            if (DirectoryTree.list(dataDir.member(), any -> true).equals(List.of(dataDir.record()))) {
+                Files.delete(dataDir.record());
+            }
+            Files.move(unfinished.member(), dataDir.member(), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.DISK.forceDirectory(dataDir.root());
+            return restored;
+        } finally {
+            DirectoryTree.delete(unfinished.root());
+        }
     }
 
     /**
@@ -51,7 +94,7 @@ final class SnapshotRestore {
      *
      * @throws IOException if the contents are invalid; the message names the reason
      */
-    static Copied toDatabase(
+    public static Copied toDatabase(
             Contents contents, Path directory, BackendConfig config, List<ClusterMember> members, RevisionBump bump)
             throws IOException {
         try (RocksBackend backend = RocksBackend.open(directory, config)) {
@@ -64,26 +107,7 @@ final class SnapshotRestore {
         }
     }
 
-    /** Writes a snapshot in etcd's format, without the records that are compacted. */
-    static Copied toSnapshot(Contents contents, Path file, RevisionBump bump) throws IOException {
-        return new ScratchDatabase(file.toAbsolutePath().resolveSibling("")).withBackend(backend -> {
-            Copied copied = copy(contents, backend, bump);
-            KeySpace keySpace = KeySpace.open(backend, StoreConfig.DEFAULT);
-            keySpace.markApplied(Math.max(copied.appliedIndex, 1), 1);
-            boolean hasMore = true;
-            while (hasMore) {
-                hasMore = keySpace.compactStep(RECORDS_PER_COMPACTION_STEP);
-            }
-            try (CopyStream database = backend.openEtcdDatabase().join()) {
-                SnapshotFile.write(database, file);
-            } catch (CompletionException e) {
-                throw new IOException("cannot read the restored database: " + e.getMessage(), e);
-            }
-            return copied;
-        });
-    }
-
-    private static Copied copy(Contents contents, StorageBackend backend, RevisionBump bump) throws IOException {
+    public static Copied copy(Contents contents, StorageBackend backend, RevisionBump bump) throws IOException {
         Copied copied = contents.copyTo(backend);
         long revision = copied.revision + bump.revisionCount;
         if (bump.revisionCount > 0) {

@@ -1,4 +1,4 @@
-package dev.binnacle.recovery;
+package dev.binnacle.datadir.restore;
 
 import dev.binnacle.backend.DataFileReader;
 import dev.binnacle.backend.bolt.BoltReader;
@@ -18,14 +18,14 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 
 /** A file of {@code etcdctl snapshot save}: a database of etcd and its SHA-256 hash. Or the database of a member. */
-record SnapshotFile(Path file, boolean skipsHashCheck) implements SnapshotRestore.Contents {
+public record SnapshotFile(Path file, boolean skipsHashCheck) implements SnapshotRestore.Contents {
     private static final int HASH_BYTES = 32;
 
     /** A database has whole pages; with a hash at its end, the size is not a multiple of this. */
     private static final int PAGE_BYTES_MIN = 512;
 
     /** The file appears whole or not at all, and only its owner may read it. */
-    static void write(CopyStream database, Path file) throws IOException {
+    public static void write(CopyStream database, Path file) throws IOException {
         OutputFile.write(file, out -> {
             DigestOutputStream hashed = new DigestOutputStream(out, TableEntry.sha256());
             database.transferTo(hashed);
@@ -33,7 +33,7 @@ record SnapshotFile(Path file, boolean skipsHashCheck) implements SnapshotRestor
         });
     }
 
-    static void requireAbsent(Path file) throws StartException {
+    public static void requireAbsent(Path file) throws StartException {
         if (Files.exists(file)) {
             throw new StartException(file + " exists; choose another file, or delete it");
         }

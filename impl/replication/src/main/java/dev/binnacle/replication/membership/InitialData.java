@@ -1,0 +1,28 @@
+package dev.binnacle.replication.membership;
+
+import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.statemachine.members.ClusterMember;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** What a cluster contains when it is founded with the state {@code auto}. The methods may wait for files. */
+public interface InitialData {
+    /** An empty cluster, against which nothing speaks. */
+    InitialData NONE = new InitialData() {};
+
+    /** Names what is restored, with the same text on all members. It is empty for an empty cluster. */
+    default String source() {
+        return "";
+    }
+
+    /** Why no cluster may be founded although all members are empty, with the remedy. */
+    default Optional<String> obstacle() throws IOException {
+        return Optional.empty();
+    }
+
+    /** Atomically replaces the empty data dir by one that has the data of the source, these members and this record. */
+    default void restore(List<ClusterMember> members, DataDirRecord record) throws IOException {
+        throw new IllegalStateException("there is no source to restore");
+    }
+}

@@ -1,0 +1,36 @@
+package dev.binnacle.replication.peer;
+
+import dev.binnacle.raft.Message;
+import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
+import dev.binnacle.transport.PeerHandler;
+import dev.binnacle.transport.PeerHttpResponse;
+import dev.binnacle.transport.Responder;
+
+/** The peer port of a member that has no data and looks for its cluster. It only says that the member is empty. */
+public record EmptyMemberHandler(PeerRpcCodec.Sender sender) implements PeerHandler {
+    @Override
+    public void onRequest(long fromMemberId, int method, byte[] body, Responder responder) {
+        if (method == PeerRpcCodec.MEMBERS.method() && body.length > 0) {
+            responder.succeed(PeerRpcCodec.MEMBERS.reply().encoder().apply(ClusterMembers.ofEmptyMember(sender)));
+        } else {
+            responder.refuse("this member is still starting");
+        }
+    }
+
+    @Override
+    public PeerHttpResponse onHttpRequest(String method, String pathAndQuery, byte[] body) {
+        return PeerHttpResponse.text(503, "starting\n");
+    }
+
+    @Override
+    public void onMessage(Message message) {}
+
+    @Override
+    public void onUnreachable(long memberId) {}
+
+    /** A refusal would tell the other member that it was removed. */
+    @Override
+    public boolean acceptsMember(long memberId) {
+        return true;
+    }
+}
