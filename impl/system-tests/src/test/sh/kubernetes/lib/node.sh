@@ -3,6 +3,16 @@
 # Sourced after members.sh, in namespaces of their own for mounts, processes, network and host name. Makes them a node
 # with containerd and a kubelet. Control groups and the kernel's settings are read-only, and all files go to $work.
 
+# Runs the blocks marked `bash` under a heading of $page.
+follow() { # heading
+    echo "$script: $1 (at $SECONDS s)"
+    awk -v heading="## $1" '/^## / { found = $0 == heading } /^```$/ { inside = 0 }
+        found && inside; /^```bash$/ { inside = 1 }' "$page" >"$work/commands"
+    [ -s "$work/commands" ] || fail "the page has no commands under '$1'"
+    # shellcheck source=/dev/null
+    source "$work/commands" >>"$work/commands.log" 2>&1
+}
+
 isolate_node() { # folder with Debian's programs
     local folder setting
     for folder in etc var/lib var/log usr/libexec; do

@@ -10,6 +10,20 @@ kubernetes_programs() { # version
     echo "$prefix/bin"
 }
 
+# Prints the folder with CoreDNS, Helm and Compose, from conda-forge.
+container_tools() {
+    local prefix=$repository/target/container-tools
+    [ -x "$prefix/bin/helm" ] || micromamba create -y -q -p "$prefix" -c conda-forge coredns kubernetes-helm docker-compose >&2
+    echo "$prefix/bin"
+}
+
+# Runs this suite again as process 1 of new namespaces. Processes and mounts end with them; only then can their files be deleted.
+run_isolated() { # arguments
+    files=$(mktemp -d)
+    trap '[ -n "${KEEP:-}" ] || rm -rf "$files"' EXIT
+    TMPDIR=$files timeout -s KILL 2400 unshare --mount --net --uts --ipc --pid --fork --mount-proc --kill-child "$0" "$@"
+}
+
 # Prints a folder with the unpacked files of Debian's packages, and of the packages that they need and the machine lacks.
 debian_programs() { # name of the folder, packages...
     local root=$repository/target/$1 package

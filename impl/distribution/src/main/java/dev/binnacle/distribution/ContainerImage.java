@@ -156,9 +156,10 @@ final class ContainerImage {
         json.writeObjectFieldStart("config");
         if (!isRoot) {
             json.writeStringField("User", ImageFileSystem.USER_ID + ":" + ImageFileSystem.USER_ID);
-            json.writeStringField("WorkingDir", "/var/lib/etcd");
         }
-        writeStrings(json, "Env", List.of("PATH=/usr/local/bin:/bin"));
+        // The working directory, the path, the command and the ports are those of etcd's image.
+        json.writeStringField("WorkingDir", "/var/lib/etcd");
+        writeStrings(json, "Env", List.of("PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"));
         writeStrings(json, "Cmd", List.of("/usr/local/bin/etcd"));
         json.writeObjectFieldStart("ExposedPorts");
         for (String port : PORTS) {

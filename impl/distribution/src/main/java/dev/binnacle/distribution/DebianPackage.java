@@ -18,7 +18,7 @@ import org.apache.commons.compress.archivers.ar.ArArchiveOutputStream;
 final class DebianPackage {
     private static final String CONFIGURATION = "/etc/binnacle/binnacle.yml";
     /** Maintainer scripts, which dpkg runs before and after its steps. */
-    private static final List<String> SCRIPTS = List.of("postinst", "prerm", "postrm");
+    private static final List<String> SCRIPTS = List.of("preinst", "postinst", "prerm", "postrm");
 
     private static final List<String> FOLDERS = List.of(
             ".",

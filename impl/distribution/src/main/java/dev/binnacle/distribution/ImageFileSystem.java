@@ -54,6 +54,7 @@ record ImageFileSystem(ApplicationFolder application, TargetSystem system, Sorte
         }
         tar.addFolder("tmp", 01777);
         tar.addFolderOf(USER_ID, "var/lib/etcd");
+        tar.addFolderOf(USER_ID, "var/etcd");
         tar.addText(
                 "etc/passwd",
                 TarWriter.READABLE,
@@ -64,6 +65,10 @@ record ImageFileSystem(ApplicationFolder application, TargetSystem system, Sorte
         for (String launcher : ApplicationFolder.LAUNCHERS) {
             tar.addLink("usr/local/bin/" + launcher, "../../lib/binnacle/bin/" + launcher);
         }
+        tar.addFile(
+                "usr/lib/binnacle/lib/find-volume.sh",
+                application.packageFiles().resolve("image/find-volume.sh"),
+                TarWriter.READABLE);
         Path health = application.packageFiles().resolve("image/binnacle-health");
         tar.addFile("usr/local/bin/binnacle-health", health, TarWriter.EXECUTABLE);
         for (Map.Entry<String, Path> tool : etcdTools.entrySet()) {

@@ -33,12 +33,17 @@ public final class PackageCommand {
         TarWriter.Contents archive = tar -> {
             tar.addTree(application.root(), name);
             tar.addTree(tools, name + "/lib/tools");
+            tar.addFile(
+                    name + "/examples/three-members.sh",
+                    module.resolve("../../docs/examples/three-members.sh"),
+                    TarWriter.READABLE);
         };
         if (system.isBuildMachine()) {
             TarWriter.write(packages.resolve(name + "-no-runtime.tar.gz"), info, archive);
         }
         application.addRuntime(system);
         TarWriter.write(packages.resolve(name + "-linux-" + info.architecture() + ".tar.gz"), info, archive);
+        Deployments.write(module, packages, info);
         DebianPackage.write(packages, application, info);
         ContainerImage.write(packages, new ImageFileSystem(application, system, etcdTools(arguments[3])), info);
     }

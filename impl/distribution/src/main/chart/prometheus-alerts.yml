@@ -1,0 +1,1 @@
+../package/conf/prometheus-alerts.yml

@@ -1,0 +1,24 @@
+{{- if .Values.monitoring.podMonitor }}
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  name: {{ include "binnacle.name" . }}
+  namespace: {{ .Release.Namespace | quote }}
+  labels: {{- include "binnacle.labels" . | nindent 4 }}
+    {{- with .Values.monitoring.labels }}{{ toYaml . | nindent 4 }}{{ end }}
+spec:
+  selector:
+    matchLabels: {{- include "binnacle.selector" . | nindent 6 }}
+  podMetricsEndpoints: [{port: metrics}]
+{{- end }}
+{{- if .Values.monitoring.alertRules }}
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: {{ include "binnacle.name" . }}
+  namespace: {{ .Release.Namespace | quote }}
+  labels: {{- include "binnacle.labels" . | nindent 4 }}
+    {{- with .Values.monitoring.labels }}{{ toYaml . | nindent 4 }}{{ end }}
+spec: {{- .Files.Get "prometheus-alerts.yml" | nindent 2 }}
+{{- end }}

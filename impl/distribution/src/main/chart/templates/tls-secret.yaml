@@ -1,0 +1,29 @@
+{{- if and .Values.tls.enabled (not .Values.tls.existingSecret) }}
+{{- $name := include "binnacle.name" . }}
+apiVersion: v1
+kind: Secret
+metadata:
+  name: {{ $name }}-tls
+  namespace: {{ .Release.Namespace | quote }}
+  labels: {{- include "binnacle.labels" . | nindent 4 }}
+  annotations: {helm.sh/resource-policy: keep} # as the volumes are, because clients trust its authority
+type: kubernetes.io/tls
+{{- with lookup "v1" "Secret" .Release.Namespace (print $name "-tls") }}
+data: {{ toJson .data }}
+{{- else }}
+{{- $hosts := list }}
+{{- range until 5 }}
+  {{- $hosts = append $hosts (printf "%s-%d.%s" $name . (include "binnacle.peerDomain" $)) }}
+{{- end }}
+{{- $suffix := print "." .Release.Namespace }}
+{{- range list (include "binnacle.clientService" .) (print "*." (include "binnacle.peerService" .)) }}
+  {{- $hosts = concat $hosts (list . (print . $suffix) (print . $suffix ".svc") (print . $suffix ".svc." $.Values.clusterDomain)) }}
+{{- end }}
+{{- $authority := genCA (print $name "-authority") 3650 }}
+{{- $certificate := genSignedCert $name (list "127.0.0.1") (append $hosts "localhost") 3650 $authority }}
+data:
+  ca.crt: {{ b64enc $authority.Cert }}
+  tls.crt: {{ b64enc $certificate.Cert }}
+  tls.key: {{ b64enc $certificate.Key }}
+{{- end }}
+{{- end }}
