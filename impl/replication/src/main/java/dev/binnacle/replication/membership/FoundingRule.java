@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  */
 final class FoundingRule {
     /** With little processor time, a new JVM can spend a whole timeout on loading the code for its first request. */
-    private static final int JOIN_ATTEMPT_COUNT = 3;
+    private static final int ATTEMPT_COUNT = 3;
 
     private final ReplicaConfig config;
     private final Findings files;
@@ -96,8 +96,11 @@ final class FoundingRule {
         return mustJoin() || files.isEmpty() ? config.cluster().otherUrls() : List.of();
     }
 
-    /** @param answers to questions that were sent after the previous call */
-    Decision decide(Answers answers) throws StartException {
+    /**
+     * @param answers to questions that were sent after the previous call
+     * @param hasTimedOut whether a request was neither answered nor refused in time
+     */
+    Decision decide(Answers answers, boolean hasTimedOut) throws StartException {
         roundCount++;
         lastReplies.putAll(answers.replies());
         if (has(ClusterState.AUTO) && countClusters(answers) > 1) {
@@ -122,7 +125,11 @@ final class FoundingRule {
             return new Wait(
                     "it has joined a cluster, and no member of that cluster answers" + describeFailures(answers));
         }
-        return has(ClusterState.AUTO) && files.isEmpty() ? foundWithAll(answers) : foundUnlessOpposed(answers);
+        if (has(ClusterState.AUTO) && files.isEmpty()) {
+            return foundWithAll(answers);
+        }
+        boolean mayBeSlow = hasTimedOut && answers.clusters().isEmpty() && roundCount < ATTEMPT_COUNT;
+        return mayBeSlow ? new Confirm() : foundUnlessOpposed(answers);
     }
 
     private static long countClusters(Answers answers) {
@@ -251,7 +258,7 @@ final class FoundingRule {
     // ---- existing
 
     private Decision joinExisting(Answers answers) throws StartException {
-        if (answers.clusters().isEmpty() && roundCount < JOIN_ATTEMPT_COUNT) {
+        if (answers.clusters().isEmpty() && roundCount < ATTEMPT_COUNT) {
             return new Confirm();
         } else if (answers.clusters().isEmpty()) {
             throw new StartException(

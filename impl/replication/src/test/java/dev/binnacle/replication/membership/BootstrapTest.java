@@ -135,7 +135,7 @@ class BootstrapTest {
     }
 
     @Test
-    void a_founder_starts_from_its_flags_when_all_others_have_failed_to_answer_within_five_seconds() throws Exception {
+    void a_founder_starts_from_its_flags_when_all_others_refuse_the_connection() throws Exception {
         CompletableFuture<InitialState> state = start(among(1, 2, 3));
         List<SentRequest> requests = transport.takeRequests();
         requests.forEach(SentRequest::lose);
@@ -365,5 +365,18 @@ class BootstrapTest {
 
         assertThatThrownBy(() -> state.getNow(null))
                 .hasMessageContaining("unmatched member: --initial-cluster has m4=http://127.0.0.4:2380,");
+    }
+
+    @Test
+    void a_founder_asks_three_times_if_its_requests_time_out() {
+        CompletableFuture<InitialState> state = start(among(1, 2, 3));
+
+        for (int attempt = 0; attempt < 3; attempt++) {
+            assertThat(state).isNotDone();
+            clock.advance(Duration.ofSeconds(5));
+            answer();
+        }
+
+        assertThat(state).isCompleted();
     }
 }
