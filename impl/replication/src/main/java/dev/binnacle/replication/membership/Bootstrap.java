@@ -134,7 +134,8 @@ public final class Bootstrap {
         boolean awaitsAll = config.cluster().state() != ClusterState.EXISTING;
         long deadlineNs = clock.nowNs() + REQUEST_TIMEOUT.toNanos();
         var unused = client.askForMembers(rule.urlsToAsk(), REQUEST_TIMEOUT, awaitsAll)
-                .thenAccept(answers -> run(() -> follow(rule.decide(answers, clock.nowNs() - deadlineNs >= 0), rule, data)));
+                .thenAccept(answers ->
+                        run(() -> follow(rule.decide(answers, clock.nowNs() - deadlineNs >= 0), rule, data)));
     }
 
     private void follow(FoundingRule.Decision decision, FoundingRule rule, InitialData data) throws StartException {

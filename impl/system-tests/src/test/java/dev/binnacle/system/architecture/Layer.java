@@ -80,7 +80,8 @@ enum Layer {
                         SERVER,
                         RECOVERY);
             case CONFIG -> List.of(REPLICATION, TLS, RAFT, BACKUP, TRANSPORT, ETCD);
-            case DATADIR -> replicationAnd(RAFT, STORE, WAL_FORMAT, WAL_LOG, WAL_CHRONICLE, BACKEND, ETCD, CONFIG);
+            case DATADIR ->
+                replicationAnd(RAFT, STORE, WAL_FORMAT, WAL_LOG, WAL_CHRONICLE, BACKEND, BACKUP, ETCD, CONFIG);
             case NODE ->
                 replicationAnd(
                         CLI,
