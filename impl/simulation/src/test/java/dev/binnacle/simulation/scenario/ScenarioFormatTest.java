@@ -41,7 +41,8 @@ class ScenarioFormatTest {
         assertThat(parse(CONFIG.replace("seed=4", "seed=9 ending=rest")).ending())
                 .isEqualTo(RunEnding.REST);
         assertThatThrownBy(() -> parse(CONFIG.replace("seed=4", "seed=4 ending=1")))
-                .hasMessage("ending is one of [rest, recovery, export, restore, rebuild, rebuild-empty], not 1");
+                .hasMessage(
+                        "ending is one of [rest, recovery, export, restore, rebuild, rebuild-empty, founding], not 1");
     }
 
     @Test
