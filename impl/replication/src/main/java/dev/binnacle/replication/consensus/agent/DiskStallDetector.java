@@ -35,14 +35,13 @@ final class DiskStallDetector {
     private final MemberCondition condition;
     private final Supplier<Map<Long, PeerStats>> peers;
     private final Set<Long> triedSuccessors = new HashSet<>();
+    private final CommitDuration commitDuration;
     private final Wait commit = new Wait();
     private final Wait log = new Wait();
     private final Wait applier = new Wait();
     private long awaitedCommitIndex;
     private int behindTicks;
-    private long timedIndex; // the entry whose way to its commit is being timed
-    private int timedTicks;
-    private int commitTicks; // how long the last timed entry took
+
     private int leftBehindTicks;
 
     /** Counts the ticks for which a position has not advanced although it should. */
@@ -63,12 +62,13 @@ final class DiskStallDetector {
         this.electionTicks = electionTicks;
         this.condition = condition;
         this.peers = peers;
+        this.commitDuration = new CommitDuration(HANG_TIMEOUT_COUNT * electionTicks);
     }
 
     /** Returns the member to which this one should transfer its leadership now, if there is one. */
     OptionalLong onTick(CoreDriver core) {
         setHanging(log.tick(core.persistedId(), core.awaitsLog()) >= HANG_TIMEOUT_COUNT * electionTicks);
-        timeCommits();
+        commitDuration.onTick(state.raftStatus().positions());
         condition.setSendingClientsAway(isLeftBehind() && condition.isDiskHanging());
         if (!state.isLeader()) {
             triedSuccessors.clear();
@@ -111,18 +111,6 @@ final class DiskStallDetector {
         return leftBehindTicks == 2 * electionTicks;
     }
 
-    /** A commit takes at least one sync of the other members, so its time shows how slow their disks are. */
-    private void timeCommits() {
-        RaftStatus.Positions positions = state.raftStatus().positions();
-        if (positions.commitIndex() < timedIndex && timedIndex <= positions.lastIndex()) {
-            timedTicks = Math.min(timedTicks + 1, HANG_TIMEOUT_COUNT * electionTicks);
-            return;
-        }
-        commitTicks = timedIndex > 0 ? timedTicks : commitTicks;
-        timedIndex = positions.commitIndex() < positions.lastIndex() ? positions.lastIndex() : 0;
-        timedTicks = 0;
-    }
-
     /**
      * True once for each election timeout in which the own log has not confirmed an entry that the others have
      * committed without it. The time of a commit is not counted: if all disks are equally slow, one of them can still
@@ -135,6 +123,7 @@ final class DiskStallDetector {
             return false;
         }
         behindTicks++;
+        int commitTicks = commitDuration.ticks();
         return behindTicks > commitTicks && (behindTicks - commitTicks) % electionTicks == 0;
     }
 
