@@ -66,8 +66,8 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
         this.consensus = node.consensus();
         this.applier = node.applier();
         this.peers = node.peers();
-        this.releases =
-                new PeerReleases(node.registry(), () -> node.peers().stats().keySet());
+        this.releases = new PeerReleases(
+                node.registry(), release, () -> node.peers().stats().keySet());
         applier.addObserver(this);
         peers.serve(PeerRpcCodec.MEMBERS, (wantsHistory, callback) -> callback.succeed(describeCluster(wantsHistory)));
         peers.serve(

@@ -14,11 +14,13 @@ import org.slf4j.LoggerFactory;
 public final class PeerReleases {
     private static final Logger LOG = LoggerFactory.getLogger(PeerReleases.class);
 
+    private final Release own;
     private final Supplier<Set<Long>> peerIds;
     private final Map<Long, Release> releases = new ConcurrentHashMap<>();
 
     /** @param peerIds the other members of the cluster */
-    public PeerReleases(PrometheusRegistry registry, Supplier<Set<Long>> peerIds) {
+    public PeerReleases(PrometheusRegistry registry, Release own, Supplier<Set<Long>> peerIds) {
+        this.own = own;
         this.peerIds = peerIds;
         registerOwn(registry);
         GaugeWithCallback.builder()
@@ -55,10 +57,7 @@ public final class PeerReleases {
                     .addKeyValue("remote-peer-id", Long.toHexString(peerId))
                     .addKeyValue("release", release.version())
                     .addKeyValue("commit", release.commit())
-                    .log(
-                            release.equals(Release.CURRENT)
-                                    ? "a peer runs the same release"
-                                    : "a peer runs another release");
+                    .log(release.equals(own) ? "a peer runs the same release" : "a peer runs another release");
         }
     }
 }

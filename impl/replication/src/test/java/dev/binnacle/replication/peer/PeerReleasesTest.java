@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class PeerReleasesTest {
     private final PrometheusRegistry registry = new PrometheusRegistry();
     private final Set<Long> peerIds = new HashSet<>(Set.of(0xaL, 0xbL, 0xcL));
-    private final PeerReleases releases = new PeerReleases(registry, () -> peerIds);
+    private final PeerReleases releases = new PeerReleases(registry, Release.CURRENT, () -> peerIds);
 
     private List<String> labelsOf(String metric) {
         return registry.scrape(metric::equals).stream()
