@@ -28,7 +28,7 @@ EXTENDS Naturals, FiniteSets, TLC
 CONSTANTS
   Healthy, Third,
   StallRounds,      \* a follower's wait before it reports the write, the leader's limit, and the time until its check
-  HeadStartRounds,  \* how much later a voter campaigns that has given way
+  HeadStartRounds,  \* how much later a voter may campaign that has given way
   StalledBefore,    \* the voters that may have given way before the start
   MaxRounds
 
@@ -64,9 +64,9 @@ IsSettled == \E s \in Healthy : Follows(Other(s), s)
 HasLease(s) == role[s] = "leader" \/ IsSettled
 MayHaveLease(s) == role[s] = "leader" \/ (role[s] = "led" /\ timer[s] < 2)
 
-\* [tick-counts] [head-start-ends-with-commit] The third voter may be arbitrarily fast or slow, but keeps its head start.
+\* [tick-counts] [head-start-fades] A head start may have faded, and the third voter may be arbitrarily fast or slow.
 HeadStart(s) == IF stalls[s] > 0 THEN HeadStartRounds ELSE 0
-Earliest(s) == IF s = Third /\ stalls[s] = 0 THEN 0 ELSE 1 + HeadStart(s)
+Earliest(s) == IF s = Third THEN 0 ELSE 1
 Latest(s) == 2 + HeadStart(s)
 StallLimit == StallRounds
 TimerMax(s) == IF s = Third THEN Earliest(s) ELSE Latest(s)

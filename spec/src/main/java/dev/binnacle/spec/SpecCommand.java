@@ -7,6 +7,8 @@ import dev.binnacle.spec.proof.Proof;
 import dev.binnacle.spec.proof.ProofMutant;
 import dev.binnacle.spec.proof.ProofReport;
 import dev.binnacle.spec.refinement.CodeProof;
+import dev.binnacle.spec.script.RunSearch;
+import dev.binnacle.spec.script.ScriptRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -181,6 +183,7 @@ public final class SpecCommand extends Subcommand {
             throw usageError("--voters and --learners must be at least 1");
         }
         var code = CodeProof.ofClassPath(new CodeProof.Bounds(voterCountMax, learnerCountMax));
+        code.reportProgressTo(out()::println);
         boolean isProved;
         if (code.partNames().contains(name)) {
             isProved = print(code.prove(List.of(name), this::writeScript));
@@ -194,10 +197,32 @@ public final class SpecCommand extends Subcommand {
     }
 
     private boolean print(CodeProof.Report report) {
-        report.failures().forEach(out()::println);
+        report.failures().forEach(failure -> out().println(SourceLines.addTo(failure)));
+        if (!report.assumed().isEmpty()) {
+            searchForRun(report.assumed());
+        }
         out().println("spec: code, voters up to " + voterCountMax + ", learners up to " + learnerCountMax + ": "
                 + report.summary());
         return report.isProved();
+    }
+
+    /** The values of a violation need not be reachable, so only a run shows that the code is wrong. */
+    private void searchForRun(List<String> assumed) {
+        out().println("\nSearching for a run of this code that breaks safety or throws ...");
+        Optional<ScriptRun> run = RunSearch.find(out()::println);
+        if (run.isEmpty()) {
+            out().println("No run was found in " + RunSearch.extent() + "; these contracts were assumed:");
+            assumed.forEach(each -> out().println("  " + each));
+            out().println("If the code is right, strengthen one of them, or the invariant that it keeps, so that it"
+                    + " excludes the values above.");
+            return;
+        }
+        Path page = pageFile == null ? Path.of("proof-failure.html") : pageFile;
+        try {
+            run.get().report(page).forEach(out()::println);
+        } catch (IOException e) {
+            out().println("A run was found, but " + page + " cannot be written: " + e);
+        }
     }
 
     private void writeScript(String part, String script) {

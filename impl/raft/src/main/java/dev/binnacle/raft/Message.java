@@ -87,8 +87,8 @@ public sealed interface Message {
      * @param isAccepted whether the previous entry matched
      * @param index if accepted: the highest index known to match and durable at the sender; if rejected: the previous
      *     index of the request, or 0 to request a snapshot (index 0 is in every log)
-     * @param hintIndex if rejected: the highest index at which the logs may still match; if accepted: {@link
-     *     #WAITING_FOR_DISK} or 0
+     * @param hintIndex if rejected: the highest index at which the logs may still match; if accepted, or in a request
+     *     for a snapshot: {@link #WAITING_FOR_DISK} or 0
      * @param hintTerm if rejected: the sender's term at {@code hintIndex}; if accepted: {@link #PROPOSALS_WAIT} or 0
      */
     record AppendReply(Header header, boolean isAccepted, long index, long hintIndex, long hintTerm, long readRound)
@@ -104,7 +104,7 @@ public sealed interface Message {
         }
 
         public boolean isWaitingForDisk() {
-            return isAccepted && hintIndex == WAITING_FOR_DISK;
+            return (isAccepted || index == 0) && hintIndex == WAITING_FOR_DISK;
         }
 
         @Override

@@ -24,6 +24,11 @@ public interface Annotations {
         return false;
     }
 
+    /** Whether the exception with this message is taken not to happen here. Any other one is a goal. */
+    default boolean assumesCheck(String message, Frame frame) {
+        return false;
+    }
+
     /** The code passes an object to the {@code Consumer} of the outputs. */
     void output(Value output, State state, Frame frame);
 

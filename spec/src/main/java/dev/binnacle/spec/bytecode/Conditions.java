@@ -31,8 +31,10 @@ public final class Conditions {
      * A condition.
      *
      * @param trace the lines of Java that lead to it
+     * @param variables those of Java at these lines
      */
-    public record Condition(Kind kind, String name, Expr formula, State state, List<String> trace) {
+    public record Condition(
+            Kind kind, String name, Expr formula, State state, List<String> trace, Map<String, Value> variables) {
         /** The formula holds if the code gets here. */
         public Expr onPath() {
             return implies(and(state.path()), formula);
@@ -75,8 +77,17 @@ public final class Conditions {
         }
     }
 
+    /** A goal about the current instruction of the frame. An execution that skips the goals assumes it. */
+    void proveAtInstruction(State state, Expr formula, String name, Frame frame) {
+        if (skipsGoals) {
+            assume(state, formula);
+        } else {
+            add(Kind.GOAL, name, formula, state, frame, frame.variables(state));
+        }
+    }
+
     public void reach(State state, String name) {
-        all.add(new Condition(Kind.REACHED, name, TRUE, state.copy(), List.of()));
+        all.add(new Condition(Kind.REACHED, name, TRUE, state.copy(), List.of(), Map.of()));
     }
 
     public void proveLemma(State state, Expr formula, String name, @Nullable Frame frame) {
@@ -84,16 +95,20 @@ public final class Conditions {
     }
 
     public void reachPremise(State state, String name) {
-        all.add(new Condition(Kind.PREMISE, name, TRUE, state.copy(), List.of()));
+        all.add(new Condition(Kind.PREMISE, name, TRUE, state.copy(), List.of(), Map.of()));
     }
 
-    /** Leaves out the executions that get here, like those that throw an exception. */
+    /** Leaves out the executions that get here. */
     public void exclude(State state) {
         assume(state, FALSE);
         state.path.add(FALSE);
     }
 
     private void add(Kind kind, String name, Expr formula, State state, @Nullable Frame frame) {
+        add(kind, name, formula, state, frame, Map.of());
+    }
+
+    private void add(Kind kind, String name, Expr formula, State state, @Nullable Frame frame, Map<String, Value> own) {
         if (formula.isTrue() || state.isImpossible()) {
             return;
         }
@@ -103,7 +118,9 @@ public final class Conditions {
                 .findFirst()
                 .orElse(all.size());
         if (position == all.size()) {
-            all.add(new Condition(kind, name, formula, state.copy(), frame == null ? List.of() : frame.trace()));
+            List<String> trace = frame == null ? List.of() : frame.trace();
+            all.add(new Condition(
+                    kind, name, formula, state.copy(), trace, frame == null ? own : frame.withCallers(own)));
             same.add(position);
         }
         state.premises = (BitSet) state.premises.clone();

@@ -54,7 +54,11 @@ final class ControlFlow {
     /** Returns the state at the end, with the result on its stack; null if no path returns. */
     @Nullable
     State run() {
-        return run(0, frame.entry().copy(), RETURNED, false).get(RETURNED);
+        try {
+            return run(0, frame.entry().copy(), RETURNED, false).get(RETURNED);
+        } catch (UnknownCodeException e) {
+            throw e.at(method, frame.position);
+        }
     }
 
     /** Executes from an instruction on, and returns the states that get to the place {@code end} or beyond. */
@@ -99,7 +103,7 @@ final class ControlFlow {
             state.push(result);
             add(waiting, RETURNED, state);
         } else if (opcode == Opcodes.ATHROW) {
-            conditions.assume(state, FALSE);
+            executor.exceptions().onThrow(state.pop(), state, frame);
         } else {
             instructions.execute(instruction, state);
             add(waiting, next, state);

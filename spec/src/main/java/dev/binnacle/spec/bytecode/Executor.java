@@ -21,7 +21,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
  * Executes methods on all paths at once: where two paths meet, their states are merged. It asks no solver, but collects
- * {@link Conditions}. An exception stops the member, so a path that throws one just ends.
+ * {@link Conditions}. One of its goals is that no path throws an exception.
  */
 public final class Executor {
     private static final int RECURSION_DEPTH_MAX = 2;
@@ -31,6 +31,7 @@ public final class Executor {
     private final Heap heap;
     private final Library library;
     private final Restrictions restrictions;
+    private final Exceptions exceptions;
     private final Annotations annotations;
     private final int sizeMax;
 
@@ -41,6 +42,7 @@ public final class Executor {
         this.annotations = annotations;
         this.sizeMax = sizeMax;
         this.restrictions = new Restrictions(program, heap);
+        this.exceptions = new Exceptions(conditions, annotations);
         this.library = new Library(this, heap, conditions);
     }
 
@@ -64,6 +66,10 @@ public final class Executor {
         return restrictions;
     }
 
+    Exceptions exceptions() {
+        return exceptions;
+    }
+
     Annotations annotations() {
         return annotations;
     }
@@ -75,7 +81,12 @@ public final class Executor {
     /** Executes the instructions of a method, and changes the memory of {@code state} as it does. */
     public Value execute(Frame frame, State state) {
         if (!frame.method().node().tryCatchBlocks.isEmpty()) {
-            throw new UnknownCodeException(frame.method().name() + " catches exceptions");
+            throw new UnknownCodeException(frame.method().name() + " catches exceptions")
+                    .at(
+                            frame.method(),
+                            frame.method()
+                                    .positionOf(
+                                            frame.method().node().tryCatchBlocks.get(0).start));
         }
         State end = null;
         if (frame.recursionDepth() < RECURSION_DEPTH_MAX) {
@@ -96,6 +107,9 @@ public final class Executor {
     }
 
     Value invoke(MethodInsnNode call, List<Value> arguments, State state, Frame frame) {
+        if (call.getOpcode() != Opcodes.INVOKESTATIC) {
+            exceptions.checkNotNull(state, arguments.get(0), frame);
+        }
         if (call.getOpcode() == Opcodes.INVOKESTATIC
                 || call.getOpcode() == Opcodes.INVOKESPECIAL
                 || !program.has(call.owner)) {

@@ -77,8 +77,20 @@ public final class Frame {
         return Optional.empty();
     }
 
+    /** These variables, the arguments, and the variables of all callers. The nearest call decides what a name means. */
+    Map<String, Value> withCallers(Map<String, Value> own) {
+        Map<String, Value> all = new LinkedHashMap<>(own);
+        arguments().forEach(all::putIfAbsent);
+        for (Frame called = this; called.caller != null; called = called.caller) {
+            called.caller
+                    .named(called.variablesOfCaller, called.caller.position)
+                    .forEach(all::putIfAbsent);
+        }
+        return all;
+    }
+
     UnknownCodeException unknown(String what) {
-        return new UnknownCodeException(what + " in " + method.describe(position));
+        return new UnknownCodeException(what).at(method, position);
     }
 
     private Map<String, Value> named(Map<Integer, Value> variables, int at) {

@@ -7,6 +7,7 @@ import static dev.binnacle.spec.smt.Exprs.choose;
 import static dev.binnacle.spec.smt.Exprs.equal;
 import static dev.binnacle.spec.smt.Exprs.not;
 import static dev.binnacle.spec.smt.Exprs.number;
+import static dev.binnacle.spec.smt.Exprs.or;
 import static dev.binnacle.spec.smt.Exprs.plus;
 import static dev.binnacle.spec.smt.Exprs.within;
 
@@ -37,6 +38,7 @@ final class Instructions {
     private final Program program;
     private final Heap heap;
     private final Conditions conditions;
+    private final Exceptions exceptions;
     private final Frame frame;
 
     Instructions(Executor executor, Frame frame) {
@@ -44,6 +46,7 @@ final class Instructions {
         this.program = executor.program();
         this.heap = executor.heap();
         this.conditions = executor.conditions();
+        this.exceptions = executor.exceptions();
         this.frame = frame;
     }
 
@@ -85,8 +88,8 @@ final class Instructions {
         if (constant instanceof Integer || constant instanceof Long) {
             state.push(
                     number(((Number) constant).longValue()), constant instanceof Long ? Type.LONG_TYPE : Type.INT_TYPE);
-        } else if (constant instanceof String) {
-            state.push(heap.allocate(state, "java/lang/String"));
+        } else if (constant instanceof String text) {
+            state.push(exceptions.withText(heap.allocate(state, "java/lang/String"), text));
         } else {
             throw frame.unknown("the constant " + constant);
         }
@@ -101,15 +104,19 @@ final class Instructions {
             case Opcodes.T_BOOLEAN -> createArray(Type.BOOLEAN_TYPE, state);
             case Opcodes.T_INT -> createArray(Type.INT_TYPE, state);
             case Opcodes.T_LONG -> createArray(Type.LONG_TYPE, state);
-            case Opcodes.T_BYTE ->
-                state.push(executor.library().createPayload(state, state.pop().expr()), PAYLOAD);
+            case Opcodes.T_BYTE -> state.push(executor.library().createPayload(state, popLength(state)), PAYLOAD);
             default -> throw frame.unknown("an array of the type " + instruction.operand);
         }
     }
 
-    private void createArray(Type elementType, State state) {
+    private Expr popLength(State state) {
         Expr length = state.pop().expr();
-        conditions.assume(state, atMost(ZERO, length));
+        exceptions.check(state, atMost(ZERO, length), "the length of an array is negative", frame);
+        return length;
+    }
+
+    private void createArray(Type elementType, State state) {
+        Expr length = popLength(state);
         state.push(heap.createArray(state, elementType, length, index -> ZERO));
     }
 
@@ -126,6 +133,7 @@ final class Instructions {
             case Opcodes.ANEWARRAY -> createArray(type, state);
             case Opcodes.CHECKCAST -> {
                 Value value = state.pop();
+                checkCast(value, instruction.desc, state);
                 state.push(value instanceof Value.Scalar ? new Value.Scalar(value.expr(), type) : value);
             }
             default -> {
@@ -141,6 +149,23 @@ final class Instructions {
         }
     }
 
+    /** The casts from {@code Object} that the compiler adds for generics are taken to succeed. */
+    private void checkCast(Value value, String target, State state) {
+        if (value instanceof Value.Scalar scalar
+                && program.has(scalar.type().getInternalName())
+                && program.has(target)
+                && !program.typesOf(scalar.type().getInternalName()).contains(target)) {
+            Expr fits = or(equal(value.expr(), ZERO), heap.hasClass(value.expr(), program.classesOf(target)));
+            exceptions.check(state, fits, "a cast to " + Program.simpleName(target) + " fails", frame);
+        }
+    }
+
+    private Value popObject(State state) {
+        Value object = state.pop();
+        exceptions.checkNotNull(state, object, frame);
+        return object;
+    }
+
     private void access(FieldInsnNode instruction, State state) {
         if (instruction.getOpcode() == Opcodes.GETSTATIC) {
             state.push(staticValue(instruction));
@@ -149,13 +174,17 @@ final class Instructions {
         Field field = program.field(instruction.owner, instruction.name)
                 .orElseThrow(() -> frame.unknown("the field " + instruction.name));
         if (instruction.getOpcode() == Opcodes.GETFIELD) {
-            Expr object = state.pop().expr();
+            Expr object = popObject(state).expr();
             executor.restrictions().checkRead(field, object, frame);
-            state.push(heap.read(state, field, object));
+            Value value = heap.read(state, field, object);
+            if (field.isNullable() && !field.isArray()) {
+                exceptions.markNullable(value.expr());
+            }
+            state.push(value);
         } else {
             Value value = state.pop();
             executor.restrictions().checkStored(value, field.type(), frame);
-            heap.write(state, field, state.pop().expr(), value);
+            heap.write(state, field, popObject(state).expr(), value);
         }
     }
 
@@ -197,7 +226,7 @@ final class Instructions {
                 state.push(number((long) opcode - Opcodes.LCONST_0), Type.LONG_TYPE);
             case Opcodes.IALOAD, Opcodes.LALOAD, Opcodes.AALOAD, Opcodes.BALOAD -> load(state);
             case Opcodes.IASTORE, Opcodes.LASTORE, Opcodes.AASTORE, Opcodes.BASTORE -> store(state);
-            case Opcodes.ARRAYLENGTH -> state.push(heap.lengthOf(state, state.pop()), Type.INT_TYPE);
+            case Opcodes.ARRAYLENGTH -> state.push(heap.lengthOf(state, popObject(state)), Type.INT_TYPE);
             case Opcodes.POP, Opcodes.POP2 -> popWords(state, opcode - Opcodes.POP + 1);
             case Opcodes.DUP, Opcodes.DUP_X1, Opcodes.DUP_X2, Opcodes.DUP2, Opcodes.DUP2_X1, Opcodes.DUP2_X2 -> {
                 List<Value> copied = popWords(state, (opcode - Opcodes.DUP) / 3 + 1);
@@ -215,6 +244,9 @@ final class Instructions {
                 Expr right = state.pop().expr();
                 Value.Scalar left = (Value.Scalar) state.pop();
                 Type type = left.type().getSize() == 2 ? Type.LONG_TYPE : Type.INT_TYPE;
+                if (operation == Arithmetic.DIVIDE || operation == Arithmetic.REMAINDER) {
+                    exceptions.check(state, not(equal(right, ZERO)), "a division by zero", frame);
+                }
                 Expr result = operation.apply(left.expr(), right, type, heap);
                 state.push(type.getSize() == 1 && operation.canOverflow() ? asInt(result) : result, type);
             }
@@ -266,10 +298,13 @@ final class Instructions {
             }
             state.push(result, Type.INT_TYPE);
         } else {
-            conditions.assume(state, within(ZERO, index, heap.lengthOf(state, array)));
-            state.push(
-                    Heap.elementsOf(state, array).apply(index),
-                    Heap.arrayOf(state, array).content().type());
+            exceptions.checkIndex(state, index, heap.lengthOf(state, array), frame);
+            Expr element = Heap.elementsOf(state, array).apply(index);
+            Type type = Heap.arrayOf(state, array).content().type();
+            if (type.getSort() == Type.OBJECT) {
+                exceptions.markNullable(element);
+            }
+            state.push(element, type);
         }
     }
 
@@ -277,7 +312,7 @@ final class Instructions {
         Expr value = state.pop().expr();
         Expr index = state.pop().expr();
         Value.Array array = Heap.arrayOf(state, state.pop());
-        conditions.assume(state, within(ZERO, index, heap.lengthOf(state, array)));
+        exceptions.checkIndex(state, index, heap.lengthOf(state, array), frame);
         UnaryOperator<Expr> before = Heap.elementsOf(state, array);
         Heap.setElements(state, array, each -> choose(equal(each, index), value, before.apply(each)));
     }

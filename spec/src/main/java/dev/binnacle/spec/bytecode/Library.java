@@ -44,12 +44,14 @@ public final class Library {
     private final Executor executor;
     private final Heap heap;
     private final Conditions conditions;
+    private final Exceptions exceptions;
     private final Map<Expr, UnaryOperator<Expr>> createdLists = new HashMap<>();
 
     Library(Executor executor, Heap heap, Conditions conditions) {
         this.executor = executor;
         this.heap = heap;
         this.conditions = conditions;
+        this.exceptions = executor.exceptions();
     }
 
     public Expr sizeOf(Expr list) {
@@ -110,6 +112,9 @@ public final class Library {
             }
             executor.annotations().output(arguments.get(1), state, frame);
             return new Value.Nothing();
+        } else if (name.matches("\\w*(Exception|Error)\\.<init>")) {
+            exceptions.withTextOf(arguments.get(0), arguments, owner);
+            return new Value.Nothing();
         }
         return switch (owner) {
             case "Arrays" -> ofArrays(name, arguments, state, frame);
@@ -117,26 +122,30 @@ public final class Library {
             case "List", "Collections", "Iterator" -> ofLists(name, arguments, state, frame);
             default ->
                 switch (name) {
-                    case "Object.<init>",
-                            "Record.<init>",
-                            "AssertionError.<init>",
-                            "IllegalArgumentException.<init>",
-                            "IncompatibleClassChangeError.<init>",
-                            "MatchException.<init>" -> new Value.Nothing();
-                    case "String.format", "String.valueOf" -> heap.allocate(state, "java/lang/String");
-                    case "Objects.requireNonNull" -> arguments.get(0);
+                    case "Object.<init>", "Record.<init>" -> new Value.Nothing();
+                    case "String.format", "String.valueOf" ->
+                        exceptions.withTextOf(heap.allocate(state, "java/lang/String"), arguments, "a text");
+                    case "Objects.requireNonNull" -> {
+                        exceptions.checkNotNull(state, arguments.get(0), frame);
+                        yield arguments.get(0);
+                    }
                     default -> new Value.Scalar(ofNumbers(name, arguments, state, frame), type);
                 };
         };
     }
 
     private Expr ofNumbers(String name, List<Value> arguments, State state, Frame frame) {
+        if (!arguments.stream().allMatch(Value.Scalar.class::isInstance)) {
+            throw unknown(name, frame);
+        }
         Expr first = arguments.isEmpty() ? ZERO : arguments.get(0).expr();
         Expr last =
                 arguments.isEmpty() ? ZERO : arguments.get(arguments.size() - 1).expr();
         return switch (name) {
             case "Math.min" -> min(first, last);
             case "Math.max" -> max(first, last);
+            case "Long.compare", "Integer.compare" ->
+                choose(less(first, last), number(-1), choose(equal(first, last), ZERO, ONE));
             case "Enum.ordinal" -> {
                 conditions.assume(state, not(equal(first, ZERO)));
                 yield minus(first, ONE);
@@ -144,6 +153,7 @@ public final class Library {
             case "Long.valueOf" -> box(state, first);
             case "Long.longValue" -> unbox(first);
             case "Long.remainderUnsigned" -> {
+                exceptions.check(state, not(equal(last, ZERO)), "a division by zero", frame);
                 if (first.isNumber() && last.isNumber() && last.value() != 0) {
                     yield number(Long.remainderUnsigned(first.value(), last.value()));
                 }
@@ -167,7 +177,7 @@ public final class Library {
             case "List.copyOf", "Collections.unmodifiableList" -> arguments.get(0);
             case "List.size" -> new Value.Scalar(sizeOf(list), Type.INT_TYPE);
             case "List.isEmpty" -> truth(equal(sizeOf(list), ZERO));
-            case "List.get" -> get(list, arguments.get(1).expr(), state);
+            case "List.get" -> get(list, arguments.get(1).expr(), state, frame);
             case "List.iterator" -> heap.createCursor(state, list);
             case "List.stream" -> new Streams(executor, this).of(list, boundOf(sizeOf(list), state, frame));
             case "List.contains" -> truth(atMost(ZERO, indexOf(list, arguments.get(1), state, frame)));
@@ -175,7 +185,7 @@ public final class Library {
             case "List.subList" -> {
                 Expr from = arguments.get(1).expr();
                 Expr to = arguments.get(2).expr();
-                conditions.assume(state, and(atMost(ZERO, from), atMost(from, to), atMost(to, sizeOf(list))));
+                checkRange(from, to, atMost(to, sizeOf(list)), state, frame);
                 yield createList(state, minus(to, from), index -> elementOf(list, plus(from, index)));
             }
             default -> throw unknown(name, frame);
@@ -190,14 +200,18 @@ public final class Library {
             case "Iterator.hasNext" -> truth(less(position, sizeOf(cursor.list())));
             case "Iterator.next" -> {
                 state.set(cursor.position(), new Table(key -> plus(position, ONE)));
-                yield get(cursor.list(), position, state);
+                yield get(cursor.list(), position, state, frame);
             }
             default -> throw unknown(name, frame);
         };
     }
 
-    private Value get(Expr list, Expr index, State state) {
-        conditions.assume(state, within(ZERO, index, sizeOf(list)));
+    private void checkRange(Expr from, Expr to, Expr fits, State state, Frame frame) {
+        exceptions.check(state, and(atMost(ZERO, from), atMost(from, to), fits), "a range is out of bounds", frame);
+    }
+
+    private Value get(Expr list, Expr index, State state, Frame frame) {
+        exceptions.checkIndex(state, index, sizeOf(list), frame);
         return new Value.Scalar(elementOf(list, index), Heap.OBJECT);
     }
 
@@ -236,8 +250,9 @@ public final class Library {
         }
         Expr from = arguments.size() == 2 ? ZERO : arguments.get(1).expr();
         Expr to = arguments.get(arguments.size() == 2 ? 1 : 2).expr();
-        conditions.assume(state, and(atMost(ZERO, from), atMost(from, to)));
-        if (name.startsWith("Arrays.copyOf")) {
+        boolean isCopy = name.startsWith("Arrays.copyOf");
+        checkRange(from, to, atMost(isCopy ? from : to, length), state, frame);
+        if (isCopy) {
             return heap.createArray(
                     state,
                     array.content().type(),
@@ -279,7 +294,8 @@ public final class Library {
     Value call(InvokeDynamicInsnNode call, List<Value> arguments, State state) {
         String factory = Program.simpleName(call.bsm.getOwner());
         if (factory.equals("StringConcatFactory")) {
-            return heap.allocate(state, "java/lang/String");
+            String recipe = call.bsmArgs[0].toString(); // control characters stand for the values
+            return exceptions.withText(heap.allocate(state, "java/lang/String"), recipe.replaceAll("\\p{Cntrl}", "_"));
         } else if (factory.equals("LambdaMetafactory")) {
             return new Value.Lambda((Handle) call.bsmArgs[1], arguments);
         } else if (!factory.equals("ObjectMethods") || !call.name.equals("equals")) {

@@ -19,6 +19,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /** The classes of one package and the packages below it. Everything else is the JDK. */
@@ -166,9 +167,18 @@ public final class Program {
     public List<Field> fieldsOf(String owner) {
         return load(owner).fields.stream()
                 .filter(field -> (field.access & Opcodes.ACC_STATIC) == 0)
-                .map(field ->
-                        new Field(owner, field.name, Type.getType(field.desc), (field.access & Opcodes.ACC_FINAL) != 0))
+                .map(field -> new Field(
+                        owner,
+                        field.name,
+                        Type.getType(field.desc),
+                        (field.access & Opcodes.ACC_FINAL) != 0,
+                        isNullable(field)))
                 .toList();
+    }
+
+    private static boolean isNullable(FieldNode field) {
+        return field.visibleTypeAnnotations != null
+                && field.visibleTypeAnnotations.stream().anyMatch(each -> each.desc.endsWith("/Nullable;"));
     }
 
     /** The constants of an enum, in order; none for other types. */

@@ -45,16 +45,24 @@ public final class Purity {
         if (!checked.add(method)) {
             return;
         }
-        for (AbstractInsnNode instruction : method.node().instructions) {
-            if (writesMemory(method, instruction)) {
-                throw new UnknownCodeException(method.name() + " is not executed by the proof, but writes to memory");
-            } else if (instruction instanceof MethodInsnNode call && !writesOwnObject(method, call)) {
-                checkCall(method, call.owner, call.name, call.desc);
-            } else if (instruction instanceof InvokeDynamicInsnNode call) {
-                for (Object argument : call.bsmArgs) {
-                    if (argument instanceof Handle target && target.getTag() != Opcodes.H_GETFIELD) {
-                        checkCall(method, target.getOwner(), target.getName(), target.getDesc());
-                    }
+        for (int position = 0; position < method.node().instructions.size(); position++) {
+            try {
+                check(method, method.instruction(position));
+            } catch (UnknownCodeException e) {
+                throw e.at(method, position);
+            }
+        }
+    }
+
+    private void check(Method method, AbstractInsnNode instruction) {
+        if (writesMemory(method, instruction)) {
+            throw new UnknownCodeException(method.name() + " is not executed by the proof, but writes to memory");
+        } else if (instruction instanceof MethodInsnNode call && !writesOwnObject(method, call)) {
+            checkCall(method, call.owner, call.name, call.desc);
+        } else if (instruction instanceof InvokeDynamicInsnNode call) {
+            for (Object argument : call.bsmArgs) {
+                if (argument instanceof Handle target && target.getTag() != Opcodes.H_GETFIELD) {
+                    checkCall(method, target.getOwner(), target.getName(), target.getDesc());
                 }
             }
         }

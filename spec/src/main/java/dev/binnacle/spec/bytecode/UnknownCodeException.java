@@ -7,4 +7,11 @@ public final class UnknownCodeException extends RuntimeException {
     public UnknownCodeException(String message) {
         super(message);
     }
+
+    /** The same refusal with a line of Java, unless it already has one. */
+    UnknownCodeException at(Method method, int position) {
+        return String.valueOf(getMessage()).contains(".java:")
+                ? this
+                : new UnknownCodeException(getMessage() + " in " + method.describe(position));
+    }
 }

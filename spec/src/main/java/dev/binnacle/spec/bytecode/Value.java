@@ -51,6 +51,8 @@ public sealed interface Value {
     /** The number or reference. */
     default Expr expr() {
         throw new UnknownCodeException(
-                "a number or an object is expected, not " + getClass().getSimpleName());
+                this instanceof Nothing
+                        ? "a variable that has another array, lambda or iterator on each path"
+                        : "this use of a value of the kind " + getClass().getSimpleName());
     }
 }

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -44,8 +45,10 @@ public final class CodeProof {
      *
      * @param failures each with the guard or formula, the lines of Java, and values
      * @param reached the actions that some step can take
+     * @param assumed the contracts and invariants of the parts with a violated goal; none if there is no such part
      */
-    public record Report(int partCount, int goalCount, List<String> failures, Set<String> reached) {
+    public record Report(
+            int partCount, int goalCount, List<String> failures, Set<String> reached, List<String> assumed) {
         public boolean isProved() {
             return failures.isEmpty() && goalCount > 0;
         }
@@ -61,6 +64,7 @@ public final class CodeProof {
     private final Bounds bounds;
     private final Map<String, Consumer<Part>> plans = new LinkedHashMap<>();
     private final Map<String, Part> parts = new HashMap<>();
+    private Consumer<String> progress = line -> {};
 
     /** {@code classFiles} has the class file for a name with slashes. */
     public CodeProof(Function<String, byte[]> classFiles, Bounds bounds) {
@@ -107,6 +111,11 @@ public final class CodeProof {
         return new CodeProof(Program::fromClassPath, bounds);
     }
 
+    /** From now on, {@code lines} gets one line for each part that ends. Several threads may call it. */
+    public void reportProgressTo(Consumer<String> lines) {
+        progress = lines;
+    }
+
     /** The methods with a contract, the kinds of input and of message, the start, and further claims. */
     public List<String> partNames() {
         return List.copyOf(plans.keySet());
@@ -140,7 +149,7 @@ public final class CodeProof {
                 failures.add("VACUOUS: no step takes the action " + action);
             }
         }
-        return new Report(report.partCount(), report.goalCount(), failures, report.reached());
+        return new Report(report.partCount(), report.goalCount(), failures, report.reached(), report.assumed());
     }
 
     private static Report outdated(int partCount, List<String> reasons) {
@@ -148,7 +157,8 @@ public final class CodeProof {
                 partCount,
                 0,
                 reasons.stream().map(each -> UNKNOWN_CODE + ": " + each).toList(),
-                Set.of());
+                Set.of(),
+                List.of());
     }
 
     /** Proves some parts. Each may assume the contracts that other parts prove. */
@@ -158,18 +168,31 @@ public final class CodeProof {
             return outdated(names.size(), misplaced);
         }
         Set<String> reached = ConcurrentHashMap.newKeySet();
+        AtomicInteger endedCount = new AtomicInteger();
         ExecutorService threads =
                 Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
         try {
             List<CompletableFuture<Report>> results = names.stream()
-                    .map(name -> CompletableFuture.supplyAsync(() -> provePart(name, reached, scripts), threads))
+                    .map(name -> CompletableFuture.supplyAsync(
+                            () -> {
+                                Report report = provePart(name, reached, scripts);
+                                progress.accept("[" + endedCount.incrementAndGet() + "/" + names.size() + "] " + name
+                                        + ": "
+                                        + (report.failures().isEmpty() ? report.goalCount() + " goals hold" : "fails"));
+                                return report;
+                            },
+                            threads))
                     .toList();
             List<Report> reports = results.stream().map(CompletableFuture::join).toList();
             return new Report(
                     names.size(),
                     reports.stream().mapToInt(Report::goalCount).sum(),
                     reports.stream().flatMap(each -> each.failures().stream()).toList(),
-                    new TreeSet<>(reached));
+                    new TreeSet<>(reached),
+                    reports.stream()
+                            .flatMap(each -> each.assumed().stream())
+                            .distinct()
+                            .toList());
         } finally {
             threads.shutdownNow();
         }
@@ -203,9 +226,9 @@ public final class CodeProof {
             }
             Report second =
                     provePass(name, Part.Pass.LEMMAS, reached, script -> scripts.accept(name + "-lemmas", script));
-            return new Report(1, first.goalCount() + second.goalCount(), second.failures(), reached);
+            return new Report(1, first.goalCount() + second.goalCount(), second.failures(), reached, second.assumed());
         } catch (UnknownCodeException e) {
-            return new Report(1, 0, List.of(UNKNOWN_CODE + " in " + name + ": " + e.getMessage()), reached);
+            return new Report(1, 0, List.of(UNKNOWN_CODE + " in " + name + ": " + e.getMessage()), reached, List.of());
         }
     }
 

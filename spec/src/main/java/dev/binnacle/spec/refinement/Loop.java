@@ -10,6 +10,8 @@ import java.util.function.Function;
 
 /** The invariant of one loop, and the value that shows that the loop ends. */
 final class Loop implements Annotations.LoopInvariant {
+    private static final List<SExpression> OF_FOR_EACH = SExpression.readAll("(<= 0 iterator)");
+
     private final SExpression declaration;
     private final List<SExpression> lemmas;
     private final Frame frame;
@@ -42,12 +44,14 @@ final class Loop implements Annotations.LoopInvariant {
 
     @Override
     public void prove(State at) {
+        statements.prove(frame.isAtForEach() ? OF_FOR_EACH : List.of(), scopes.apply(at));
         statements.proveClauses(declaration, "holds", scopes.apply(at));
         statements.proveLemmas(lemmas, scopes.apply(at));
     }
 
     @Override
     public void assume(State at) {
+        statements.assume(frame.isAtForEach() ? OF_FOR_EACH : List.of(), scopes.apply(at));
         statements.assumeClauses(declaration, "holds", scopes.apply(at));
         statements.assume(lemmas, scopes.apply(at));
     }

@@ -23,8 +23,10 @@ import dev.binnacle.spec.smt.Exprs;
 import dev.binnacle.spec.smt.Symbol;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -36,6 +38,7 @@ final class ModelSteps {
     private final Specification specification;
     private final Evaluator evaluator;
     private final Conditions conditions;
+    private final Map<Conditions.Condition, TakenAction> byGuard = new HashMap<>();
 
     ModelSteps(Specification specification, Evaluator evaluator, Conditions conditions) {
         this.specification = specification;
@@ -124,10 +127,7 @@ final class ModelSteps {
         State state = outer.state();
         Instance instance = new Instance(statement, outer.in(state.copy()));
         requireParameters(statement, action, instance.scope);
-        for (Formula guard : action.guards()) {
-            Expr holds = instance.forEach(instance.formulas.forAllValues(guard, instance.scope), List.of());
-            conditions.prove(state, holds, name + " requires " + guard, outer.frame());
-        }
+        proveGuards(action, instance, outer);
         conditions.reach(state, name);
         statement.rest().stream().filter(part -> part.startsWith("set")).forEach(assignment);
         for (String kind : List.of("map", "map-part")) {
@@ -146,6 +146,36 @@ final class ModelSteps {
                 conditions.assume(state, sentBy(update, instance));
             }
         }
+    }
+
+    private void proveGuards(Action action, Instance instance, Scope outer) {
+        var taken = new TakenAction(action, argumentsOf(action, instance.scope), new ArrayList<>());
+        for (Formula guard : action.guards()) {
+            Expr holds = instance.forEach(instance.formulas.forAllValues(guard, instance.scope), List.of());
+            int position = conditions.all().size();
+            conditions.prove(outer.state(), holds, action.name() + " requires " + guard, outer.frame());
+            if (position < conditions.all().size()) { // otherwise it is known to hold
+                taken.guards().add(new TakenAction.Guard(guard, conditions.all().get(position)));
+                byGuard.put(conditions.all().get(position), taken);
+            }
+        }
+    }
+
+    private Map<Term.Variable, Expr> argumentsOf(Action action, Scope scope) {
+        Map<Term.Variable, Expr> arguments = new LinkedHashMap<>();
+        for (Term.Variable parameter : action.parameters()) {
+            Value value = scope.names().get(parameter.name());
+            if (value != null && value.expr().isClosed()) {
+                boolean isEntry = parameter.sort().equals("entry");
+                arguments.put(parameter, (isEntry ? evaluator.call("termOf", List.of(value), scope) : value).expr());
+            }
+        }
+        return arguments;
+    }
+
+    /** The action, if this goal is one of its guards. */
+    Optional<TakenAction> actionOf(Conditions.Condition goal) {
+        return Optional.ofNullable(byGuard.get(goal));
     }
 
     /** A parameter without a value would stand for all values in the guards, and for any value in the updates. */

@@ -9,7 +9,6 @@ import static dev.binnacle.spec.smt.Exprs.not;
 import dev.binnacle.spec.bytecode.Annotations;
 import dev.binnacle.spec.bytecode.Conditions;
 import dev.binnacle.spec.bytecode.Executor;
-import dev.binnacle.spec.bytecode.Field;
 import dev.binnacle.spec.bytecode.Frame;
 import dev.binnacle.spec.bytecode.Heap;
 import dev.binnacle.spec.bytecode.Location;
@@ -24,6 +23,7 @@ import dev.binnacle.spec.smt.Expr;
 import dev.binnacle.spec.smt.Question;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -57,10 +57,12 @@ final class Part implements Annotations {
     private final Statements statements;
     private final State state;
     private final Map<String, Value> inputs = new LinkedHashMap<>();
+    private final Set<String> assumed = new LinkedHashSet<>();
     private Set<Location> changes = Set.of();
     private @Nullable Expr input;
     private @Nullable Expr consumer; // of the outputs; the start has none
     private boolean hasOutputs;
+    private boolean mayThrow;
 
     /** {@code partOfMethod} has the part of a method with a contract, in the same pass. */
     Part(
@@ -117,6 +119,7 @@ final class Part implements Annotations {
         inputs.put("input", object);
         Scope scope = Scope.of(inputs, state, null);
         statements.assumeClauses(everyStep, "requires", scope);
+        assumed.add(specification.placeOf(everyStep));
         statements.run(Specification.clause(everyStep, "first"), scope);
         statements.assume(forLemmas(ofLemmas, "given"), scope);
         if (messageClass.isPresent()) {
@@ -143,6 +146,7 @@ final class Part implements Annotations {
         List<Value> arguments = unknownArguments(method);
         Frame frame = new Frame(method, arguments, state, null);
         inputs.putAll(frame.arguments());
+        assumed.add(specification.placeOf(contract));
         Scope scope = scopeOf(inputs, state, frame);
         if (contract.head().equals("start")) {
             statements.assumeFactsOfModel(state);
@@ -176,6 +180,7 @@ final class Part implements Annotations {
     }
 
     void boundary(SExpression declaration) {
+        mayThrow = true; // a record may refuse its arguments
         new Boundary(specification, executor).check(declaration);
         executor.conditions().reach(state, CodeProof.END);
     }
@@ -264,6 +269,7 @@ final class Part implements Annotations {
         String name = frame.method().name();
         Scope scope = scopeOf(frame.arguments(), at, frame);
         statements.proveClauses(contract, "requires", scope);
+        assumed.add(specification.placeOf(contract));
         Value result = pass == Pass.LEMMAS && Specification.lists(ofLemmas, "inline", name)
                 ? executor.execute(frame, at)
                 : changeAs(partOfMethod.apply(name), frame, at);
@@ -302,10 +308,22 @@ final class Part implements Annotations {
         SExpression loop = hooks.ofLoop("loop", frame.method(), number);
         List<SExpression> further = forLemmas(hooks.ofLoop("during", frame.method(), number), "holds");
         boolean isUnrolled = loop.rest().stream().anyMatch(part -> part.startsWith("unroll"));
+        if (!isUnrolled && !loop.rest().isEmpty()) {
+            assumed.add(specification.placeOf(loop));
+        }
         return isUnrolled
                 ? Optional.empty()
                 : Optional.of(
                         new Loop(loop, further, frame, statements, at -> scopeOf(frame.variables(at), at, frame)));
+    }
+
+    @Override
+    public boolean assumesCheck(String message, Frame frame) {
+        Frame caller = frame.caller(); // of Invariant.check
+        return mayThrow
+                || (caller != null
+                        && specification.all("assumed-check", caller.method().name()).stream()
+                                .anyMatch(each -> each.rest().get(1).word().equals(message)));
     }
 
     @Override
@@ -381,26 +399,28 @@ final class Part implements Annotations {
 
     // ---- counterexamples
 
-    /** The values that describe the input and the state of a goal. A lemma is about the state at the start. */
-    Map<String, Expr> describe(State ofGoal) {
-        State at = pass == Pass.LEMMAS ? new State(executor.heap()) : ofGoal;
-        Map<String, Expr> shown = new LinkedHashMap<>();
-        inputs.forEach((name, value) -> describe(name, value, at, shown));
-        for (SExpression expression : specification.partsOf("show")) {
-            shown.put(expression.toString(), evaluator.integer(expression, Scope.of(Map.of(), at, null)));
-        }
-        return shown;
+    /** The values that describe a goal. A lemma is about the state at the start. */
+    Counterexample counterexampleOf(Conditions.Condition goal) {
+        boolean isLemma = pass == Pass.LEMMAS;
+        var example = new Counterexample(specification, executor, isLemma ? new State(executor.heap()) : goal.state());
+        goal.variables().forEach((name, value) -> {
+            if (value instanceof Value.Scalar scalar
+                    && scalar.type().getSort() < Type.ARRAY
+                    && !value.equals(inputs.get(name))) {
+                example.show("The variables at these lines:", name, value);
+            }
+        });
+        inputs.forEach((name, value) -> example.show("The input:", name, value));
+        example.showMember(isLemma ? "The member before the step:" : "The member at that moment:", evaluator);
+        return example;
     }
 
-    private void describe(String name, Value value, State at, Map<String, Expr> shown) {
-        if (value instanceof Value.Scalar scalar && scalar.type().getSort() < Type.ARRAY) {
-            shown.put(name, value.expr());
-        } else if (classOf(value).equals("java/util/List")) {
-            shown.put(name + ".size", executor.library().sizeOf(value.expr()));
-        } else if (specification.program().isRecord(classOf(value))) {
-            for (Field field : specification.program().fieldsOf(classOf(value))) {
-                describe(name + "." + field.name(), executor.heap().read(at, field, value.expr()), at, shown);
-            }
-        }
+    Optional<TakenAction> actionOf(Conditions.Condition goal) {
+        return statements.actionOf(goal);
+    }
+
+    /** The declarations that stand in for code which this part does not execute, each with its line. */
+    List<String> assumed() {
+        return List.copyOf(assumed);
     }
 }

@@ -4,19 +4,19 @@ import static dev.binnacle.spec.smt.Exprs.and;
 import static dev.binnacle.spec.smt.Exprs.not;
 
 import dev.binnacle.spec.bytecode.Conditions;
-import dev.binnacle.spec.smt.Expr;
+import dev.binnacle.spec.replay.GuardSentences;
+import dev.binnacle.spec.smt.Question;
 import dev.binnacle.spec.smt.Solver;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** Asks the solver about the conditions of one part, in their order, up to the first that fails. */
 final class PartCheck {
     private static final String CREATION = "new ";
+    private static final String VIOLATED = "VIOLATED";
 
     private final String name;
     private final Part part;
@@ -36,7 +36,7 @@ final class PartCheck {
     Optional<String> failureOf(String text) {
         for (Conditions.Condition condition : part.conditions()) {
             boolean isAsked = isGoal(condition) && (condition.name() + condition.trace()).contains(text);
-            Optional<String> failure = isAsked ? checkGoal(condition) : Optional.empty();
+            Optional<String> failure = isAsked ? checkGoal(condition, false) : Optional.empty();
             if (failure.isPresent()) {
                 return failure;
             }
@@ -64,11 +64,13 @@ final class PartCheck {
                 failures.add("VACUOUS in " + name + ": " + condition.name()
                         + ": no execution with its premises reaches the end");
             } else if (isGoal(condition)) {
-                checkGoal(condition).ifPresent(failures::add);
+                checkGoal(condition, true).ifPresent(failures::add);
             }
             keep(condition);
         }
-        return new CodeProof.Report(1, (int) all.stream().filter(this::isGoal).count(), failures, reached);
+        List<String> assumed =
+                failures.stream().anyMatch(each -> each.startsWith(VIOLATED)) ? part.assumed() : List.of();
+        return new CodeProof.Report(1, (int) all.stream().filter(this::isGoal).count(), failures, reached, assumed);
     }
 
     private boolean isGoal(Conditions.Condition condition) {
@@ -93,25 +95,36 @@ final class PartCheck {
         return Optional.empty();
     }
 
-    private Optional<String> checkGoal(Conditions.Condition goal) {
-        Map<String, Expr> shown = new LinkedHashMap<>();
-        Solver.Answer answer = solver.ask(part.question(not(goal.formula()), goal), () -> {
-            shown.putAll(part.describe(goal.state()));
-            return List.copyOf(shown.values());
-        });
-        if (answer.verdict() == Solver.Verdict.IMPOSSIBLE) {
+    private Question failing(Conditions.Condition goal) {
+        return part.question(not(goal.formula()), goal);
+    }
+
+    private Optional<String> checkGoal(Conditions.Condition goal, boolean isExplained) {
+        Solver.Verdict verdict = solver.ask(failing(goal));
+        if (verdict == Solver.Verdict.IMPOSSIBLE) {
             return Optional.empty();
         }
-        StringBuilder text = new StringBuilder(answer.verdict() == Solver.Verdict.POSSIBLE ? "VIOLATED" : "UNKNOWN");
+        StringBuilder text = new StringBuilder(verdict == Solver.Verdict.POSSIBLE ? VIOLATED : "UNKNOWN");
         text.append(" in ").append(name).append(": ").append(goal.name());
         goal.trace().forEach(line -> text.append("\n    at ").append(line));
-        List<String> labels = List.copyOf(shown.keySet());
-        for (int i = 0; i < answer.values().size(); i++) {
-            text.append("\n  ")
-                    .append(labels.get(i))
-                    .append(" = ")
-                    .append(answer.values().get(i));
+        if (isExplained && verdict == Solver.Verdict.POSSIBLE) {
+            Optional<TakenAction> action = part.actionOf(goal);
+            action.ifPresent(taken -> text.append(failingGuards(taken)));
+            text.append(part.counterexampleOf(goal).describe(solver, failing(goal), action));
         }
         return Optional.of(text.toString());
+    }
+
+    /** No guard is assumed for a later one here, so the first that fails hides no other. */
+    private String failingGuards(TakenAction taken) {
+        StringBuilder text = new StringBuilder("\nThe guards that can fail:");
+        for (TakenAction.Guard guard : taken.guards()) {
+            if (solver.ask(failing(guard.goal())) != Solver.Verdict.IMPOSSIBLE) {
+                text.append("\n  ").append(guard.formula());
+                GuardSentences.of(taken.action().name(), guard.formula().toString())
+                        .ifPresent(sentence -> text.append("  ").append(sentence));
+            }
+        }
+        return text.toString();
     }
 }

@@ -28,8 +28,9 @@ final class Specification {
     /** Only these may change what the proof knows of the core's surroundings. */
     private static final Set<String> AT_THE_BOUNDARY = words("every-step input delivered message output start");
 
-    private static final Set<String> OTHER_KINDS = words("packages single define map map-part map-given always show "
-            + "invariant before after contract loop claim relay boundary lemmas lemma during observe");
+    private static final Set<String> OTHER_KINDS = words(
+            "packages single define map map-part map-given always show prefer "
+                    + "invariant before after contract loop claim relay boundary lemmas lemma during observe assumed-check");
 
     private final Program program;
     private final ProofModel model;
@@ -92,7 +93,11 @@ final class Specification {
 
     /** The message for a part of a declaration that does not fit the code. */
     String outdated(SExpression part, String reason) {
-        return reason + "; if the code is right, change " + places.get(part) + ", line " + part.line();
+        return reason + "; if the code is right, change " + placeOf(part);
+    }
+
+    String placeOf(SExpression part) {
+        return places.get(part) + ", line " + part.line();
     }
 
     /** A variable of Java never hides a name of the proof, so that renaming it cannot change what a formula means. */

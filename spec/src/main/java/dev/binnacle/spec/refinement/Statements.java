@@ -14,6 +14,7 @@ import dev.binnacle.spec.smt.Expr;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** Executes the statements of {@code core.proof}, and assumes and proves its invariant. */
@@ -30,6 +31,10 @@ final class Statements {
         this.evaluator = evaluator;
         this.conditions = conditions;
         this.modelSteps = new ModelSteps(specification, evaluator, conditions);
+    }
+
+    Optional<TakenAction> actionOf(Conditions.Condition goal) {
+        return modelSteps.actionOf(goal);
     }
 
     void run(List<SExpression> statements, Scope scope) {

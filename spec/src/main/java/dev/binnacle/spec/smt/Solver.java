@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Z3, with premises that grow. It gets the same text that a second solver can check. */
 public final class Solver implements AutoCloseable {
@@ -19,6 +19,9 @@ public final class Solver implements AutoCloseable {
     private static final List<Depths> DEPTHS =
             List.of(new Depths(1, 0, 0), new Depths(2, 1, 0), new Depths(2, 2, 1), new Depths(3, 3, 2));
 
+    /** A wish for an example is given up after this much work. */
+    private static final int WISH_WORK_MAX = 20_000_000;
+
     private static final String END_OF_QUESTION = "(pop 1)\n";
 
     /** Whether a formula can be true together with the premises. */
@@ -27,13 +30,6 @@ public final class Solver implements AutoCloseable {
         IMPOSSIBLE,
         UNKNOWN
     }
-
-    /**
-     * The answer to a question.
-     *
-     * @param values if the formula is possible: an example of the values that were asked for
-     */
-    public record Answer(Verdict verdict, List<String> values) {}
 
     private final Context context = new Context();
     private final Script script = new Script();
@@ -54,7 +50,7 @@ public final class Solver implements AutoCloseable {
     }
 
     /** A formula is possible if it is so with the most instances. */
-    public Answer ask(Question question, Supplier<List<Expr>> shown) {
+    public Verdict ask(Question question) {
         Verdict verdict = Verdict.UNKNOWN;
         List<Expr> formulas = List.of();
         for (Depths depths : DEPTHS) {
@@ -73,7 +69,7 @@ public final class Solver implements AutoCloseable {
                 break;
             }
         }
-        return new Answer(verdict, verdict == Verdict.POSSIBLE ? valuesOf(formulas, shown.get()) : List.of());
+        return verdict;
     }
 
     /** This is no part of the transcript. */
@@ -99,16 +95,37 @@ public final class Solver implements AutoCloseable {
     }
 
     private Verdict check(String question) {
-        return switch (evaluate("(set-option :rlimit " + WORK_MAX + ")" + question + "(set-option :rlimit 0)")) {
+        return check(question, WORK_MAX);
+    }
+
+    private Verdict check(String question, int workMax) {
+        return switch (evaluate("(set-option :rlimit " + workMax + ")" + question + "(set-option :rlimit 0)")) {
             case "sat" -> Verdict.POSSIBLE;
             case "unsat" -> Verdict.IMPOSSIBLE;
             default -> Verdict.UNKNOWN;
         };
     }
 
-    private List<String> valuesOf(List<Expr> formulas, List<Expr> shown) {
-        List<String> values = new ArrayList<>();
+    /** Adds as many wishes as are possible together with the formulas, the earlier ones first. */
+    private void grant(List<Expr> wishes, List<Expr> formulas) {
+        Verdict verdict = check(
+                script.ask(Stream.concat(formulas.stream(), wishes.stream()).toList()), WISH_WORK_MAX);
+        evaluate(END_OF_QUESTION);
+        if (verdict == Verdict.POSSIBLE) {
+            formulas.addAll(wishes);
+        } else if (wishes.size() > 1) {
+            grant(wishes.subList(0, wishes.size() / 2), formulas);
+            grant(wishes.subList(wishes.size() / 2, wishes.size()), formulas);
+        }
+    }
+
+    /** The values of {@code shown} in an example for a possible question, which satisfies the wishes where it can. */
+    public List<String> exampleOf(Question question, List<Expr> wishes, List<Expr> shown) {
+        List<Expr> formulas = formulasOf(question, DEPTHS.get(DEPTHS.size() - 1));
+        record(script.define(wishes));
         record(script.define(shown));
+        grant(wishes, formulas);
+        List<String> values = new ArrayList<>();
         if (evaluate(script.ask(formulas)).equals("sat")) {
             for (Expr expr : shown) {
                 // The answer is ((name value)), and a negative number is (- 1).

@@ -107,7 +107,13 @@ class GeneratedProgramsTest {
             try {
                 expected = (long) method.invoke(null, values[0], values[1], values[2]);
             } catch (InvocationTargetException e) {
-                continue; // a proof says nothing about a run that throws
+                Expr throwsNothing = execution.goals();
+                assertThat(solver.excludes(execution.given(values, not(throwsNothing))))
+                        .as(
+                                "seed %d: no goal fails for %s, but the JVM throws in%n%s",
+                                seed, Arrays.toString(values), body)
+                        .isFalse();
+                continue;
             }
             Expr isRight = equal(execution.result(), number(expected));
             assertThat(solver.excludes(execution.with(values, isRight)))
@@ -120,9 +126,13 @@ class GeneratedProgramsTest {
         return exactCount;
     }
 
-    private record Execution(List<Value> arguments, Expr conditions, Expr result) {
+    private record Execution(List<Value> arguments, Expr conditions, Expr goals, Expr result) {
         Expr with(long[] values, Expr claim) {
-            Expr formula = and(conditions, claim);
+            return given(values, and(conditions, claim));
+        }
+
+        Expr given(long[] values, Expr claim) {
+            Expr formula = claim;
             for (int i = 0; i < values.length; i++) {
                 formula = Exprs.replace(formula, arguments.get(i).expr(), number(values[i]));
             }
@@ -142,6 +152,10 @@ class GeneratedProgramsTest {
         return new Execution(
                 arguments,
                 and(executor.conditions().all().stream()
+                        .map(Conditions.Condition::onPath)
+                        .toList()),
+                and(executor.conditions().all().stream()
+                        .filter(each -> each.kind() == Conditions.Kind.GOAL)
                         .map(Conditions.Condition::onPath)
                         .toList()),
                 result);

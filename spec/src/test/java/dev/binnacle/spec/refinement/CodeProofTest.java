@@ -58,7 +58,6 @@ class CodeProofTest {
         assertThat(report.failures()).containsExactly("VACUOUS: no path of restore-before-crash reaches its end");
     }
 
-    /** The exercise of the manual. */
     @Test
     void a_vote_for_a_shorter_log_fails_with_the_guard_the_line_and_values(@TempDir Path directory) throws IOException {
         String failure =

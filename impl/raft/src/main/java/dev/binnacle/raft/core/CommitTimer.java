@@ -25,9 +25,8 @@ final class CommitTimer {
         this.firstIndexOfTerm = firstIndexOfTerm;
     }
 
+    /** While no write waits, the timer stands still. The waits of lost writes thus add up until there is progress. */
     void onTick(FollowerProgress[] peers) {
-        elapsedTicks++;
-        idleTicks++;
         boolean areWritesWaiting = node.log().commitIndex() < node.log().lastIndex();
         for (FollowerProgress peer : peers) {
             areWritesWaiting |= peer.isVoter && peer.hasWaitingProposals;
@@ -35,8 +34,9 @@ final class CommitTimer {
                 onUnderWay(peer);
             }
         }
-        if (!areWritesWaiting) {
-            restart();
+        if (areWritesWaiting) {
+            elapsedTicks++;
+            idleTicks++;
         }
     }
 

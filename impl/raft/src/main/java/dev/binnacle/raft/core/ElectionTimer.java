@@ -7,8 +7,11 @@ import dev.binnacle.raft.RaftConfig;
  * term restarted it, candidates that cannot win could keep the one that can from campaigning.
  */
 final class ElectionTimer {
-    /** After a stall, the other members get a head start of so many election timeouts. */
+    /** Just after a stall, the other members get a head start of so many election timeouts. */
     private static final int STALL_DELAY_TIMEOUT_COUNT = 3;
+
+    /** The head start shrinks by one tick in so many ticks. */
+    private static final int FADING_TICKS = 6;
 
     /** A slow disk lengthens a timeout to at most so many election timeouts, plus the spread. */
     private static final int LENGTHENED_TIMEOUT_COUNT = 4;
@@ -17,7 +20,8 @@ final class ElectionTimer {
     private final SplitMix64 random;
     private int elapsedTicks;
     private int timeoutTicks;
-    private boolean hasStalled;
+    private long delayTicks; // the head start of the others for the current timeout
+    private long stallTicksLeft; // until the last stall no longer counts
 
     ElectionTimer(RaftConfig.Timing timing, SplitMix64 random) {
         this.timing = timing;
@@ -31,6 +35,7 @@ final class ElectionTimer {
      */
     void restart() {
         elapsedTicks = 0;
+        delayTicks = stallTicksLeft / FADING_TICKS;
         timeoutTicks = timing.electionTicks() + random.nextInt(timing.electionSpreadTicks());
     }
 
@@ -44,6 +49,7 @@ final class ElectionTimer {
 
     void onTick() {
         elapsedTicks++;
+        stallTicksLeft = Math.max(0, stallTicksLeft - 1);
     }
 
     /**
@@ -56,20 +62,23 @@ final class ElectionTimer {
     }
 
     boolean isExpired() {
-        int delayTicks = hasStalled ? STALL_DELAY_TIMEOUT_COUNT * timing.electionTicks() : 0;
+
         return elapsedTicks >= timeoutTicks + delayTicks;
     }
 
     /**
-     * This member gives up its leadership for lack of progress. It has the longest log, and would often
-     * win again. So until it learns of a commit, its timeouts end later than those of the others.
+     * This member gives up its leadership for lack of progress. It has the longest log, and would often win again. So
+     * until it learns of a commit, its timeouts end later than those of the others. The delay fades with time: if
+     * several members have stalled, the one whose turn is longest ago campaigns first.
      */
     void onStall() {
-        hasStalled = true;
+        delayTicks = (long) STALL_DELAY_TIMEOUT_COUNT * timing.electionTicks();
+        stallTicksLeft = FADING_TICKS * delayTicks;
     }
 
     void onCommit() {
-        hasStalled = false;
+        delayTicks = 0;
+        stallTicksLeft = 0;
     }
 
     /**

@@ -26,9 +26,8 @@ final class FollowerProgress {
     // Set by any reply, cleared by each quorum check (thesis §6.2).
     boolean isRecentlyActive;
 
-    // As of its last reply.
-    boolean isWaitingForDisk;
-    boolean hasWaitingProposals;
+    boolean isWaitingForDisk; // as of its last reply
+    boolean hasWaitingProposals; // as of its last acknowledgement
 
     long ackedRound;
     long sentRound = -1; // lower than any round, so that a new follower gets a request at once

@@ -228,8 +228,8 @@ final class Leader extends RaftRole {
                 replicator.replicate(peer, reads.newestRound());
             }
             transfer.maybeSendTimeoutNow(peer);
+            peer.hasWaitingProposals = reply.hasWaitingProposals(); // a rejection cannot say this
         }
-        peer.hasWaitingProposals = reply.hasWaitingProposals();
         confirmReads();
         maybeStepDownAfterRemoval();
     }

@@ -13,6 +13,12 @@ import java.util.List;
 
 /** A member that replicates a leader's log (Raft §5.3, §7), as a voter or as a learner. */
 abstract sealed class PassiveRole extends RaftRole permits Follower, Learner {
+    /**
+     * A forwarded proposal counts as waiting for so many election timeouts. That is less than a leader waits for a
+     * commit, so one lost proposal deposes no leader, but a second one does.
+     */
+    private static final int FORWARD_TIMEOUT_COUNT = 4;
+
     private final FollowerReads reads;
     private boolean isLeaderConnectionLost; // until the next message from the leader
 
@@ -22,9 +28,11 @@ abstract sealed class PassiveRole extends RaftRole permits Follower, Learner {
     private boolean isReplyPending;
     private long readRound;
 
-    // Set from a forwarded proposal until the next new entry; the ticks count while the proposal is not under way.
+    // Set from a forwarded proposal until the next new entry, or until the newest proposal is given up.
     private boolean hasForwarded;
+    // Since the oldest and the newest of these proposals, or since data was last under way to the leader.
     private long forwardedTicks;
+    private long newestForwardTicks;
 
     PassiveRole(RaftNode node) {
         super(node);
@@ -47,6 +55,9 @@ abstract sealed class PassiveRole extends RaftRole permits Follower, Learner {
     final void onTick() {
         reads.onTick();
         forwardedTicks++;
+        newestForwardTicks++;
+        hasForwarded &= newestForwardTicks
+                < (long) FORWARD_TIMEOUT_COUNT * node.config().timing().electionTicks();
         node.countTick();
         // A sole voter has no other member that could lead.
         if (node.electionTimer().isExpired() || node.isSoleVoter()) {
@@ -79,6 +90,7 @@ abstract sealed class PassiveRole extends RaftRole permits Follower, Learner {
     /** After a change of leader many proposals may wait, too many for one message. */
     private void forward(List<byte[]> payloads) {
         forwardedTicks = hasForwarded ? forwardedTicks : 0;
+        newestForwardTicks = 0;
         hasForwarded = true;
         int sizeBytesMax = node.config().limits().appendSizeBytesMax();
         int from = 0;
@@ -142,6 +154,7 @@ abstract sealed class PassiveRole extends RaftRole permits Follower, Learner {
     final void onReceiving(long memberId) {
         if (memberId == node.leaderId()) {
             forwardedTicks = 0;
+            newestForwardTicks = 0;
         }
     }
 
@@ -208,7 +221,8 @@ abstract sealed class PassiveRole extends RaftRole permits Follower, Learner {
     private void reject(Message.AppendRequest request) {
         RaftLog log = node.log();
         if (node.isUninitialized()) {
-            node.send(new Message.AppendReply(headerToLeader(), false, 0, 0, 0, readRound));
+            long waiting = node.incomingSnapshot().isWaitingForDisk() ? Message.AppendReply.WAITING_FOR_DISK : 0;
+            node.send(new Message.AppendReply(headerToLeader(), false, 0, waiting, 0, readRound));
             return;
         }
         long hintIndex = log.highestWithTermAtMost(request.previousIndex(), request.previousTerm());

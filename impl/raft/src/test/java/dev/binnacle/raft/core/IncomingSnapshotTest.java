@@ -6,10 +6,16 @@ import static dev.binnacle.raft.core.Messages.header;
 import static dev.binnacle.raft.core.Messages.voteRejected;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.raft.Consensus;
+import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Input;
+import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.Message;
+import dev.binnacle.raft.Output;
+import dev.binnacle.raft.RaftConfig;
 import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.raft.SnapshotMeta;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -144,5 +150,25 @@ class IncomingSnapshotTest {
 
         assertThat(chunk(2, META, 0, false)).containsExactly("FOLLOWER of 2", "store chunk 20@0");
         assertThat(chunk(1, META, 0, false)).as("a chunk of an older term").containsExactly("reject 0");
+    }
+
+    @Test
+    void a_member_without_state_says_that_it_waits_for_its_disk_so_that_the_chunk_is_not_repeated() {
+        var config = new RaftConfig(1, 7, new RaftConfig.Timing(2, 10, 1), TestNode.LIMITS, true, true);
+        Consensus joiner =
+                RaftCore.start(config, HardState.INITIAL, new SnapshotMeta(0, 0, Membership.EMPTY), List.of(), 0);
+        Input heartbeat = new Input.Received(appendRequest(1, 2, 0, 0, 20));
+        Input chunk = new Input.Received(new Message.SnapshotChunk(header(1, 2), META, 0, new byte[4], false));
+        List<Boolean> waits = new ArrayList<>();
+
+        for (Input input : List.of(heartbeat, chunk, heartbeat, new Input.SnapshotChunkStored(META, 4), heartbeat)) {
+            joiner.step(input, output -> {
+                if (output instanceof Output.Send send && send.message() instanceof Message.AppendReply reply) {
+                    waits.add(reply.isWaitingForDisk());
+                }
+            });
+        }
+
+        assertThat(waits).containsExactly(false, true, false);
     }
 }

@@ -149,4 +149,48 @@ class StalledLeaderTest {
 
         assertThat(three.cores.leaders()).containsExactly(three.member(2));
     }
+
+    @Test
+    void one_lost_proposal_deposes_no_leader() {
+        loseProposalOf(2, 30);
+
+        assertThat(three.cores.leaders()).containsExactly(three.member(1));
+        assertThat(three.member(1).term()).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {2, 3})
+    void a_leader_gives_way_if_the_proposal_is_lost_again_after_its_request_has_ended(long repeatedAt) {
+        loseProposalOf(2, 7);
+        loseProposalOf(repeatedAt, 7);
+
+        assertThat(three.member(1).role()).isEqualTo(RoleName.FOLLOWER);
+    }
+
+    private void loseProposalOf(long memberId, int duration) {
+        three.hasClients = member -> false;
+        three.member(memberId).propose("lost");
+        three.run(duration, message -> !(message instanceof Message.ForwardedProposals));
+    }
+
+    @Test
+    void an_idle_leader_gives_way_to_the_writes_of_a_follower_that_lags() {
+        three.run(3, message -> message.to() != 2 || message.payloadBytes() == 0);
+        three.hasClients = member -> member.id != 1;
+        var smallOnly = LinkedCluster.links("1-2").and(message -> message.payloadBytes() == 0);
+
+        assertThat(three.run(20, LinkedCluster.links("2-3").or(smallOnly))).isLessThan(12);
+    }
+
+    @Test
+    void a_faulty_member_does_not_keep_winning_after_all_have_stalled() {
+        for (int seed = 0; seed < 40; seed++) {
+            var cluster = new LinkedCluster(3, 0, seed);
+            cluster.run(40 + seed % 10, message -> message.payloadBytes() == 0);
+
+            assertThat(cluster.run(1, 30, this::isNoEntryOf1))
+                    .as("seed %d", seed)
+                    .isLessThan(15);
+        }
+    }
 }
