@@ -8,6 +8,7 @@ import dev.binnacle.simulation.machine.SimulationContext;
 import dev.binnacle.simulation.scenario.ActionType;
 import dev.binnacle.simulation.scenario.PhysicalConditions;
 import dev.binnacle.statemachine.members.ClusterMember;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,7 @@ final class PromiseCheck {
     private final KeyValueClient keys;
     private final LeaseClient leases;
     private final Map<Machine, MemberProbe> probes = new LinkedHashMap<>();
+    private final Set<Machine> behindFaultyLinks = new HashSet<>(); // since the waste was last judged
     private final Set<String> judged = new TreeSet<>();
     private final Allowance untilCommit = new Allowance(1);
     private final Allowance untilSettled = new Allowance(1);
@@ -52,16 +54,19 @@ final class PromiseCheck {
     private PhysicalConditions conditions = PhysicalConditions.FAST;
     private long conditionsUntilMs;
     private boolean haveOthersStopped = true; // during all of the current recovery
+    private boolean hasHung; // at some time of the current recovery
     private long burstBytes;
     private long changedMs;
     private long unsettledMs;
     private long writtenMs;
     private @Nullable Machine leader;
     private long term;
+    private long slowSinceMs; // since when this leader has had a link that is too slow
+
     private long mayGiveWayUntilMs;
     private long lease = FIRST_LEASE;
     private boolean hasLease;
-    private boolean wereLinksMended; // since the cluster was last settled
+
     private boolean isPending = true;
     private boolean isStopped;
 
@@ -74,7 +79,7 @@ final class PromiseCheck {
     }
 
     void beforeAction(ActionType type) {
-        wereLinksMended |= type == ActionType.RECONNECT;
+
         if ((type.disturbsClients() || type == ActionType.STOP) && !type.changesSpeed()) {
             onChange();
         }
@@ -155,6 +160,9 @@ final class PromiseCheck {
         }
         soundMachines = sound.machines();
         haveOthersStopped = sound.haveOthersStopped() && (haveOthersStopped || untilSettled.isUsedUp());
+        List<Machine> hanging = sound.behindFaultyLinks();
+        hasHung = !hanging.isEmpty() || (hasHung && !untilSettled.isUsedUp());
+        behindFaultyLinks.addAll(hanging);
         PhysicalConditions now = sound.conditions();
         if (now.and(conditions).equals(now) || events.nowMs() > conditionsUntilMs) {
             conditions = now;
@@ -179,9 +187,17 @@ final class PromiseCheck {
         term = leader == null ? 0 : termOf(leader);
         if (leader != null && !sound.isInMajority(leader)) {
             restartSettling();
-            if (sound.hasTooSlowLink(leader)) {
-                untilCommit.restartRecovery(1);
-            }
+        }
+        excuseSlowLeader(leader != null && !sound.isInMajority(leader) && sound.hasTooSlowLink(leader));
+    }
+
+    /** The time for a commit begins only when a leader that is too slow has used up its time for one message. */
+    private void excuseSlowLeader(boolean isTooSlow) {
+        slowSinceMs = isTooSlow ? slowSinceMs : events.nowMs();
+        long waitedMs = events.nowMs()
+                - Math.max(slowSinceMs, context.network().traffic().movedMs());
+        if (isTooSlow && waitedMs <= PhysicalConditions.SLOW_MESSAGE_MS_MAX) {
+            untilCommit.restartRecovery(1);
         }
     }
 
@@ -200,7 +216,7 @@ final class PromiseCheck {
 
     private void passTime() {
         for (Allowance allowance : List.of(untilCommit, untilSettled, untilBurstEnds)) {
-            allowance.pass(INTERVAL_MS, conditions.recoveryMs(haveOthersStopped), conditions.transferMs(1));
+            allowance.pass(INTERVAL_MS, conditions.recoveryMs(haveOthersStopped, hasHung), conditions.transferMs(1));
         }
     }
 
@@ -231,15 +247,16 @@ final class PromiseCheck {
             require("LeaseRenewed", !leases.hasEnded(lease), "a lease has ended while it was renewed every second");
         }
         if (isQuiet) {
-            // What was rightly repeated on a link that lost it may all arrive once that link works again.
-            if (!wereLinksMended && context.network().traffic().largestBytes() > 0) {
+            // The promise leaves out the chunks that were repeated into a hanging connection.
+            behindFaultyLinks.forEach(context.network().traffic()::forgetSnapshotsFor);
+            if (context.network().traffic().largestBytes() > 0) {
                 String waste = context.network()
                         .traffic()
                         .firstWaste(PhysicalConditions.TRANSFER_FACTOR_MAX)
                         .orElse("");
                 require("NoWaste", waste.isEmpty(), waste);
             }
-            wereLinksMended = false;
+            behindFaultyLinks.clear();
             context.network().traffic().restart();
         }
     }

@@ -67,6 +67,16 @@ final class SoundMembers {
                 && sound.stream().allMatch(machine -> !machine.hasLostData() && isLinkedToAll(machine, sound));
     }
 
+    /** The machines to which a connection can hang: TCP reports no error when a link loses its packets. */
+    List<Machine> behindFaultyLinks() {
+        return all.stream()
+                .filter(one -> all.stream()
+                        .anyMatch(other -> other != one
+                                && (network.hasFault(one.number(), other.number())
+                                        || network.hasFault(other.number(), one.number()))))
+                .toList();
+    }
+
     /** Whether a leader rightly gives way: another voter has a faster disk, or a member's writes may not reach it. */
     boolean hasReasonToGiveWay(Machine leader) {
         return voters.stream()

@@ -32,18 +32,24 @@ public final class Traffic {
             return receivedBytes > factorMax * newBytes + toleratedBytes;
         }
 
-        void add(long position, long version, long sizeBytes) {
+        /** Returns whether the piece is new. */
+        boolean add(long position, long version, long sizeBytes) {
+            boolean isNew = pieces.add(List.of(position, version));
             receivedBytes += sizeBytes;
-            newBytes += pieces.add(List.of(position, version)) ? sizeBytes : 0;
+            newBytes += isNew ? sizeBytes : 0;
+            return isNew;
         }
     }
 
     private final Map<String, Transfer> transfers = new TreeMap<>();
+    private long movedMs;
 
     void onReceived(Machine receiver, Message message) {
+        boolean isNew = false;
         if (message instanceof Message.AppendRequest request) {
             for (Entry entry : request.entries()) {
-                transfer("entries", receiver, REPEATED_ENTRY_BYTES).add(entry.index(), entry.term(), entry.sizeBytes());
+                isNew |= transfer("entries", receiver, REPEATED_ENTRY_BYTES)
+                        .add(entry.index(), entry.term(), entry.sizeBytes());
             }
         } else if (message instanceof Message.SnapshotChunk chunk) {
             // A snapshot that replaces an unfinished one repeats its bytes.
@@ -52,12 +58,26 @@ public final class Traffic {
                     && receiver.appliedIndex() < chunk.meta().index()) {
                 transfer.snapshotIndex = chunk.meta().index();
             }
-            transfer.add(chunk.offset(), transfer.snapshotIndex, chunk.payloadBytes());
+            isNew = transfer.add(chunk.offset(), transfer.snapshotIndex, chunk.payloadBytes());
         }
+        movedMs = isNew ? receiver.context().events().nowMs() : movedMs;
     }
 
     private Transfer transfer(String kind, Machine receiver, long toleratedBytes) {
-        return transfers.computeIfAbsent(kind + " for m" + receiver.number(), name -> new Transfer(toleratedBytes));
+        return transfers.computeIfAbsent(nameOf(kind, receiver), name -> new Transfer(toleratedBytes));
+    }
+
+    private static String nameOf(String kind, Machine receiver) {
+        return kind + " for m" + receiver.number();
+    }
+
+    /** When some machine last received an entry or a chunk that was new to it. */
+    public long movedMs() {
+        return movedMs;
+    }
+
+    public void forgetSnapshotsFor(Machine receiver) {
+        transfers.remove(nameOf("snapshots", receiver));
     }
 
     /** The size of the largest transfer since the last {@link #restart}. */

@@ -18,6 +18,9 @@ public record PhysicalConditions(long syncMs, long roundTripMs, long kbits, int 
 
     private static final long ELECTION_MS = 1_000;
 
+    /** A leader whose link is slower than the limits may take this long for each message. */
+    public static final long SLOW_MESSAGE_MS_MAX = 60 * ELECTION_MS;
+
     /** A connection that hangs silently is closed after this time. */
     public static final int IDLE_TIMEOUT_MS = 5_000;
 
@@ -43,9 +46,11 @@ public record PhysicalConditions(long syncMs, long roundTripMs, long kbits, int 
      * The time after a change within which a majority serves again, if none of it lacks much data.
      *
      * @param haveOthersStopped whether the members that have a fault have simply stopped
+     * @param hasHung whether a connection has hung without an error in that time
      */
-    public long recoveryMs(boolean haveOthersStopped) {
-        return (haveOthersStopped ? 5 * ELECTION_MS : 20 * ELECTION_MS + IDLE_TIMEOUT_MS)
+    public long recoveryMs(boolean haveOthersStopped, boolean hasHung) {
+        return (haveOthersStopped ? 5 : 20) * ELECTION_MS
+                + (hasHung ? IDLE_TIMEOUT_MS : 0)
                 + 10 * syncMs
                 + 10 * delayMs();
     }

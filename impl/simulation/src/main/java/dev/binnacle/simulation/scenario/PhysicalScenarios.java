@@ -142,7 +142,7 @@ final class PhysicalScenarios {
     }
 
     private long phaseMs() {
-        return conditions.recoveryMs(false) + (long) conditions.transferMs(storeBytes) + JUDGED_MS;
+        return conditions.recoveryMs(false, true) + (long) conditions.transferMs(storeBytes) + JUDGED_MS;
     }
 
     /** The fault lasts for a whole phase. The next phase begins while the member recovers, or after that. */
@@ -168,9 +168,9 @@ final class PhysicalScenarios {
     /** A member misses so much that it may need a snapshot. Sometimes others then fail, so that it is needed. */
     private void drawReturn() {
         long member = anyMember();
-        long downMs = conditions.recoveryMs(true) + JUDGED_MS;
+        long downMs = conditions.recoveryMs(true, false) + JUDGED_MS;
         add(ActionType.CRASH, member, downMs);
-        nowMs += conditions.recoveryMs(true);
+        nowMs += conditions.recoveryMs(true, false);
         burst(LEADER, SMALL_VALUE_COUNT, SMALL_PACKET_BYTES);
         if (random.nextBoolean(0.5)) {
             crashOthers(member, voterCount / 2, phaseMs());
