@@ -1,21 +1,25 @@
 package dev.binnacle.history;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 
 /**
  * Where the file has each call and return: the line and, if there is one, the {@code :index}. By event, as in {@link
- * History}. Also which operations the file marks as final.
+ * History}. Also which operations the file marks as final, and the failed calls that the history leaves out.
  */
 final class EventPlaces {
     static final EventPlaces NONE = new EventPlaces();
     private static final int FIRST_CAPACITY = 1 << 8;
+    private static final int FAILED_COUNT_MAX = 100_000; // an explanation cannot name later ones
 
     private int[] lines = {};
     private int[] indexes = {}; // index + 1; empty if no event has one
 
     private final BitSet finals = new BitSet(); // by operation
 
+    private List<FailedCall> failed = new ArrayList<>();
     private boolean hasFinalMark; // also on an operation that was left out
 
     /** @param operation -1 for one that is left out */
@@ -24,6 +28,16 @@ final class EventPlaces {
         if (operation >= 0) {
             finals.set(operation);
         }
+    }
+
+    void addFailed(FailedCall call) {
+        if (failed.size() < FAILED_COUNT_MAX) {
+            failed.add(call);
+        }
+    }
+
+    List<FailedCall> failed() {
+        return failed;
     }
 
     boolean hasFinalMark() {
@@ -57,11 +71,12 @@ final class EventPlaces {
 
     /** Returns the places of these operations, renumbered. */
     EventPlaces inOrder(int[] operations) {
-        if (lines.length == 0 && !hasFinalMark) {
+        if (lines.length == 0 && !hasFinalMark && failed.isEmpty()) {
             return NONE;
         }
         EventPlaces ordered = new EventPlaces();
         ordered.hasFinalMark = hasFinalMark;
+        ordered.failed = failed;
         ordered.lines = new int[2 * operations.length];
         ordered.indexes = new int[indexes.length == 0 ? 0 : 2 * operations.length];
         for (int number = 0; number < operations.length; number++) {

@@ -2,6 +2,7 @@ package dev.binnacle.history;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -71,11 +72,21 @@ public final class History {
         return clientName(clients[operation], clientNames);
     }
 
+    /** The client of a failed call, as reports name it. */
+    public String clientName(FailedCall call) {
+        return clientName(call.client(), clientNames);
+    }
+
     static String clientName(int client, String[] names) {
         int named = client - HistoryBuilder.FIRST_NAMED_CLIENT;
         return named >= 0 && named < names.length
                 ? names[named].equals(Nil.NIL.toString()) ? "the client" : "client " + names[named]
                 : "client " + client;
+    }
+
+    /** The calls with an argument that are left out because they are reported as failed. */
+    public List<FailedCall> failedCalls() {
+        return Collections.unmodifiableList(places.failed());
     }
 
     /** The line of the file with the call or the return of an operation; 0 if it is not known. */

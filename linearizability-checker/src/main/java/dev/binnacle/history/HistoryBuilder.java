@@ -121,8 +121,17 @@ public final class HistoryBuilder {
 
     /** Removes a call that certainly had no effect and returned no information. */
     public synchronized void drop(int operation) {
-        removeOpenCall(operation);
+        int line = places.line(History.eventOf(operation, false));
+        addFailed(new FailedCall(clients[operation], callNs[operation], line, removeOpenCall(operation)));
         shapeOf[operation] = -1;
+    }
+
+    /** Keeps it for explanations, unless it has no value that another operation could have seen. */
+    void addFailed(FailedCall call) {
+        if (call.shape().argument() != Nil.NIL) {
+            places = places == EventPlaces.NONE ? new EventPlaces() : places;
+            places.addFailed(call);
+        }
     }
 
     /** Adds an operation with its interval. {@code returnAtNs} is ignored if the outcome is unknown. */
@@ -151,6 +160,18 @@ public final class HistoryBuilder {
             }
         }
         indexOfShape.clear();
+        List<FailedCall> failed = places.failed();
+        for (int index = 0; index < failed.size(); index++) {
+            failed.set(index, changed(failed.get(index), change));
+        }
+    }
+
+    private static FailedCall changed(FailedCall call, ShapeChange change) {
+        try {
+            return new FailedCall(call.client(), call.callNs(), call.line(), change.change(call.shape()));
+        } catch (IllegalArgumentException e) {
+            return call; // a call that is not judged need not have a meaning
+        }
     }
 
     /** Returns the line that completes the first operation with the shape, or else that of its call. */

@@ -125,6 +125,9 @@ final class JsonLinesFormat {
         String function = renames.function(text(record, "f"));
         Optional<Outcome> outcome = outcome(text(record, "outcome"), function);
         if (outcome.isEmpty()) {
+            var failed = new Shape(function, field(record, "key"), field(record, "value"), Nil.NIL, Outcome.UNKNOWN);
+            long callNs = record.get("call") instanceof Long atNs ? atNs : Long.MIN_VALUE; // it needs no time
+            builder.addFailed(new FailedCall(client, callNs, (int) line, failed));
             skipped.addFailed();
             return -1;
         }

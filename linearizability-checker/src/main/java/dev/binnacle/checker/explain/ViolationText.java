@@ -7,12 +7,14 @@ import dev.binnacle.checker.model.Guarded;
 import dev.binnacle.checker.model.KeyValueModel;
 import dev.binnacle.checker.model.Specification;
 import dev.binnacle.checker.parallel.ParallelCheck;
+import dev.binnacle.history.FailedCall;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Operation;
 import dev.binnacle.history.Shape;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -127,6 +129,19 @@ final class ViolationText<S> {
                 : ", from any state that was possible before";
     }
 
+    private String failedValue() {
+        return new FailedWrites<>(part, operation)
+                .ofReturnedValue()
+                .map(call -> "It returned the value of " + describe(call))
+                .orElse("");
+    }
+
+    private String describe(FailedCall call) {
+        return "'" + shorten(call.shape().call()) + "' by " + history.clientName(call)
+                + (call.line() > 0 ? " in line " + call.line() : "")
+                + ". That call is reported as failed; if it may have taken effect, record its outcome as unknown.";
+    }
+
     /** A register that nobody wrote may have had the value from the start. */
     private String initialValueHint(S wanted) {
         if (!(specification instanceof CasRegister || specification instanceof KeyValueModel)) {
@@ -179,7 +194,7 @@ final class ViolationText<S> {
         @Nullable
         S wanted = failingRule != null && failingRule.when() == Guarded.When.ONLY_IN ? failingRule.state() : null;
         if (wanted == null) {
-            return "";
+            return failedValue();
         }
         boolean isWritten = wanted.equals(specification.initial());
         int latestWriterReturn = -1; // of the latest write that may have produced the result
@@ -187,7 +202,7 @@ final class ViolationText<S> {
         for (int index = 0; index < part.size() && part.callAt(index) < part.returnAt(failing); index++) {
             Guarded<S> rule = part.rule(index);
             if (rule == null && !part.observes(index)) {
-                return ""; // the state after it depends on the state before
+                return failedValue(); // the state after it depends on the state before
             }
             if (rule != null && rule.next() != null && index != failing) {
                 boolean writesWanted = wanted.equals(rule.next());
@@ -199,6 +214,10 @@ final class ViolationText<S> {
         }
         String needed = "It needed the state " + shorten(specification.describe(wanted));
         if (!isWritten) {
+            Optional<FailedCall> failed = new FailedWrites<>(part, operation).leadingTo(wanted);
+            if (failed.isPresent()) {
+                return needed + ", which is the effect of " + describe(failed.get());
+            }
             return needed + ", which no operation called before its return can have produced."
                     + initialValueHint(wanted);
         }
