@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SimulateCommandTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -86,6 +88,43 @@ class SimulateCommandTest {
         assertThat(run("--explore", bounds)).isZero();
 
         assertThat(out.toString(UTF_8)).contains(", no violation, every schedule within the bounds");
+    }
+
+    @Test
+    void a_scenario_names_each_action_that_it_skips(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("mine.scenario"), """
+                binnacle-scenario 1
+                run seed=2 faults-ms=5000
+                physical voters=3
+                at 0 crash member=leader down-ms=100
+                at 4000 wipe member=all what=data-dir down-ms=100
+                at 4001 crash member=m1 down-ms=100
+                at 4002 cut from=2 to=7
+                at 15000 mend
+                """);
+
+        assertThat(run("--scenario", file.toString())).isZero();
+
+        assertThat(out.toString(UTF_8))
+                .contains(
+                        "but skipped 6 of its actions",
+                        "there is no leader",
+                        "'at 4000 wipe member=3 what=data-dir down-ms=100', because the simulation destroys data only on a minority",
+                        "the member is down",
+                        "there is no member m7",
+                        "it comes after faults-ms=5000");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"expect m1 term 1, 0", "expect m1 term 2, 1", "deliver m2 m1, 2"})
+    void a_script_ends_with_its_page_and_the_code_of_its_result(String step, int code, @TempDir Path directory)
+            throws IOException {
+        Path file = Files.writeString(directory.resolve("mine.script"), "timeout m1\n" + step);
+        Path page = directory.resolve("run.html");
+
+        assertThat(run("--script", file.toString(), "--page", page.toString())).isEqualTo(code);
+
+        assertThat(page).content().contains("becomes candidate in term 1");
     }
 
     private int run(String... arguments) {

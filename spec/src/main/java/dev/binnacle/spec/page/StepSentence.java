@@ -13,6 +13,7 @@ final class StepSentence {
     private final TraceWords words;
     private final List<String> effects = new ArrayList<>();
     private final Map<String, Set<String>> receivers = new LinkedHashMap<>();
+    private final List<Long> openWrites = new ArrayList<>();
     private String occasion = "";
 
     StepSentence(TraceWords words) {
@@ -28,6 +29,9 @@ final class StepSentence {
         }
         if (line.isStart()) {
             return;
+        }
+        if (line.kind().equals("persisted")) {
+            openWrites.removeIf(id -> id <= Long.parseLong(line.input().get(1)));
         }
         addRoleAndVote(line, before);
         line.outputs().stream()
@@ -58,7 +62,7 @@ final class StepSentence {
             case "propose" -> "proposes " + TraceWords.writes(input.get(1));
             case "propose-change" -> "proposes " + words.change(input.get(1), input.get(2));
             case "read" -> "begins read " + input.get(1);
-            case "persisted" -> "learns that its disk has completed write " + input.get(1);
+            case "persisted" -> "learns that disk write " + input.get(1) + " is complete";
             case "applied" -> "has applied entry " + input.get(1);
             case "transfer" -> "is asked to hand over to " + words.name(input.get(1));
             case "unreachable" -> "loses its connection to " + words.name(input.get(1));
@@ -93,6 +97,7 @@ final class StepSentence {
                 receivers
                         .computeIfAbsent(words.message(output.subList(1, output.size())), any -> new TreeSet<>())
                         .add(words.name(output.get(4)));
+            case "persist" -> openWrites.add(Long.valueOf(output.get(1)));
             case "apply" -> effects.add("applies " + TraceWords.entries(Long.parseLong(output.get(1)), output.get(2)));
             case "membership" -> effects.add("now has the " + words.membership(output.get(2), output.get(3)));
             case "serve-read" -> effects.add("answers read " + output.get(1) + " at index " + output.get(2));
@@ -113,7 +118,9 @@ final class StepSentence {
     String text() {
         List<String> clauses = new ArrayList<>(List.of(occasion));
         clauses.addAll(effects);
-        receivers.forEach((message, names) -> clauses.add("sends " + message + " to " + String.join(" ", names)));
+        openWrites.forEach(id -> clauses.add("begins disk write " + id));
+        receivers.forEach((message, names) -> clauses.add(
+                "sends " + message + " to " + String.join(", ", names).replaceFirst(", (?=[^,]*$)", " and ")));
         String last = clauses.remove(clauses.size() - 1);
         return clauses.isEmpty() ? last : String.join(", ", clauses) + ", and " + last;
     }

@@ -5,6 +5,7 @@ import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.Input;
 import dev.binnacle.raft.Membership;
+import dev.binnacle.raft.Message;
 import dev.binnacle.spec.invariant.CheckedInvariants;
 import dev.binnacle.spec.invariant.InvariantChecker;
 import dev.binnacle.spec.invariant.InvariantViolation;
@@ -32,6 +33,7 @@ public final class ScriptedCluster {
     private final InvariantChecker invariants =
             new InvariantChecker(id -> members.get((int) id), CheckedInvariants.PROPERTIES);
     private final Map<Integer, Long> indexOfProposal = new HashMap<>();
+    private final Map<Message.Header, Long> acknowledged = new HashMap<>();
     private final int[] counts = new int[Verb.values().length];
 
     public ScriptedCluster(ClusterSettings settings, RunRecorder recorder) {
@@ -149,6 +151,7 @@ public final class ScriptedCluster {
             case ADD_VOTER, ADD_LEARNER, PROMOTE, REMOVE -> change(member, step);
             case SETTLE, CLEAR, EXPECT -> throw new IllegalArgumentException(step + " is not a single step");
         }
+        checkMatchIndexes(member(step.verb().namesMessage() ? step.other() : step.member()));
     }
 
     private void move(Step step) {
@@ -165,6 +168,28 @@ public final class ScriptedCluster {
         members.computeIfAbsent(step.other(), number -> new ScriptedMember(number, Membership.EMPTY, this));
         var kind = ConfigurationChange.Kind.valueOf(step.verb().name());
         member.step(new Input.ChangeProposed(new ConfigurationChange(kind, step.other(), new byte[0])));
+    }
+
+    void send(Message message) {
+        if (message instanceof Message.AppendReply reply && reply.isAccepted()) {
+            acknowledged.merge(reply.header(), reply.index(), Math::max);
+        } else if (message instanceof Message.SnapshotReply reply && reply.isRestored()) {
+            acknowledged.merge(reply.header(), reply.snapshotIndex(), Math::max);
+        }
+        network.send(message);
+    }
+
+    /** MatchIsAcknowledged: a trace lacks a leader's match indexes, so the model would notice a wrong one only later. */
+    private void checkMatchIndexes(ScriptedMember member) {
+        long term = member.status().hardState().term();
+        member.status().matchIndexes().forEach((follower, index) -> {
+            if (index > acknowledged.getOrDefault(new Message.Header(term, follower, member.id()), 0L)) {
+                throw new InvariantViolation(
+                        "MatchIsAcknowledged",
+                        "the leader m" + member.id() + " now counts m" + follower + " as having entry " + index
+                                + ", but m" + follower + " has not acknowledged that entry in term " + term);
+            }
+        });
     }
 
     /** WritesApplyOnce: one proposal becomes at most one committed entry. */

@@ -264,7 +264,7 @@ public final class ScriptedMember implements Output.Handler, MemberView {
         hasCampaigned |= send.message() instanceof Message.VoteRequest;
         cluster.recorder().onSent(send.message());
         invariants.onSend(this, send.message());
-        cluster.network().send(send.message());
+        cluster.send(send.message());
     }
 
     @Override

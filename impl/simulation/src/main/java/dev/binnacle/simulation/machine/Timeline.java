@@ -23,7 +23,7 @@ public final class Timeline {
     public static final int CLUSTER = RunEvent.CLUSTER;
 
     private static final Pattern SERVER_ID =
-            Pattern.compile("(?:\\bmember |\\bm)?(?:(-?\\d{17,20})|\\b([0-9a-f]{14,16}))\\b");
+            Pattern.compile("(?:\\bmember |\\bm)?(?:(-?\\d{12,20})|\\b([0-9a-f]{12,16}))\\b");
 
     private final RunRecorder recorder;
     private final Map<Long, Integer> machineNumbers = new LinkedHashMap<>();

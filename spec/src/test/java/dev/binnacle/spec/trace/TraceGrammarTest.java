@@ -1,0 +1,79 @@
+package dev.binnacle.spec.trace;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+class TraceGrammarTest {
+    private static String manual() throws IOException {
+        return Files.readString(Path.of("../docs/internals/traces.md"));
+    }
+
+    private static String example() throws IOException {
+        return manual().split("```text\n", -1)[1].split("```", -1)[0];
+    }
+
+    private static Optional<ForbiddenStep> play(String trace) {
+        return ForbiddenStep.firstIn(trace.lines().toList(), id -> "m" + id);
+    }
+
+    @Test
+    void the_manual_has_every_part_with_its_fields_and_a_valid_example() throws IOException {
+        String manual = manual();
+
+        for (var table : List.of(TraceGrammar.INPUTS, TraceGrammar.OUTPUTS, TraceGrammar.MESSAGES)) {
+            table.forEach((name, fields) ->
+                    assertThat(manual).contains("`" + (name + " " + String.join(" ", fields)).strip() + "`"));
+        }
+        assertThat(play(example())).isEmpty();
+    }
+
+    @Test
+    void a_missing_field_is_named_with_its_line() {
+        assertThatThrownBy(
+                        () -> TraceLine.parse("mine:3", "1 tick ; send vote-request 1 1 2 0 0 = CANDIDATE 1 1 0 0 0"))
+                .hasMessageStartingWith("mine:3: vote-request lacks is-pre-vote and is-transfer;");
+    }
+
+    @Test
+    void a_trace_with_any_changed_word_is_judged_or_refused_with_its_line() throws IOException {
+        String trace = example();
+        for (Matcher word = Pattern.compile("\\S+").matcher(trace); word.find(); ) {
+            for (String other : List.of("", "x", "-", "0", "7", "-1", "true", "4294967296")) {
+                String changed = trace.substring(0, word.start()) + other + trace.substring(word.end());
+                try {
+                    play(changed);
+                } catch (RuntimeException e) {
+                    assertThat(e)
+                            .as(changed)
+                            .isInstanceOf(IllegalArgumentException.class)
+                            .hasMessageStartingWith("trace:");
+                }
+            }
+        }
+    }
+
+    @Test
+    void a_forbidden_step_has_the_sentence_of_its_action_and_of_the_false_guard() throws IOException {
+        String withoutVote = example().replaceAll("(?m)^2 persisted.*\n", "");
+
+        assertThat(play(withoutVote).orElseThrow().reason())
+                .startsWith("m1 becomes leader of term 1. A majority of the voters must have voted");
+    }
+
+    @Test
+    void a_state_that_differs_from_the_model_is_reported_by_its_field() throws IOException {
+        String withoutEntry = example().replaceFirst("(role LEADER 1 1).*", "$1 = LEADER 1 1 0 0 1");
+
+        assertThat(play(withoutEntry).orElseThrow().reason())
+                .contains("the last index '0', where the model has '1'", "appends one empty entry");
+    }
+}
