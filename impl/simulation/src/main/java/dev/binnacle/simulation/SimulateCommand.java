@@ -259,11 +259,11 @@ public final class SimulateCommand extends Subcommand {
             writePage(failing, pageFileFor(name));
             return ExitCodes.FAILURE;
         }
-        long endMs = System.currentTimeMillis() + SHRINK_MS_MAX;
+
         RecordedRun recorded = RecordedRun.of(failing);
         recorded.forbidden().ifPresent(step -> out().println("The model forbids a step of it: " + step.reason()));
         Optional<ScriptRun> ofCore = recorded.mayShowUnsafeCore() ? RunSearch.find(out()::println) : Optional.empty();
-        SimulationScenario small = ofCore.isPresent() && shrinkRunCountMax == null ? failing : shrink(recorded, endMs);
+        SimulationScenario small = ofCore.isPresent() && shrinkRunCountMax == null ? failing : shrink(recorded);
         Path file = Files.writeString(Path.of(name + ".scenario"), ScenarioFormat.format(small));
         out().println("The scenario has " + small.actions().size() + " actions; replay: ./binnacle simulate --scenario "
                 + file);
@@ -275,7 +275,9 @@ public final class SimulateCommand extends Subcommand {
         return ExitCodes.FAILURE;
     }
 
-    private SimulationScenario shrink(RecordedRun recorded, long endMs) {
+    private SimulationScenario shrink(RecordedRun recorded) {
+        long endMs = System.currentTimeMillis() + SHRINK_MS_MAX;
+        reportMs = System.currentTimeMillis() + PROGRESS_EVERY_MS;
         SimulationScenario failing = recorded.result().scenario();
         out().println("shrinking " + failing.actions().size() + " actions ...");
         ScenarioShrinker.Progress progress = (runCount, smallest) -> {

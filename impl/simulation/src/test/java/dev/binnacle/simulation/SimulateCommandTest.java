@@ -127,6 +127,11 @@ class SimulateCommandTest {
         assertThat(page).content().contains("becomes candidate in term 1");
     }
 
+    @Test
+    void recording_a_run_does_not_change_it() {
+        assertThat(RecordedRun.of(SimulationScenario.generate(4)).result()).isEqualTo(Simulation.run(4));
+    }
+
     private int run(String... arguments) {
         String[] words =
                 Stream.concat(Stream.of("simulate"), Stream.of(arguments)).toArray(String[]::new);

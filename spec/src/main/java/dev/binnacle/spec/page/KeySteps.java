@@ -1,5 +1,7 @@
 package dev.binnacle.spec.page;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -34,7 +36,14 @@ final class KeySteps {
         List<PageStep> past = steps.subList(0, named.get(named.size() - 1).number);
         addNewest(kept, past, FAULT_COUNT, step -> step.event.kind() == RunEvent.Kind.FAULT);
         addNewest(kept, past, ELECTION_COUNT, step -> step.electsLeader);
-        List<PageStep> level = named.subList(Math.max(0, named.size() - COUNT_MAX / 2), named.size());
+        List<PageStep> level = new ArrayList<>(named.subList(Math.max(0, named.size() - COUNT_MAX / 2), named.size()));
+        // What a named request has set off need not be among the causes of its response, and that may be the bug.
+        List<PageStep> requests = level.stream()
+                .filter(step -> step.event.kind() == RunEvent.Kind.REQUEST)
+                .toList();
+        past.stream()
+                .filter(step -> !Collections.disjoint(requests, step.causes))
+                .forEach(level::add);
         for (int depth = 0; depth <= CAUSE_DEPTH_MAX; depth++) {
             for (PageStep step : level) {
                 if (kept.size() < COUNT_MAX) {

@@ -99,6 +99,11 @@ final class TraceGrammar {
         } else {
             checkFields(name, fields, values);
         }
+        if (name.equals("persist")
+                && !values.get(1).equals("-")
+                && values.get(2).equals("-")) {
+            throw new IllegalArgumentException("persist has a new-term, so it needs a new-vote; 0 is none");
+        }
     }
 
     private static void checkFields(String part, List<String> fields, List<String> values) {
