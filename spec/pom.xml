@@ -21,7 +21,7 @@
       <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-cli</artifactId>
     </dependency>
-    <!-- The proof reads its class files; no class here refers to it. -->
+    <!-- The proof reads its class files, and scripts run them. -->
     <dependency>
       <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-raft</artifactId>

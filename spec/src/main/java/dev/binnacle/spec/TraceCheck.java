@@ -143,7 +143,7 @@ public final class TraceCheck {
         return new TraceCheckResult(forbidden.get().line(), rejected, durationMs);
     }
 
-    /** Replays the lines that the model of the proof has accepted. A later one may have values that TLC cannot evaluate. */
+    /** Replays the lines that the model of the proof has accepted. TLC may be unable to evaluate a later one. */
     private TlcReport replay(int lineCount) {
         long stepCount = IntStream.range(0, translator.steps().size())
                 .filter(step -> translator.lineOf(step) < lineCount)

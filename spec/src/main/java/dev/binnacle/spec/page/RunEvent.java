@@ -6,7 +6,8 @@ package dev.binnacle.spec.page;
  * @param atMs virtual time, or {@link #NONE} in a run without a clock
  * @param member its number, or {@link #CLUSTER}
  * @param text a line of the trace for the kinds of the core, and otherwise words for the reader
- * @param link for a request or a response, the number of the client; for a line that receives a message, the position of the event that sent it; otherwise, or if that is not known, {@link #NONE}
+ * @param link for a request or a response, the number of the client; for a line that receives a message, the
+ *     position of the event that sent it; otherwise, or if that is not known, {@link #NONE}
  */
 public record RunEvent(Kind kind, long atMs, int member, String text, int link) {
     public static final int NONE = -1;

@@ -179,7 +179,7 @@ public final class ScriptedCluster {
         network.send(message);
     }
 
-    /** MatchIsAcknowledged: a trace lacks a leader's match indexes, so the model would notice a wrong one only later. */
+    /** MatchIsAcknowledged: a trace lacks the match indexes, so the model would notice a wrong one only later. */
     private void checkMatchIndexes(ScriptedMember member) {
         long term = member.status().hardState().term();
         member.status().matchIndexes().forEach((follower, index) -> {

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Operates the page of a run in headless Chromium. {@code impl/system-tests/run page} names the browser in CHROMIUM. */
+/** Operates the page in headless Chromium. {@code impl/system-tests/run page} names the browser in CHROMIUM. */
 class RunPageInBrowser {
     private static final String READER = """
             <script>
