@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * sender, the newest ones count as delivered, in the order in which they were sent.
  */
 final class MessageMatcher {
+    private static final int MOMENT_MS = 10;
+
     /** The messages with the same words. */
     private static final class Copies {
         final Deque<SentMessage> underWay = new ArrayDeque<>();
@@ -24,11 +26,19 @@ final class MessageMatcher {
     }
 
     private final Map<List<String>, Copies> byWords = new LinkedHashMap<>();
+    private final Map<List<String>, SentMessage> originals = new HashMap<>();
     private final Map<List<String>, PageStep> newestSender = new HashMap<>();
 
     void onSent(PageStep step, List<String> message) {
         var sent = new SentMessage(step, message);
         step.sent.add(sent);
+        SentMessage original = originals.get(message);
+        long nowMs = step.event.atMs();
+        if (original != null && nowMs != RunEvent.NONE && nowMs - original.sender.event.atMs() <= MOMENT_MS) {
+            sent.original = original;
+        } else {
+            originals.put(message, sent);
+        }
         byWords.computeIfAbsent(message, any -> new Copies()).underWay.push(sent);
         newestSender.put(message, step);
         newestSender.put(headerOf(message), step);

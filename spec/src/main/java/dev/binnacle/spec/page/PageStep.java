@@ -32,9 +32,19 @@ final class PageStep {
         final List<String> words;
         boolean hasArrived;
 
+        /** An equal message that was sent a moment earlier. */
+        @Nullable
+        SentMessage original;
+
         SentMessage(PageStep sender, List<String> words) {
             this.sender = sender;
             this.words = words;
+        }
+
+        /** Members leave out such repetitions on purpose, so a healthy network would seem to lose messages. */
+        String fate() {
+            boolean isNeedless = original != null && original.hasArrived;
+            return hasArrived ? "arrives" : isNeedless ? "needless" : "lost";
         }
     }
 

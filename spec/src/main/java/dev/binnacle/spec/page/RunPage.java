@@ -130,7 +130,7 @@ public final class RunPage {
                         .map(sent -> List.of(
                                 words.number(sent.words.get(3)),
                                 words.message(sent.words) + TraceWords.fields(sent.words),
-                                sent.hasArrived ? "arrives" : "lost"))
+                                sent.fate()))
                         .toList(),
                 "remarks",
                 step.remarks,

@@ -4,6 +4,7 @@
 const DRAWN_STEPS_MAX = 400;
 const LANE_ENTRIES_MAX = 5;
 const TABLE_ENTRIES_MAX = 16;
+const FATES = { arrives: "", lost: " It does not arrive.", needless: " Only an equal message, sent a moment earlier, arrives." };
 const TERM_COLOURS = ["#d5d5d5", "#9fd8a3", "#ffe082", "#9cc9f5", "#f5a9b8", "#c9b3f0", "#ffbe85", "#8fdcd6", "#d4e157"];
 
 const byId = id => document.getElementById(id);
@@ -98,7 +99,7 @@ function drawDetails(step) {
   const say = text => add(byId("details"), "div", {}, text);
   if (step.source.length) say(`The ${step.client ? "request" : "message"} was sent in step ${step.source[0]}.`);
   for (const [to, text, fate] of step.sent) {
-    say(`To ${to ? `m${to}` : "a new member"}: ${text}.${fate === "arrives" ? "" : " It does not arrive."}`);
+    say(`To ${to ? `m${to}` : "a new member"}: ${text}.${FATES[fate]}`);
   }
   step.remarks.forEach(say);
 }
@@ -135,7 +136,7 @@ function drawMessages(step, heights) {
   } else if (sourceStep) {
     addPath(`M${laneX(sourceMember)} ${sourceY ?? y - 14}L${x} ${y}`, sourceY ? "arrow" : "arrow cut");
   }
-  for (const to of new Set(step.sent.filter(([, , fate]) => fate !== "arrives").map(([to]) => to))) {
+  for (const to of new Set(step.sent.filter(([, , fate]) => fate === "lost").map(([to]) => to))) {
     const lanes = members.includes(to) ? (laneX(to) - x) / laneWidth : 1;
     const endX = x + Math.sign(lanes) * 6 + lanes * 12;
     addPath(`M${x} ${y}Q${x} ${y + 16} ${endX} ${y + 16}m-3 -3l6 6m0 -6l-6 6`, "loss");
