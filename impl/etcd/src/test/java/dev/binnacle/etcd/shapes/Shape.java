@@ -59,13 +59,15 @@ record Shape(
     private static Shape draw(SplittableRandom random, Watched watched, int valueBytes) {
         Set<Habit> habits = EnumSet.allOf(Habit.class);
         habits.removeIf(habit -> random.nextBoolean());
+        int keyCount = oneOf(random, 4, 40, 400);
+        int watchCountMin = watched == Watched.OWN_KEY || watched == Watched.OWN_RANGE ? keyCount : 1;
         return new Shape(
-                oneOf(random, 4, 40, 400),
+                keyCount,
                 oneOf(random, 12, 12, 500),
                 valueBytes,
                 oneOf(random, 4, 40, 400),
                 oneOf(random, 1, 1, 4),
-                oneOf(random, 1, 40, 400),
+                Math.max(watchCountMin, oneOf(random, 1, 40, 400)),
                 watched,
                 oneOf(random, 0, 1, 100),
                 oneOf(random, 1, 4),
