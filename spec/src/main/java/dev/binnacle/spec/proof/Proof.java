@@ -9,7 +9,7 @@ import java.util.List;
  * {@code NAME.premises} what {@link KnownPremises} says.
  */
 public final class Proof {
-    private static final List<String> NAMES = List.of("raft", "keyspace", "watch", "lease", "founding");
+    private static final List<String> NAMES = List.of("raft", "keyspace", "watch", "lease", "founding", "permissions");
 
     private final String name;
 
