@@ -58,7 +58,7 @@ public final class UnjudgedParts {
                 parts.add("the service Lock");
             }
             parts.add("the service Election");
-            if (!isDecided(results, "auth")) {
+            if (!isDecided(results, "auth") && !isDecided(results, "revocation")) {
                 parts.add("authentication");
             }
         }

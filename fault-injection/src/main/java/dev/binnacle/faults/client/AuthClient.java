@@ -5,13 +5,21 @@ import dev.binnacle.etcd.api.AuthDisableRequest;
 import dev.binnacle.etcd.api.AuthEnableRequest;
 import dev.binnacle.etcd.api.AuthGrpc;
 import dev.binnacle.etcd.api.AuthRoleAddRequest;
+import dev.binnacle.etcd.api.AuthRoleGetRequest;
 import dev.binnacle.etcd.api.AuthRoleGrantPermissionRequest;
+import dev.binnacle.etcd.api.AuthRoleListRequest;
+import dev.binnacle.etcd.api.AuthStatusRequest;
 import dev.binnacle.etcd.api.AuthUserAddRequest;
+import dev.binnacle.etcd.api.AuthUserGetRequest;
 import dev.binnacle.etcd.api.AuthUserGrantRoleRequest;
+import dev.binnacle.etcd.api.AuthUserListRequest;
 import dev.binnacle.etcd.api.AuthenticateRequest;
 import dev.binnacle.etcd.api.Permission;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Manages users through one connection. Each user has a role of the same name, and the name as password. All methods
@@ -63,6 +71,64 @@ public record AuthClient(MemberClient member) {
                 .build());
     }
 
+    /** Whether an error says that a request has no token, or one that is too old. */
+    public static boolean asksForLogin(String error) {
+        return Stream.of("user name is empty", "invalid auth token", "auth store is old")
+                .anyMatch(error::contains);
+    }
+
+    /** Returns false if the member cannot log anybody in now. */
+    public boolean tryToLogInAsRoot() {
+        try {
+            useToken(tokenOf(ROOT));
+            return true;
+        } catch (StatusRuntimeException e) {
+            return false;
+        }
+    }
+
+    /** Returns a token, and leaves that of the connection alone. */
+    public String tokenOf(String user) {
+        return stub().authenticate(AuthenticateRequest.newBuilder()
+                        .setName(user)
+                        .setPassword(user)
+                        .build())
+                .getToken();
+    }
+
+    public void useToken(String token) {
+        member.setToken(token);
+    }
+
+    /** All users with their roles and all roles with their permissions, as this member has them. */
+    public List<String> describeAll() {
+        List<String> lines = new ArrayList<>();
+        for (String user :
+                stub().userList(AuthUserListRequest.getDefaultInstance()).getUsersList()) {
+            lines.add("user " + user + " "
+                    + stub().userGet(AuthUserGetRequest.newBuilder()
+                                    .setName(user)
+                                    .build())
+                            .getRolesList());
+        }
+        for (String role :
+                stub().roleList(AuthRoleListRequest.getDefaultInstance()).getRolesList()) {
+            lines.add("role " + role + " "
+                    + stub()
+                            .roleGet(AuthRoleGetRequest.newBuilder()
+                                    .setRole(role)
+                                    .build())
+                            .getPermList()
+                            .stream()
+                            .map(each ->
+                                    each.getPermType() + " " + each.getKey().toStringUtf8())
+                            .toList());
+        }
+        lines.add("auth revision "
+                + stub().authStatus(AuthStatusRequest.getDefaultInstance()).getAuthRevision());
+        return lines;
+    }
+
     public void enable() {
         stub().authEnable(AuthEnableRequest.getDefaultInstance());
     }
@@ -73,7 +139,7 @@ public record AuthClient(MemberClient member) {
         }
     }
 
-    private AuthGrpc.AuthBlockingStub stub() {
+    public AuthGrpc.AuthBlockingStub stub() {
         return member.authStub(TIMEOUT_MS);
     }
 

@@ -33,6 +33,16 @@ public final class ErrorClassifier {
                     "the member rejected the request as malformed"),
             new ErrorRule(Status.Code.UNIMPLEMENTED, "", CallResult.OutcomeKind.FAIL, "no such method"),
             new ErrorRule(
+                    Status.Code.UNAUTHENTICATED,
+                    "invalid auth token",
+                    CallResult.OutcomeKind.FAIL,
+                    "rejected on receipt"),
+            new ErrorRule(
+                    Status.Code.PERMISSION_DENIED,
+                    "permission denied",
+                    CallResult.OutcomeKind.FAIL,
+                    "rejected on receipt or when applied"),
+            new ErrorRule(
                     Status.Code.NOT_FOUND,
                     "lease not found",
                     CallResult.OutcomeKind.FAIL,

@@ -2,6 +2,7 @@ package dev.binnacle.faults.cluster;
 
 import dev.binnacle.etcd.api.StatusRequest;
 import dev.binnacle.etcd.api.StatusResponse;
+import dev.binnacle.faults.client.AuthClient;
 import dev.binnacle.faults.client.MemberClient;
 import dev.binnacle.faults.host.HostCapabilities;
 import dev.binnacle.faults.network.Link;
@@ -215,6 +216,9 @@ public final class CampaignCluster implements AutoCloseable {
         try {
             return client(member).maintenanceStub(STATUS_TIMEOUT_MS).status(StatusRequest.getDefaultInstance());
         } catch (StatusRuntimeException e) {
+            if (AuthClient.asksForLogin(String.valueOf(e.getMessage()))) {
+                new AuthClient(client(member)).tryToLogInAsRoot(); // a workload has enabled authentication
+            }
             client(member).resetConnectBackoff();
             return null;
         }

@@ -4,6 +4,7 @@ import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.etcd.api.DefragmentRequest;
 import dev.binnacle.etcd.api.MoveLeaderRequest;
 import dev.binnacle.etcd.api.StatusResponse;
+import dev.binnacle.faults.client.AuthClient;
 import dev.binnacle.faults.client.CallResult;
 import dev.binnacle.faults.client.ErrorClassifier;
 import dev.binnacle.faults.cluster.CampaignCluster;
@@ -138,6 +139,7 @@ final class AdminOperations {
                 other -> FaultWrites.withoutEffect(cluster.client(other), 0));
         cluster.terminate(member);
         return writes.stop().stream()
+                .filter(failure -> !AuthClient.asksForLogin(failure)) // a workload has changed the users
                 .map(failure -> "a write while " + member + " stopped, through " + failure)
                 .toList();
     }

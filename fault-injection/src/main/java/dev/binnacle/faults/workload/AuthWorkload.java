@@ -6,6 +6,7 @@ import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * Enables authentication. In each step, root permits a user one more key, and the user writes it for a while. Members
@@ -17,7 +18,7 @@ final class AuthWorkload implements Workload {
     private static final int WRITES_PER_KEY = 50;
     private static final long WRITE_INTERVAL_MS = 20;
     private static final long RETRY_PAUSE_MS = 200;
-    private static final int DISABLE_ATTEMPTS_MAX = 20;
+    private static final int ATTEMPTS_MAX = 20;
 
     private final AtomicLong keys = new AtomicLong();
     private final AtomicLong forbiddenWriteCount = new AtomicLong();
@@ -82,12 +83,17 @@ final class AuthWorkload implements Workload {
     /** Disables authentication, so that the checks can read the members. */
     @Override
     public void cleanUp(RecordedClient client) {
+        retry(client, AuthClient::disable);
+    }
+
+    /** Repeats requests that a member cannot serve yet after its faults. */
+    static void retry(RecordedClient client, Consumer<AuthClient> requests) {
         for (int attempt = 1; ; attempt++) {
             try {
-                new AuthClient(client.connection()).disable();
+                requests.accept(new AuthClient(client.connection()));
                 return;
             } catch (StatusRuntimeException e) {
-                if (attempt == DISABLE_ATTEMPTS_MAX) {
+                if (attempt == ATTEMPTS_MAX) {
                     throw e;
                 }
                 client.replaceClient();

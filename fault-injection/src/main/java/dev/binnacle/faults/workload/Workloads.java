@@ -34,6 +34,8 @@ public final class Workloads {
         BY_NAME.put("watch-slow", SlowWatchWorkload::new);
         BY_NAME.put("txn-long", LongTransactionWorkload::new);
         BY_NAME.put("auth", AuthWorkload::new);
+        BY_NAME.put("revocation", () -> new RevocationWorkload(true));
+        BY_NAME.put("auth-changes", () -> new RevocationWorkload(false));
     }
 
     /** Names that older scenarios contain, with the current ones. */
@@ -60,8 +62,15 @@ public final class Workloads {
     public static final List<String> LOW_RATE = List.of("large", "txn-long");
 
     /** Further workloads that every correct store passes. They run only if a scenario names them. */
-    public static final List<String> ON_REQUEST =
-            List.of("watch-long", "watch-future", "watch-slow", "future-range", "tombstone", "auth");
+    public static final List<String> ON_REQUEST = List.of(
+            "watch-long",
+            "watch-future",
+            "watch-slow",
+            "future-range",
+            "tombstone",
+            "auth",
+            "revocation",
+            "auth-changes");
 
     /** Workloads of clients with wrong assumptions, which no store passes. */
     public static final List<String> KNOWN_ISSUES = List.of("lock-unfenced", "serializable-as-linearizable");
