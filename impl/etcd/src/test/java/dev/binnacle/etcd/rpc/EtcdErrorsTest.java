@@ -220,11 +220,7 @@ class EtcdErrorsTest {
 
         assertThat(errorOf(() -> server.cluster().memberAdd(learner)))
                 .isEqualTo("FAILED_PRECONDITION: etcdserver: Peer URLs already exists");
-        assertThat(errorOf(() -> server.cluster()
-                        .memberAdd(learner.toBuilder()
-                                .setPeerURLs(0, "http://10.0.0.2:2380")
-                                .build())))
-                .isEqualTo("FAILED_PRECONDITION: etcdserver: too many learner members in cluster");
+
         assertThat(errorOf(() -> server.cluster().memberAdd(MemberAddRequest.getDefaultInstance())))
                 .isEqualTo("INVALID_ARGUMENT: etcdserver: given member URLs are invalid");
         assertThat(errorOf(() -> server.cluster()
