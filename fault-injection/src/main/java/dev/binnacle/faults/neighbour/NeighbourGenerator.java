@@ -75,7 +75,7 @@ final class NeighbourGenerator {
                 watch(connectionCount, keys.count() * between(1, 4), PAUSES, WATCHES_THE_RANGE);
             }
             case WATCHED_DELETE -> {
-                keys = largeKeys(between(200, 20_000), between(20_000_000, 150_000_000));
+                keys = largeKeys(between(200, 20_000), between(60_000_000, 150_000_000));
                 watch(keys.count(), 1, WANTS_PREVIOUS_VALUES, DELETES_ITS_KEYS);
             }
             case PAUSED_READS -> {
