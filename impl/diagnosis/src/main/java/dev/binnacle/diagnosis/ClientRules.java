@@ -19,10 +19,6 @@ record ClientRules(ObservedCluster cluster, boolean hasOtherCause) {
     private static final int SLOW_COUNT_MIN = 3;
 
     private static final double SLOW_SHARE_MIN = 0.01;
-    /**
-     * The only client of a store holds all that is in use, which matters only if that is a notable part of the limit.
-     */
-    private static final double NOTABLE_SHARE = 0.01;
 
     List<ClusterFinding> findings() {
         return Stream.of(holders(), refusals(), waits())
@@ -129,26 +125,29 @@ record ClientRules(ObservedCluster cluster, boolean hasOtherCause) {
         member.after().samples().of(DiagnosedMetric.LARGEST_HOLDER).forEach(holder -> {
             String resource = holder.label("resource");
             double limit = member.now(DiagnosedMetric.RESOURCE_LIMIT, "resource", resource);
-            double used = member.now(DiagnosedMetric.RESOURCE_USED, "resource", resource);
+
             // One large response holds much for a moment.
             double lasting = Math.min(
                     holder.value(),
                     member.before().samples().value(DiagnosedMetric.LARGEST_HOLDER, "resource", resource));
-            if (lasting > limit / 2
-                    || (doClientsSuffer && holder.value() > Math.max(used / 2, NOTABLE_SHARE * limit))) {
+            if (lasting > limit / 2 || (doClientsSuffer && lasting > 0)) {
                 evidence.add("The client at %s holds %s of %s, whose limit is %s."
                                 .formatted(
                                         holder.label("address"),
                                         amount(resource, holder.value()),
                                         member.name(),
                                         amount(resource, limit))
-                        + namesOf(member, holder));
+                        + namesOf(member, holder)
+                                .orElse(
+                                        lasting > limit / 2
+                                                ? " The log of the member has its user and its keys."
+                                                : ""));
             }
         });
         return evidence;
     }
 
-    private static String namesOf(ObservedMember member, Series holder) {
+    private static Optional<String> namesOf(ObservedMember member, Series holder) {
         return member.after()
                 .samples()
                 .of(DiagnosedMetric.HOLDER_NAMES, "resource", holder.label("resource"))
@@ -157,8 +156,7 @@ record ClientRules(ObservedCluster cluster, boolean hasOtherCause) {
                 .map(names -> (names.label("user").isEmpty() ? "" : " Its user is " + names.label("user") + ".")
                         + (names.label("prefix").isEmpty()
                                 ? ""
-                                : " Its keys begin with \"" + names.label("prefix") + "\"."))
-                .orElse(" The log of the member has its user and its keys.");
+                                : " Its keys begin with \"" + names.label("prefix") + "\"."));
     }
 
     private static String amount(String resource, double value) {

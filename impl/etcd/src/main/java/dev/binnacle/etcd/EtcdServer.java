@@ -2,6 +2,7 @@ package dev.binnacle.etcd;
 
 import dev.binnacle.etcd.gateway.JsonGateway;
 import dev.binnacle.etcd.http.HttpService;
+import dev.binnacle.etcd.monitoring.ClientUsage;
 import dev.binnacle.etcd.monitoring.DebugEndpoints;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.RpcMetrics;
@@ -90,10 +91,12 @@ public final class EtcdServer implements AutoCloseable {
                 ? new JsonGateway(
                         services.definitions(), services.readExecutor(), authenticatesByCertificate, endpoints)
                 : endpoints;
+        ClientUsage usage = new ClientUsage(listeners.clientLimiter(), listeners.memory());
+        usage.register(registry, metrics::overloadCount);
         EtcdServer server = new EtcdServer(listeners, services);
         try {
             listeners.listen(
-                    services.definitions(),
+                    services.definitionsWith(usage),
                     new HttpAccessFilter(
                             config.httpAccess(),
                             (request, exchange) -> (server.acceptsCalls ? http : new StartingGateway(endpoints))

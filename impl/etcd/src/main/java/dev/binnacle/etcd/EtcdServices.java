@@ -15,6 +15,7 @@ import dev.binnacle.etcd.kv.RangeStreamHandler;
 import dev.binnacle.etcd.maintenance.ClusterService;
 import dev.binnacle.etcd.maintenance.MaintenanceService;
 import dev.binnacle.etcd.memory.Share;
+import dev.binnacle.etcd.monitoring.ClientUsage;
 import dev.binnacle.etcd.monitoring.EndpointMetrics;
 import dev.binnacle.etcd.monitoring.HealthService;
 import dev.binnacle.etcd.monitoring.MemberMetrics;
@@ -45,6 +46,7 @@ import dev.binnacle.store.command.RequestValidator;
 import io.grpc.ServerServiceDefinition;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The gRPC services and the monitoring endpoints of one member, without sockets. {@link EtcdServer} adds those. */
 public final class EtcdServices implements AutoCloseable {
@@ -56,6 +58,7 @@ public final class EtcdServices implements AutoCloseable {
     private final EndpointMetrics endpointMetrics;
     private final ReadExecutor readExecutor;
     private final PasswordHasher passwordHasher;
+    private final MethodFactory methods;
     private final List<ServerServiceDefinition> definitions;
 
     /** @param metrics registered in {@code registry}, which also receives the other metrics of the services */
@@ -78,7 +81,7 @@ public final class EtcdServices implements AutoCloseable {
                 new LeaderMonitor(member, streamingCalls, environment.timer(), config.electionTimeout());
         ServiceContext context = createContext(config.limits());
         MemberMetrics.register(registry, member, context.commandRunner(), leaderMonitor);
-        MethodFactory methods = new MethodFactory(
+        this.methods = new MethodFactory(
                 new CallPreconditions(
                         member,
                         metrics,
@@ -149,6 +152,12 @@ public final class EtcdServices implements AutoCloseable {
     /** Health checks, metrics and, with {@code hasVersion}, the version. */
     public HttpService endpoints(boolean hasVersion) {
         return new MonitoringEndpoints(member, endpointMetrics, registry, readExecutor, hasVersion);
+    }
+
+    /** etcd's services, and the one that only a server with sockets has. */
+    List<ServerServiceDefinition> definitionsWith(ClientUsage usage) {
+        return Stream.concat(definitions.stream(), Stream.of(usage.definition(methods, readExecutor)))
+                .toList();
     }
 
     ReadExecutor readExecutor() {

@@ -71,6 +71,7 @@ final class Listeners {
     private final ServerConfig config;
     private final ServerStreamTracer.Factory byteCounter;
     private final MemoryAccount memory;
+    private final ConnectionLimiter clientLimiter = ConnectionLimiter.forClients();
     private final EventLoopGroup acceptors;
     private final EventLoopGroup eventLoops;
     private final List<Server> clientServers = new ArrayList<>();
@@ -86,6 +87,10 @@ final class Listeners {
         acceptors = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("etcd-accept", true), io);
         eventLoops = new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory("etcd-io", true), io);
         memory = new MemoryAccount(config.limits().heapBytes(), indexBytes, acceptors, System::nanoTime);
+    }
+
+    ConnectionLimiter clientLimiter() {
+        return clientLimiter;
     }
 
     MemoryAccount memory() {
@@ -104,7 +109,7 @@ final class Listeners {
             BooleanSupplier acceptsCalls)
             throws IOException {
         ServerConfig.ListenUrls addresses = config.addresses();
-        ConnectionLimiter clientLimiter = ConnectionLimiter.forClients();
+
         ConnectionLimiter metricsLimiter = ConnectionLimiter.forMetrics();
         PortProtocols clientProtocols =
                 addresses.clientHttpUrls().isEmpty() ? PortProtocols.GRPC_AND_HTTP : PortProtocols.GRPC;

@@ -6,8 +6,12 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +37,8 @@ public final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     private final int countMax;
     private final String remedy;
     private final Semaphore permits;
+    private final Set<Channel> open = ConcurrentHashMap.newKeySet();
+    private final LongAdder refusals = new LongAdder();
     private volatile long nextWarningNs = System.nanoTime();
 
     private ConnectionLimiter(String port, long countMax, String remedy) {
@@ -59,6 +65,18 @@ public final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
         return new ConnectionLimiter("metrics", Math.min(openFilesMax() / 16, OTHER_CONNECTIONS_MAX), "");
     }
 
+    public int countMax() {
+        return countMax;
+    }
+
+    public List<Channel> openConnections() {
+        return List.copyOf(open);
+    }
+
+    public long refusalCount() {
+        return refusals.sum();
+    }
+
     private static long openFilesMax() {
         long count = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
                 ? system.getMaxFileDescriptorCount()
@@ -70,9 +88,14 @@ public final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object accepted) {
         Channel connection = (Channel) accepted;
         if (permits.tryAcquire()) {
-            var unused = connection.closeFuture().addListener(closed -> permits.release());
+            open.add(connection);
+            var unused = connection.closeFuture().addListener(closed -> {
+                open.remove(connection);
+                permits.release();
+            });
             context.fireChannelRead(connection);
         } else {
+            refusals.increment();
             warn(connection);
             // On this thread: it could accept connections faster than an event loop closes them.
             connection.unsafe().closeForcibly();

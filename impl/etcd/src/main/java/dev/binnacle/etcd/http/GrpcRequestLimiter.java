@@ -29,12 +29,17 @@ final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
     private final GrpcHttp2ConnectionHandler handler;
     private final MemoryAccount memory;
     private final Http2Connection.PropertyKey state;
-    private final ClientConnection connection = new ClientConnection();
+    private final ClientConnection connection;
     private final Reservation permits;
     private int permitCount;
 
-    GrpcRequestLimiter(GrpcHttp2ConnectionHandler handler, Http2FrameListener calls, MemoryAccount memory) {
+    GrpcRequestLimiter(
+            GrpcHttp2ConnectionHandler handler,
+            Http2FrameListener calls,
+            MemoryAccount memory,
+            ClientConnection connection) {
         super(calls);
+        this.connection = connection;
         this.handler = handler;
         this.memory = memory;
         this.permits = memory.of(Share.CALLS).newReservation(connection);

@@ -1,6 +1,5 @@
 package dev.binnacle.etcd.http;
 
-import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.Reservation;
 import io.netty.channel.ChannelHandlerContext;
@@ -45,7 +44,8 @@ final class Http1BodyLimiter extends ChannelInboundHandlerAdapter {
 
     private boolean tryAdd(ChannelHandlerContext context, HttpContent part) {
         if (reservation == null) {
-            reservation = memory.newReservation(new ClientConnection(), context.executor(), () -> refuse(context));
+            reservation = memory.newReservation(
+                    ClientConnections.of(context.channel()), context.executor(), () -> refuse(context));
         }
         return reservation.tryAddReceived(part.content().readableBytes());
     }

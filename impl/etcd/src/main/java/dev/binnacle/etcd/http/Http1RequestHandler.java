@@ -1,6 +1,5 @@
 package dev.binnacle.etcd.http;
 
-import dev.binnacle.etcd.memory.ClientConnection;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
@@ -36,7 +35,6 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
     private final LimitedHttpService httpService;
     private final HttpClientIdentity client;
     private final ArrayDeque<PendingHttpRequest> waiting = new ArrayDeque<>();
-    private final ClientConnection clientConnection = new ClientConnection();
     private @Nullable HttpExchange current;
     private Runnable afterResponse = () -> {};
     private boolean isInputClosed;
@@ -115,7 +113,7 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
             afterResponse.run();
             serveNext(context);
         });
-        current = new HttpExchange(context.executor(), clientConnection, responseWriter);
+        current = new HttpExchange(context.executor(), ClientConnections.of(context.channel()), responseWriter);
         if (pending.refusal() != null) {
             current.respond(pending.refusal());
         } else {

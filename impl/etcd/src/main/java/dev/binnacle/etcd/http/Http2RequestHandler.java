@@ -1,6 +1,5 @@
 package dev.binnacle.etcd.http;
 
-import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.memory.Share;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
@@ -33,7 +32,6 @@ final class Http2RequestHandler extends Http2FrameListenerDecorator {
     private final LimitedHttpService httpService;
     private final HttpClientIdentity client;
     private final boolean handlesAllStreams;
-    private final ClientConnection clientConnection = new ClientConnection();
     private final IntObjectMap<PartialHttpRequest> requests = new IntObjectHashMap<>();
     private final IntObjectMap<HttpExchange> exchanges = new IntObjectHashMap<>();
 
@@ -99,7 +97,7 @@ final class Http2RequestHandler extends Http2FrameListenerDecorator {
                     .requestMemory()
                     .of(Share.REQUESTS)
                     .newReservation(
-                            clientConnection,
+                            ClientConnections.of(context.channel()),
                             context.executor(),
                             () -> refuse(context, streamId, LimitedHttpService.NO_MEMORY));
             requests.put(streamId, new PartialHttpRequest(headers, new ByteArrayOutputStream(0), memory));
@@ -204,7 +202,9 @@ final class Http2RequestHandler extends Http2FrameListenerDecorator {
 
     private HttpExchange open(ChannelHandlerContext context, int streamId, boolean isHead) {
         HttpExchange exchange = new HttpExchange(
-                context.executor(), clientConnection, new Http2ResponseWriter(connection, context, streamId, isHead));
+                context.executor(),
+                ClientConnections.of(context.channel()),
+                new Http2ResponseWriter(connection, context, streamId, isHead));
         exchanges.put(streamId, exchange);
         return exchange;
     }

@@ -4,7 +4,6 @@ import dev.binnacle.etcd.direct.CallReset;
 import dev.binnacle.etcd.direct.DirectCallHandler;
 import dev.binnacle.etcd.direct.DirectMethods;
 import dev.binnacle.etcd.direct.Http2CallReset;
-import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.tls.AlertDelivery;
 import dev.binnacle.tls.ClientCommonName;
@@ -134,7 +133,8 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
         GrpcRequestLimiter calls = new GrpcRequestLimiter(
                 grpcHandler,
                 new DirectCallHandler(grpcHandler, callReset, directMethods, attributes),
-                httpService.requestMemory());
+                httpService.requestMemory(),
+                ClientConnections.of(context.channel()));
         grpcHandler.decoder().frameListener(calls);
         if (protocols != SharedPortNegotiator.PortProtocols.GRPC) {
             boolean handlesAllStreams = protocols == SharedPortNegotiator.PortProtocols.HTTP;
@@ -153,7 +153,7 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
         EventExecutor eventLoop = context.channel().eventLoop();
         Attributes.Builder attributes = Attributes.newBuilder()
                 .set(SharedPortNegotiator.EVENT_LOOP, eventLoop)
-                .set(SharedPortNegotiator.CONNECTION, new ClientConnection())
+                .set(SharedPortNegotiator.CONNECTION, ClientConnections.of(context.channel()))
                 .set(SharedPortNegotiator.CALL_RESET, callReset)
                 .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, context.channel().remoteAddress())
                 .set(Grpc.TRANSPORT_ATTR_LOCAL_ADDR, context.channel().localAddress());

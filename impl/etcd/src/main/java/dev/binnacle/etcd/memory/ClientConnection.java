@@ -6,6 +6,17 @@ import java.util.concurrent.atomic.AtomicLongArray;
 public final class ClientConnection {
     private final AtomicLongArray heldBytes = new AtomicLongArray(Share.values().length);
 
+    private final UsualRequest usualCall = new UsualRequest();
+    private final UsualRequest usualWatch = new UsualRequest();
+
+    public UsualRequest usualCall() {
+        return usualCall;
+    }
+
+    public UsualRequest usualWatch() {
+        return usualWatch;
+    }
+
     public long heldBytes(Share share) {
         return heldBytes.get(share.ordinal());
     }

@@ -12,6 +12,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -35,6 +36,7 @@ public final class ClientMemory {
     private static final Logger LOG = LoggerFactory.getLogger(ClientMemory.class);
 
     final Share share;
+    final LongAdder shortfalls = new LongAdder();
     final LongSupplier clockNs;
     final Set<Reservation> waitingForClients = ConcurrentHashMap.newKeySet();
     private final LongSupplier sizeBytesMax;
@@ -74,6 +76,11 @@ public final class ClientMemory {
      */
     public Reservation newReservation(ClientConnection connection, Executor eventLoop, Runnable endCall) {
         return new Reservation(this, connection, eventLoop, endCall);
+    }
+
+    /** How often {@link Reservation#tryAdd} has failed. */
+    public long shortfallCount() {
+        return shortfalls.sum();
     }
 
     /** With the reserve. */

@@ -47,6 +47,9 @@ public final class Reservation {
     public boolean tryAdd(long sizeBytes) {
         boolean isAdded = sizeBytes == 0 || tryTake(sizeBytes);
         releaseIfClosed();
+        if (!isAdded) {
+            memory.shortfalls.increment();
+        }
         return isAdded;
     }
 

@@ -38,6 +38,10 @@ final class MethodMetrics {
         this.slowCalls = slowCalls;
     }
 
+    long overloadCount() {
+        return refusals.overloadCount();
+    }
+
     void countStarted() {
         started.inc();
     }

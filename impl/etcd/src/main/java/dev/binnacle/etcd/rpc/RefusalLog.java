@@ -6,6 +6,9 @@ import io.grpc.Status;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,9 +24,20 @@ final class RefusalLog {
 
     private final Map<Status.Code, Logged> logged = new EnumMap<>(Status.Code.class); // guarded by this
 
+    private final LongAdder overloads = new LongAdder();
+
+    /** The refusals that other requests have caused; not those of a request that is too large, or of a full store. */
+    long overloadCount() {
+        return overloads.sum();
+    }
+
     void record(ServerCall<?, ?> call, Status status, long nowNs) {
         String remedy = status.isOk() ? "" : remedyFor(status);
         if (!remedy.isEmpty()) {
+            if (Stream.of(EtcdErrors.TOO_MANY_REQUESTS, EtcdErrors.RESPONSE_MEMORY_FULL)
+                    .anyMatch(overload -> Objects.equals(overload.getDescription(), status.getDescription()))) {
+                overloads.increment();
+            }
             write(call, status, remedy, nowNs);
         }
     }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongFunction;
 import java.util.regex.Pattern;
 
@@ -39,6 +40,7 @@ public final class RpcMetrics {
     private final Histogram handlingSeconds;
     private final boolean measuresStreams;
     private final SlowCalls slowCalls;
+    private final List<MethodMetrics> methods = new CopyOnWriteArrayList<>();
     private final CounterDataPoint receivedBytes;
     private final CounterDataPoint sentBytes;
     private final Map<String, CounterDataPoint> clientRequestsByKind = new ConcurrentHashMap<>();
@@ -100,7 +102,7 @@ public final class RpcMetrics {
         CounterDataPoint[] handledByCode = CODE_LABELS.stream()
                 .map(code -> handled.labelValues(type, service, name, code))
                 .toArray(CounterDataPoint[]::new);
-        return new MethodMetrics(
+        MethodMetrics metrics = new MethodMetrics(
                 started.labelValues(type, service, name),
                 received.labelValues(type, service, name),
                 sent.labelValues(type, service, name),
@@ -109,6 +111,13 @@ public final class RpcMetrics {
                         ? handlingSeconds.labelValues(type, service, name)
                         : null,
                 slowCalls);
+        methods.add(metrics);
+        return metrics;
+    }
+
+    /** How many calls were refused because the member had too much to do or to send. */
+    public long overloadCount() {
+        return methods.stream().mapToLong(MethodMetrics::overloadCount).sum();
     }
 
     private static String typeLabel(MethodDescriptor.MethodType type) {

@@ -1,7 +1,14 @@
 package dev.binnacle.etcd.rpc;
 
+import com.google.protobuf.ByteString;
+import dev.binnacle.etcd.api.DeleteRangeRequest;
+import dev.binnacle.etcd.api.PutRequest;
+import dev.binnacle.etcd.api.RangeRequest;
+import dev.binnacle.etcd.api.RequestOp;
+import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.etcd.http.SharedPortNegotiator;
 import dev.binnacle.etcd.memory.ClientMemory;
+import dev.binnacle.etcd.memory.UsualRequest;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -68,12 +75,33 @@ public final class UnaryCallHandler<Q, R> implements ServerCallHandler<ReceivedM
 
     private void serve(Q request, UnaryCall<R> call) {
         try {
+            UsualRequest usual = call.connection().usualCall();
+            if (usual.countRequest()) {
+                usual.addSample(call.credentials().login().user(), firstKeyOf(request));
+            }
             handler.handle(request, call);
         } catch (InvalidRequestException e) {
             call.fail(e.status());
         } catch (RuntimeException | Error e) {
             call.fail(e);
         }
+    }
+
+    private static ByteString firstKeyOf(Object request) {
+        if (request instanceof RangeRequest range) {
+            return range.getKey();
+        } else if (request instanceof PutRequest put) {
+            return put.getKey();
+        } else if (request instanceof DeleteRangeRequest delete) {
+            return delete.getKey();
+        } else if (request instanceof TxnRequest txn && txn.getSuccessCount() > 0) {
+            RequestOp first = txn.getSuccess(0); // at most one of these keys is not empty
+            return first.getRequestPut()
+                    .getKey()
+                    .concat(first.getRequestRange().getKey())
+                    .concat(first.getRequestDeleteRange().getKey());
+        }
+        return ByteString.EMPTY;
     }
 
     private final class UnaryRequestListener extends ServerCall.Listener<ReceivedMessage<Q>> {

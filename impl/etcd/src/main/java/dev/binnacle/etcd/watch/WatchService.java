@@ -7,6 +7,7 @@ import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.etcd.memory.MemoryAccount;
 import dev.binnacle.etcd.memory.Share;
+import dev.binnacle.etcd.memory.UsualRequest;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.MemberApi.WatchStreamHandle;
@@ -119,6 +120,10 @@ public final class WatchService {
          * A rejected watch also goes to the store, which responds in the order of the requests. The stream stays open.
          */
         private void create(WatchCreateRequest request, Credentials caller, @Nullable Status error) {
+            UsualRequest usual = stream.connection().usualWatch();
+            if (usual.countRequest()) {
+                usual.addSample(caller.login().user(), request.getKey());
+            }
             if (!watches.tryRequest(
                     request.getFragment(),
                     request.getKey().size() + request.getRangeEnd().size())) {

@@ -1,5 +1,7 @@
 package dev.binnacle.inspect.diagnose;
 
+import com.google.protobuf.Empty;
+import com.google.protobuf.Struct;
 import dev.binnacle.diagnosis.ClusterFacts.Contact;
 import dev.binnacle.diagnosis.ClusterFacts.Reading;
 import dev.binnacle.diagnosis.DiagnosedMetric;
@@ -12,6 +14,7 @@ import dev.binnacle.etcd.api.MemberListRequest;
 import dev.binnacle.etcd.api.MemberListResponse;
 import dev.binnacle.etcd.api.StatusRequest;
 import dev.binnacle.etcd.api.StatusResponse;
+import dev.binnacle.etcd.monitoring.ClientUsage;
 import dev.binnacle.inspect.source.ClusterClient;
 import dev.binnacle.tls.TlsFiles;
 import dev.binnacle.tls.TlsProtocols;
@@ -29,6 +32,7 @@ import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -106,7 +110,36 @@ final class EndpointReader implements AutoCloseable {
                 .orTimeout(timeoutMs, TimeUnit.MILLISECONDS);
         return timed(page)
                 .thenCombine(timed(calls), (metrics, status) -> readingOf(metrics, status, timeoutMs))
-                .thenCombine(TrialClient.run(loggedIn, calls, timeoutMs), Reading::with);
+                .thenCombine(TrialClient.run(loggedIn, calls, timeoutMs), Reading::with)
+                .thenCombine(holderNames(timeoutMs), EndpointReader::withSeries);
+    }
+
+    /** Empty for etcd, for earlier builds, and without the role root. */
+    private CompletableFuture<List<Series>> holderNames(int timeoutMs) {
+        return loggedIn.thenCompose(calls -> TrialClient.firstResponse(
+                        calls, ClientUsage.HOLDERS_METHOD, Empty.getDefaultInstance(), timeoutMs))
+                .orTimeout(timeoutMs, TimeUnit.MILLISECONDS)
+                .exceptionally(failure -> Struct.getDefaultInstance())
+                .thenApply(holders -> holders.getFieldsMap().entrySet().stream()
+                        .map(holder ->
+                                namesOf(holder.getKey(), holder.getValue().getStructValue()))
+                        .toList());
+    }
+
+    private static Series namesOf(String resource, Struct holder) {
+        Map<String, String> labels = new HashMap<>(Map.of("resource", resource));
+        holder.getFieldsMap().forEach((name, text) -> labels.put(name, text.getStringValue()));
+        return new Series(DiagnosedMetric.HOLDER_NAMES, labels, 1);
+    }
+
+    private static Reading withSeries(Reading reading, List<Series> more) {
+        return new Reading(
+                reading.endpoint(),
+                reading.timeMs(),
+                reading.contact(),
+                reading.failure(),
+                reading.samples().orElse(more),
+                reading.trial());
     }
 
     private CompletableFuture<MetricsPage> fetch(int timeoutMs) {

@@ -1,29 +1,23 @@
 package dev.binnacle.inspect.diagnose;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.protobuf.ByteString;
 import dev.binnacle.etcd.api.WatchCreateRequest;
 import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.etcd.api.WatchResponse;
+import dev.binnacle.etcd.memory.UsualRequest;
 import io.grpc.Channel;
 import io.grpc.stub.StreamObserver;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Watches all keys and counts their changes by prefix, so that the members need not count. Thread-safe. */
 final class PrefixCounter implements StreamObserver<WatchResponse> {
     private static final int PREFIX_COUNT_MAX = 10_000;
-    private static final int PREFIX_BYTES_MAX = 200;
     private static final int SHOWN_COUNT = 10;
     private static final String OTHERS = "(other prefixes)";
-    /** Up to two folders, as in {@code /registry/pods/}; else a name up to its first separator or digit. */
-    private static final Pattern PREFIX = Pattern.compile("/?(?:[^/]+/){1,2}|[^:._0-9-]+[:._-]?|");
 
     // guarded by this
     private final Map<String, PrefixLoad> loads = new HashMap<>();
@@ -48,12 +42,6 @@ final class PrefixCounter implements StreamObserver<WatchResponse> {
                         .build());
     }
 
-    static String prefixOf(ByteString key) {
-        String text = key.substring(0, Math.min(key.size(), PREFIX_BYTES_MAX)).toString(UTF_8);
-        Matcher prefix = PREFIX.matcher(text);
-        return prefix.lookingAt() && !prefix.group().isEmpty() ? prefix.group() : text;
-    }
-
     @Override
     public synchronized void onNext(WatchResponse response) {
         if (response.getCanceled()) {
@@ -64,7 +52,7 @@ final class PrefixCounter implements StreamObserver<WatchResponse> {
             failure = "";
         }
         response.getEventsList().forEach(event -> {
-            String prefix = prefixOf(event.getKv().getKey());
+            String prefix = UsualRequest.prefixOf(event.getKv().getKey());
             String counted = loads.size() < PREFIX_COUNT_MAX || loads.containsKey(prefix) ? prefix : OTHERS;
             long bytes = (long) event.getKv().getKey().size()
                     + event.getKv().getValue().size();

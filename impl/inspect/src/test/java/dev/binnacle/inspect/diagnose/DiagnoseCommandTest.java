@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.protobuf.ByteString;
 import dev.binnacle.cli.Main;
+import dev.binnacle.etcd.memory.UsualRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -126,6 +127,6 @@ class DiagnoseCommandTest {
         "42, 42"
     })
     void a_prefix_has_at_most_two_folders_or_one_word(String key, String prefix) {
-        assertThat(PrefixCounter.prefixOf(ByteString.copyFromUtf8(key))).isEqualTo(prefix);
+        assertThat(UsualRequest.prefixOf(ByteString.copyFromUtf8(key))).isEqualTo(prefix);
     }
 }
