@@ -91,7 +91,7 @@ public final class EtcdServer implements AutoCloseable {
                 ? new JsonGateway(
                         services.definitions(), services.readExecutor(), authenticatesByCertificate, endpoints)
                 : endpoints;
-        ClientUsage usage = new ClientUsage(listeners.clientLimiter(), listeners.memory());
+        ClientUsage usage = new ClientUsage(listeners.clientLimiter(), listeners.memory(), System::nanoTime);
         usage.register(registry, metrics::overloadCount);
         EtcdServer server = new EtcdServer(listeners, services);
         try {

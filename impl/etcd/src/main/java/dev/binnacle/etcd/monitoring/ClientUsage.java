@@ -59,6 +59,7 @@ public final class ClientUsage {
 
     private final ConnectionLimiter limiter;
     private final MemoryAccount memory;
+    private final LongSupplier clockNs;
     private final List<ClientResource> resources = new ArrayList<>();
     private final Map<String, Long> warnedNs = new ConcurrentHashMap<>(); // by resource
 
@@ -78,9 +79,10 @@ public final class ClientUsage {
 
     private record LargestHolder(ClientResource resource, String address, long amount, UserAndPrefix names) {}
 
-    public ClientUsage(ConnectionLimiter limiter, MemoryAccount memory) {
+    public ClientUsage(ConnectionLimiter limiter, MemoryAccount memory, LongSupplier clockNs) {
         this.limiter = limiter;
         this.memory = memory;
+        this.clockNs = clockNs;
         resources.add(new ClientResource(
                 CONNECTIONS, () -> limiter.openConnections().size(), limiter::countMax, connection -> 1, true));
         for (Share share : Share.values()) {
@@ -193,7 +195,7 @@ public final class ClientUsage {
 
     /** When no connection is left, only the log can give an operator the names. */
     private void warnIfLarge(LargestHolder holder) {
-        long nowNs = System.nanoTime();
+        long nowNs = clockNs.getAsLong();
         if (holder.amount > holder.resource.limit.getAsLong() / 2
                 && nowNs - warnedNs.getOrDefault(holder.resource.name, nowNs - WARNING_INTERVAL_NS)
                         >= WARNING_INTERVAL_NS) {

@@ -24,7 +24,7 @@ class ClientUsageTest {
     private final ConnectionLimiter limiter = ConnectionLimiter.forMetrics();
     private final EmbeddedChannel port = new EmbeddedChannel(limiter);
     private final MemoryAccount memory = new MemoryAccount(64 << 20, () -> 0, port.eventLoop(), () -> 0);
-    private final ClientUsage usage = new ClientUsage(limiter, memory);
+    private final ClientUsage usage = new ClientUsage(limiter, memory, () -> 0);
 
     private Channel connect(String address) {
         Channel channel = new EmbeddedChannel() {
