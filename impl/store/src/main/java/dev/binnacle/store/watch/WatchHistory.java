@@ -113,7 +113,7 @@ final class WatchHistory {
         }
         if (unfinished != null && unfinished.from == from && unfinished.watcher.filter.compareTo(watcher.filter) == 0) {
             hub.place(watcher, from);
-            return 1 + recordsMax / KEPT_COUNT_MAX;
+            return 1L + recordsMax / KEPT_COUNT_MAX;
         }
         long sizeBytesMax = Math.min(BATCH_BYTES_MAX, 1 + WatchHub.heldBytesMax(view) / 2);
         return read(
