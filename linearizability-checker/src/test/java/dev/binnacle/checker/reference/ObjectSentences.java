@@ -3,6 +3,7 @@ package dev.binnacle.checker.reference;
 import dev.binnacle.history.Shape;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -135,6 +136,11 @@ final class ObjectSentences {
         if (sentence.startsWith("It needed the state")) {
             return isTrueOfNeededState(sentence);
         }
+        if (sentence.startsWith("It returned the value of")) {
+            Collection<?> returned =
+                    failing.result() instanceof Collection<?> elements ? elements : Arrays.asList(failing.result());
+            return failedCall(sentence).anyMatch(call -> returned.contains(call.argument()));
+        }
         if (sentence.startsWith("Without ")) {
             return hasOrder(initial, without(ofKey, sentence.startsWith("Without this") ? failing : calledAt(sentence)))
                     && isScoped(sentence);
@@ -175,6 +181,28 @@ final class ObjectSentences {
         return call.result() != null || List.of("read", "get", "dequeue").contains(call.f());
     }
 
+    /** The call that the sentence names as failed, if it is that, and if the failing operation could have seen it. */
+    private Stream<Call> failedCall(String sentence) {
+        int line = Integer.parseInt(
+                listed(sentence, " in line (\\d+)\\.").iterator().next());
+        return Stream.of(file.get(line - 2))
+                .filter(call -> (call.is("fail") || call.is("refused"))
+                        && Objects.equals(call.key(), failing.key())
+                        && !failing.returnedBefore(call)
+                        && sentence.contains("' by client " + call.interval().client() + " "));
+    }
+
+    /** A compare-and-set also counts from the state that it expects. */
+    private boolean canLeadTo(Call call, Set<String> needed) {
+        List<@Nullable Object> before = new ArrayList<>(states);
+        if (call.f().equals("cas") && call.argument() instanceof List<?> pair) {
+            before.add(pair.get(0));
+        }
+        return before.stream()
+                .flatMap(state -> SequentialObjects.run(model, state, call.f(), call.argument()).stream())
+                .anyMatch(effect -> needed.contains(stateText(effect.state())));
+    }
+
     private Call calledAt(String sentence) {
         long time = Long.parseLong(listed(sentence, " at (\\d+) ns").iterator().next());
         return step(
@@ -189,6 +217,9 @@ final class ObjectSentences {
         Set<String> needed = listed(sentence, "needed the state (.*?), (?:but|which)");
         boolean needsIt = states.stream()
                 .allMatch(state -> !hasOrder(state, List.of(failing)) || needed.contains(stateText(state)));
+        if (sentence.contains("which is the effect of")) {
+            return needsIt && failedCall(sentence).anyMatch(call -> canLeadTo(call, needed));
+        }
         if (sentence.contains("but missed")) {
             String missed = listed(sentence, "missed '(.*), which").iterator().next();
             return needsIt
