@@ -77,13 +77,8 @@ public final class EtcdServer implements AutoCloseable {
                 new RpcMetrics(registry, monitoring.measuresStreams(), monitoring.slowCallMin(), member::waitsDuring);
         Listeners listeners = new Listeners(
                 config, metrics.byteCountingTracer(), () -> member.view().heapBytes());
-        EtcdServices services = new EtcdServices(
-                config,
-                authentication,
-                member,
-                registry,
-                metrics,
-                ServiceEnvironment.ofSystem(listeners.scheduler(), listeners.memory()));
+        ServiceEnvironment environment = ServiceEnvironment.ofSystem(listeners.scheduler(), listeners.memory());
+        EtcdServices services = new EtcdServices(config, authentication, member, registry, metrics, environment);
         HttpService endpoints = new DebugEndpoints(monitoring.servesProfiles(), services.endpoints(true));
         BooleanSupplier authenticatesByCertificate = () -> authentication.authenticatesByCertificate()
                 && member.view().authState().isEnabled();
@@ -91,7 +86,7 @@ public final class EtcdServer implements AutoCloseable {
                 ? new JsonGateway(
                         services.definitions(), services.readExecutor(), authenticatesByCertificate, endpoints)
                 : endpoints;
-        ClientUsage usage = new ClientUsage(listeners.clientLimiter(), listeners.memory(), System::nanoTime);
+        ClientUsage usage = new ClientUsage(listeners.clientLimiter(), listeners.memory(), environment.clockNs());
         usage.register(registry, metrics::overloadCount);
         EtcdServer server = new EtcdServer(listeners, services);
         try {
