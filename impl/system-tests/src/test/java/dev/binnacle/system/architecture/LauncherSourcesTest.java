@@ -12,6 +12,9 @@ import org.junit.jupiter.api.Test;
 class LauncherSourcesTest {
     private static final Pattern COMMAND = Pattern.compile("(?m)^(?:commands=')?[a-z]+\\|([a-z/-]+)\\|([a-z/ -]+)\\|");
 
+    /** No command runs what only the tests of a module use. */
+    private static final String TEST_DEPENDENCY = "<artifactId>[^<]*</artifactId>\\s*<scope>test</scope>";
+
     @Test
     void a_change_in_any_module_of_a_command_makes_the_launcher_build_it() {
         List<MatchResult> commands = COMMAND.matcher(SourceTree.read(SourceTree.ROOT.resolve("binnacle")))
@@ -31,7 +34,8 @@ class LauncherSourcesTest {
     }
 
     private static boolean dependsOn(String module, String other) {
-        String pom = SourceTree.read(SourceTree.ROOT.resolve(module).resolve("pom.xml"));
+        String pom = SourceTree.read(SourceTree.ROOT.resolve(module).resolve("pom.xml"))
+                .replaceAll(TEST_DEPENDENCY, "");
         List<String> modules = SourceTree.modules();
         return modules.subList(0, modules.indexOf(module)).stream()
                 .filter(used ->
