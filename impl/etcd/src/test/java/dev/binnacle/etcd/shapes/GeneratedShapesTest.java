@@ -3,6 +3,7 @@ package dev.binnacle.etcd.shapes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -13,10 +14,25 @@ public final class GeneratedShapesTest {
     @Test
     void no_client_costs_more_than_its_job_or_takes_more_than_its_share() throws ReflectiveOperationException {
         String[] seeds = System.getProperty("binnacle.shapes", "1..24").split("\\.\\.", 2);
+        assertNoViolation(Long.parseLong(seeds[0]), Long.parseLong(seeds[1]));
+    }
+
+    /** Few shapes spend most of their work on the events of one key, so this test draws until it has two. */
+    @Test
+    void the_events_of_a_hot_key_cost_no_more_than_others() throws ReflectiveOperationException {
+        for (long seed : LongStream.iterate(1, each -> each + 1)
+                .filter(each -> Shape.of(each).watchesHotKey())
+                .limit(2)
+                .toArray()) {
+            assertNoViolation(seed, seed);
+        }
+    }
+
+    private void assertNoViolation(long firstSeed, long lastSeed) throws ReflectiveOperationException {
         Class<?> counted = new StepCounter().loadClass(getClass().getName());
 
-        Object violations = counted.getMethod("violationsOf", long.class, long.class)
-                .invoke(null, Long.parseLong(seeds[0]), Long.parseLong(seeds[1]));
+        Object violations =
+                counted.getMethod("violationsOf", long.class, long.class).invoke(null, firstSeed, lastSeed);
 
         assertThat(StepCounter.stepCount()).isPositive();
         assertThat((String) violations).isEmpty();

@@ -107,6 +107,16 @@ record Shape(
                 habits);
     }
 
+    boolean watchesHotKey() {
+        return watched == Watched.SAME_KEY
+                && hotKeyCount == 1
+                && rewriteCount >= 100 * keyCount
+                && keyBytes + valueBytes < 100
+                && has(Habit.WANTS_PREVIOUS)
+                && !has(Habit.RECREATES_KEYS)
+                && !has(Habit.COMPACTS);
+    }
+
     boolean has(Habit habit) {
         return habits.contains(habit);
     }
