@@ -7,6 +7,7 @@ import dev.binnacle.simulation.machine.EventQueue;
 import dev.binnacle.simulation.machine.Timeline;
 import dev.binnacle.simulation.scenario.ScenarioFormat;
 import dev.binnacle.simulation.scenario.SimulationScenario;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +76,31 @@ class PhysicalRunTest {
                         "LeaseRenewed",
                         "LeaderStays",
                         "NoWaste");
+    }
+
+    /** The link of m5 hangs for a minute in the middle of its snapshot, while the other members are settled. */
+    @Test
+    @Tag("exhaustive")
+    void a_snapshot_may_start_again_when_its_hanging_link_recovers() {
+        SimulationResult result = Simulation.run("""
+                binnacle-scenario 1
+                run seed=1798843000000061 faults-ms=195053 ending=rest varied-flags=yes
+                physical voters=5
+                at 8000 slow-disk member=all sync-ms=0
+                at 8000 limit-cpu member=all percent=100
+                at 8000 link from=all to=all kbits=1000000 rtt-ms=500 queue-ms=0
+                at 8133 burst member=leader count=2 bytes=1560000
+                at 44011 slow-disk member=all sync-ms=500
+                at 44011 limit-cpu member=all percent=30
+                at 44011 link from=all to=all kbits=8000 rtt-ms=167 queue-ms=83
+                at 46307 hang-on-large from=leader to=all bytes=300
+                at 46307 crash member=5 down-ms=86516
+                at 46307 crash member=1 down-ms=86516
+                at 195053 mend
+                """);
+
+        assertThat(result.isOk()).as(result::summary).isTrue();
+        assertThat(result.statistics().judgedProperties()).contains("NoWaste");
     }
 
     @Test

@@ -256,7 +256,7 @@ final class PromiseCheck {
                         .orElse("");
                 require("NoWaste", waste.isEmpty(), waste);
             }
-            behindFaultyLinks.clear();
+            behindFaultyLinks.retainAll(sound.behindFaultyLinks()); // these links have still to recover
             context.network().traffic().restart();
         }
     }
