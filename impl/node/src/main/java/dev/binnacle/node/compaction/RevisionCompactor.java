@@ -10,6 +10,7 @@ import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.Command;
+import dev.binnacle.store.Result;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.storage.StorageBackend;
@@ -27,6 +28,15 @@ import org.slf4j.spi.LoggingEventBuilder;
 public final class RevisionCompactor implements StoreObserver {
     private static final Logger LOG = LoggerFactory.getLogger(RevisionCompactor.class);
 
+    /** A slice looks at the clock after so many records. */
+    private static final int RECORDS_PER_STEP = 100;
+
+    /** A slice ends after this part of the interval, because writes wait for it, on all members at the same time. */
+    private static final int INTERVAL_DIVISOR = 8;
+
+    /** A put adds one record, and the deletion of its key another. */
+    private static final int RECORDS_PER_OPERATION = 2;
+
     private final StoreAgent store;
     private final int recordsPerSlice;
     private final Duration pause;
@@ -36,7 +46,7 @@ public final class RevisionCompactor implements StoreObserver {
     private final WaitingList<CompactionWaiter> waiters;
     private long startNs; // of the compaction that is running
     private boolean isRunning;
-    private boolean hasAppliedSinceSlice;
+    private long operationsSinceSlice;
     private boolean isSliceScheduled;
 
     private record CompactionWaiter(long revision, ResponseCallback<Boolean> callback) {}
@@ -74,7 +84,10 @@ public final class RevisionCompactor implements StoreObserver {
 
     @Override
     public void applied(Command command, StoreResponse response) {
-        hasAppliedSinceSlice = true;
+        int count = response.result() instanceof Result.Txn txn
+                ? Math.max(1, txn.responses().size())
+                : 1;
+        operationsSinceSlice = isRunning ? operationsSinceSlice + count : count;
         if (command instanceof Command.Compact) {
             scheduleSlice(Duration.ZERO);
         }
@@ -102,7 +115,7 @@ public final class RevisionCompactor implements StoreObserver {
             isRunning = true;
             startNs = nowNs;
         }
-        boolean hasWork = keySpace.compactStep(recordsPerSlice);
+        boolean hasWork = compactUntil(nowNs + pause.toNanos() / INTERVAL_DIVISOR);
         boolean isFinished = keySpace.finishedCompactRevision() != finishedBefore;
         if (hasWork || isFinished) {
             metrics.recordSlice(clock.nowNs() - nowNs, keySpace.removedRecordCount() - removedBefore);
@@ -114,12 +127,29 @@ public final class RevisionCompactor implements StoreObserver {
             logEnd(keySpace.finishedCompactRevision(), clock.nowNs() - startNs);
         }
         if (hasWork) {
-            scheduleSlice(hasAppliedSinceSlice ? pause.minusNanos(clock.nowNs() - nowNs) : Duration.ZERO);
+            scheduleSlice(operationsSinceSlice > 0 ? pause.minusNanos(clock.nowNs() - nowNs) : Duration.ZERO);
         }
-        hasAppliedSinceSlice = false;
+        operationsSinceSlice = 0;
         waiters.removeIf(
                 waiter -> waiter.revision <= keySpace.finishedCompactRevision(),
                 waiter -> waiter.callback.succeed(true));
+    }
+
+    /** Goes on beyond {@code endNs} until it has kept up with the writes. Returns whether work is left. */
+    private boolean compactUntil(long endNs) {
+        KeySpace keySpace = store.keySpace();
+        long finishedBefore = keySpace.finishedCompactRevision();
+        int visitedCount = 0;
+        do {
+            int count = Math.min(RECORDS_PER_STEP, recordsPerSlice - visitedCount);
+            if (!keySpace.compactStep(count)) {
+                return false;
+            }
+            visitedCount += count;
+        } while (visitedCount < recordsPerSlice
+                && keySpace.finishedCompactRevision() == finishedBefore
+                && (clock.nowNs() - endNs <= 0 || visitedCount < RECORDS_PER_OPERATION * operationsSinceSlice));
+        return true;
     }
 
     /** With the message and the fields of etcd, which dashboards and scripts look for. */

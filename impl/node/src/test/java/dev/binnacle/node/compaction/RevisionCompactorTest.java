@@ -14,11 +14,14 @@ import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.storage.MemoryBackend;
 import dev.binnacle.store.storage.StorageBackend.Size;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A slice visits two records, and a pause takes 10 ms. The store has one key, with the revisions 2 to 9. */
 class RevisionCompactorTest {
@@ -67,6 +70,24 @@ class RevisionCompactorTest {
         assertThat(removedCount()).isEqualTo(2);
         node.clock.advanceMs(1);
         assertThat(removedCount()).isEqualTo(7);
+    }
+
+    /** With the default limit of 1,000 records. A slow slice needs 2 ms for its first record. */
+    @ParameterizedTest
+    @CsvSource({"false, 1, 1000", "true, 1, 100", "true, 150, 300", "true, 600, 1000"})
+    void a_slow_slice_ends_early_once_it_has_kept_up_with_the_writes(boolean isSlow, int putCount, int expectedCount) {
+        BareNode large = new BareNode();
+        var unused = new RevisionCompactor(large.context);
+        large.start();
+        large.put(2_500);
+        large.apply(new Command.Compact(2_500));
+        large.put(putCount);
+        AtomicInteger removedCount = new AtomicInteger();
+        large.database.onRemove = () -> large.clock.skipMs(removedCount.getAndIncrement() == 0 && isSlow ? 2 : 0);
+
+        large.clock.advanceMs(10);
+
+        assertThat(removedCount).hasValue(expectedCount);
     }
 
     @Test
