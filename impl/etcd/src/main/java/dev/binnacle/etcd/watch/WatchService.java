@@ -31,6 +31,9 @@ public final class WatchService {
     /** What gRPC may hold for a new stream without a reservation, once there are many streams. */
     private static final int SCARCE_UNSENT_BYTES_MAX = 2 << 10;
 
+    /** After so many requests, a stream lets the others use its event loop and the store. */
+    static final int REQUESTS_PER_TURN = 64;
+
     private final MemberApi member;
     private final WatchSender sender;
     private final WatchMetrics metrics;
@@ -84,6 +87,7 @@ public final class WatchService {
         private final WatchResponseQueue responseQueue;
         private final OpenWatches watches;
         private boolean isReadPaused;
+        private long requestCount;
 
         WatchRequestListener(
                 StreamingCall<WatchResponse> stream,
@@ -159,7 +163,7 @@ public final class WatchService {
         }
 
         private void readWhenStoreIsReady() {
-            if (member.isStoreOverloaded()) {
+            if (++requestCount % REQUESTS_PER_TURN == 0 || member.isStoreOverloaded()) {
                 storeStream.whenReady(() -> stream.onEventLoop(stream::requestNext));
             } else {
                 stream.requestNext();

@@ -52,6 +52,21 @@ class WatchRequestTest {
     }
 
     @Test
+    void a_stream_with_many_requests_waits_for_its_next_turn() {
+        SteppedPool store = new SteppedPool();
+        server.member.watchRequestExecutor = store;
+        SteppedCall<WatchRequest, WatchResponse> client = open();
+
+        for (int i = 0; i <= WatchService.REQUESTS_PER_TURN; i++) {
+            client.send(create("a", "", 0));
+        }
+        assertThat(client.responses()).hasSize(WatchService.REQUESTS_PER_TURN);
+        server.step(store);
+
+        assertThat(client.responses()).hasSize(WatchService.REQUESTS_PER_TURN + 1);
+    }
+
+    @Test
     void an_overloaded_store_takes_no_new_stream() {
         server.member.isStoreOverloaded = true;
 
