@@ -17,21 +17,26 @@ import io.netty.handler.codec.http2.Http2FrameListener;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
+import java.util.Map;
 
 /**
  * Counts gRPC calls, and the parts of their messages until each is complete, and refuses a call for which there is no
  * memory. Owned by the event loop.
  */
 final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
-    static final int CALLS_WITHOUT_PERMIT = 100;
+    /** So much is part of the connection, so that its few calls go on whatever other connections hold. */
+    static final int UNCOUNTED_BYTES = 8 << 10;
+
+    /** Without its headers. */
     static final int CALL_BYTES = 1 << 10;
 
     private final GrpcHttp2ConnectionHandler handler;
     private final MemoryAccount memory;
     private final Http2Connection.PropertyKey state;
+    private final Http2Connection.PropertyKey size;
     private final ClientConnection connection;
-    private final Reservation permits;
-    private int permitCount;
+    private final Reservation openCalls;
+    private long callBytes;
 
     GrpcRequestLimiter(
             GrpcHttp2ConnectionHandler handler,
@@ -42,8 +47,9 @@ final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
         this.connection = connection;
         this.handler = handler;
         this.memory = memory;
-        this.permits = memory.of(Share.CALLS).newReservation(connection);
+        this.openCalls = memory.of(Share.CALLS).newReservation(connection);
         this.state = handler.connection().newKey();
+        this.size = handler.connection().newKey();
         handler.connection().addListener(new Http2ConnectionAdapter() {
             @Override
             public void onStreamClosed(Http2Stream stream) {
@@ -51,16 +57,26 @@ final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
                 if (message != null) {
                     message.reservation.release();
                 }
-                if (permitCount > neededPermitCount()) {
-                    permitCount--;
-                    permits.release(CALL_BYTES);
+                Integer sizeBytes = stream.removeProperty(size);
+                if (sizeBytes != null) {
+                    callBytes -= sizeBytes;
+                    openCalls.release(sizeBytes);
                 }
             }
         });
     }
 
-    private int neededPermitCount() {
-        return Math.max(0, handler.connection().numActiveStreams() - CALLS_WITHOUT_PERMIT);
+    private boolean tryCount(Http2Stream stream, Http2Headers headers) {
+        int sizeBytes = CALL_BYTES;
+        for (Map.Entry<CharSequence, CharSequence> header : headers) {
+            sizeBytes += header.getKey().length() + header.getValue().length();
+        }
+        boolean fits = openCalls.tryAdd(Math.max(0, callBytes + sizeBytes - UNCOUNTED_BYTES) - openCalls.sizeBytes());
+        if (fits) {
+            callBytes += sizeBytes;
+            stream.setProperty(size, sizeBytes);
+        }
+        return fits;
     }
 
     /** Netty's decoder calls this overload for all headers. */
@@ -75,12 +91,10 @@ final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
             int padding,
             boolean endOfStream)
             throws Http2Exception {
-        if (permitCount < neededPermitCount()) {
-            if (!permits.tryAdd(CALL_BYTES)) {
-                refuse(context, handler.connection().stream(streamId));
-                return;
-            }
-            permitCount++;
+        Http2Stream stream = handler.connection().stream(streamId);
+        if (stream.getProperty(size) == null && !tryCount(stream, headers)) {
+            refuse(context, stream);
+            return;
         }
         super.onHeadersRead(context, streamId, headers, dependency, weight, exclusive, padding, endOfStream);
     }

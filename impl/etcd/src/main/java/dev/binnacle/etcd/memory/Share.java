@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * watches leave of the heap is for the log, the connections and the JVM.
  */
 public enum Share {
-    /** Open gRPC calls, beyond the first hundred of each connection. */
+    /** Open gRPC calls with their headers, beyond the first few of each connection. */
     CALLS(5),
     /** Requests that have arrived in part, and reads that wait for their turn. */
     REQUESTS(6),

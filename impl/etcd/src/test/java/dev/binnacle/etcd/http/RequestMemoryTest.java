@@ -14,17 +14,17 @@ import dev.binnacle.etcd.memory.Share;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestMemoryTest {
-    private static final int PERMIT_COUNT = 40;
+    private static final int SHARE_BYTES = 40 << 10;
     private static final String LARGE_VALUE = "A".repeat(400_000);
     private static final String PUT = "/etcdserverpb.KV/Put";
 
     private final TestServer server =
-            new TestServer(TestServer.withLimits(TestServer.limitsWith(Share.CALLS, (PERMIT_COUNT << 10) + 512)));
+            new TestServer(TestServer.withLimits(TestServer.limitsWith(Share.CALLS, SHARE_BYTES)));
 
     @AfterEach
     void close() {
@@ -32,6 +32,10 @@ class RequestMemoryTest {
     }
 
     private static void open(RawHttp2Client client, int streamId, String path) throws IOException {
+        open(client, streamId, path, "a");
+    }
+
+    private static void open(RawHttp2Client client, int streamId, String path, String authority) throws IOException {
         String type = path.equals(PUT) ? "application/grpc" : "application/json";
         client.send(
                 HEADERS,
@@ -45,7 +49,7 @@ class RequestMemoryTest {
                         ":path",
                         path,
                         ":authority",
-                        "a",
+                        authority,
                         "te",
                         "trailers",
                         "content-type",
@@ -90,19 +94,22 @@ class RequestMemoryTest {
         }
     }
 
-    @Test
-    void calls_beyond_the_limit_are_refused_until_others_end() throws IOException {
-        int lastId = 2 * (GrpcRequestLimiter.CALLS_WITHOUT_PERMIT + PERMIT_COUNT) + 1;
+    /** The share and the connection have 48 KiB together. The other headers of a call have 95 bytes. */
+    @ParameterizedTest
+    @CsvSource({"1, 43", "120, 39"})
+    void calls_beyond_the_limit_are_refused_until_others_end(int headerBytes, int acceptedCount) throws IOException {
+        String authority = "a".repeat(headerBytes);
+        int lastId = 2 * acceptedCount + 1;
         try (RawHttp2Client client = new RawHttp2Client(server.address())) {
             for (int streamId = 1; streamId <= lastId; streamId += 2) {
-                open(client, streamId, PUT);
+                open(client, streamId, PUT, authority);
             }
             assertThat(client.next(RST_STREAM).streamId()).isEqualTo(lastId);
             server.put("other connections", "go on");
 
             client.send(RST_STREAM, 0, 1, new byte[4]);
-            open(client, lastId + 2, PUT);
-            open(client, lastId + 4, PUT);
+            open(client, lastId + 2, PUT, authority);
+            open(client, lastId + 4, PUT, authority);
             assertThat(client.next(RST_STREAM).streamId()).isEqualTo(lastId + 4);
         }
     }
