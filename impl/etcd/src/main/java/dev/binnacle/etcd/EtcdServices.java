@@ -130,6 +130,7 @@ public final class EtcdServices implements AutoCloseable {
                         .definition(methods),
                 new LeaseService(
                                 context,
+                                readExecutor,
                                 new RequestValidator(limits.txnOpsMax()),
                                 limits.leaseTtlSecondsMin(),
                                 environment.random())

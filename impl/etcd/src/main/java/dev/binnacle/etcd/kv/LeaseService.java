@@ -18,11 +18,13 @@ import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.MethodFactory;
 import dev.binnacle.etcd.rpc.UnaryCall;
 import dev.binnacle.etcd.service.CommandRunner;
+import dev.binnacle.etcd.service.ReadExecutor;
 import dev.binnacle.etcd.service.RequestMapper;
 import dev.binnacle.etcd.service.ResponseMapper;
 import dev.binnacle.etcd.service.ServiceContext;
 import dev.binnacle.etcd.token.Credentials;
 import dev.binnacle.statemachine.request.RequestFailure;
+import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.Permission;
 import dev.binnacle.store.Result;
@@ -37,6 +39,8 @@ import io.grpc.ServerServiceDefinition;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -46,14 +50,24 @@ public final class LeaseService {
     /** Size of a lease in etcd's quota check. */
     private static final long GRANT_COST_BYTES = 64;
 
+    /** The objects for one lease or key while a list is built. */
+    private static final long LISTED_BYTES = 64;
+
     private final MemberApi member;
     private final RandomGenerator random;
     private final ResponseMapper responseMapper;
     private final CommandRunner commandRunner;
+    private final ReadExecutor readExecutor;
     private final RequestValidator rules;
     private final long ttlSecondsMin;
 
-    public LeaseService(ServiceContext context, RequestValidator rules, long ttlSecondsMin, RandomGenerator random) {
+    public LeaseService(
+            ServiceContext context,
+            ReadExecutor readExecutor,
+            RequestValidator rules,
+            long ttlSecondsMin,
+            RandomGenerator random) {
+        this.readExecutor = readExecutor;
         this.member = context.member();
         this.random = random;
         this.responseMapper = context.responseMapper();
@@ -134,19 +148,49 @@ public final class LeaseService {
         return lease == null ? List.of() : lease.keys();
     }
 
-    /** The keys come from the leader. They are judged in a state that has the same keys, or in a later one. */
+    /**
+     * Reserves the memory of a list before the member creates it. Its size follows from the state of this member.
+     *
+     * @param send runs in the pool for reads, because it takes time for each element
+     */
+    private <T> void list(UnaryCall<?> call, LongSupplier size, Consumer<ResponseCallback<T>> ask, Consumer<T> send) {
+        readExecutor.runInPool(call, () -> {
+            long sizeBytes = size.getAsLong();
+            if (call.tryReserve(sizeBytes)) {
+                ask.accept(inPool(call, send));
+            } else {
+                readExecutor.awaitMemory(call.memory(), sizeBytes, () -> list(call, size, ask, send), call::fail);
+            }
+        });
+    }
+
+    private <T> ResponseCallback<T> inPool(UnaryCall<?> call, Consumer<T> next) {
+        return call.onResult(value -> readExecutor.runInPool(call, () -> next.accept(value)));
+    }
+
     private void timeToLive(LeaseTimeToLiveRequest request, UnaryCall<LeaseTimeToLiveResponse> call) {
         long leaseId = request.getID();
-        member.leases().leaseTimeToLive(leaseId, request.getKeys(), call.<LeaseTimes>onResult(times -> {
-            View own = member.view();
-            if (times.keys().isEmpty()
-                    || Arrays.deepEquals(
-                            times.keys().toArray(), keysOf(leaseId, own).toArray())) {
-                sendTimes(leaseId, times, own, call);
-            } else {
-                member.linearizableView(call.<View>onResult(view -> sendTimes(leaseId, times, view, call)));
-            }
-        }));
+        Consumer<LeaseTimes> next = times -> onTimes(leaseId, times, call);
+        if (request.getKeys()) {
+            LongSupplier size = () -> keysOf(leaseId, member.view()).stream()
+                    .mapToLong(key -> LISTED_BYTES + key.length)
+                    .sum();
+            list(call, size, callback -> member.leases().leaseTimeToLive(leaseId, true, callback), next);
+        } else {
+            member.leases().leaseTimeToLive(leaseId, false, call.onResult(next::accept));
+        }
+    }
+
+    /** The keys come from the leader. They are judged in a state that has the same keys, or in a later one. */
+    private void onTimes(long leaseId, LeaseTimes times, UnaryCall<LeaseTimeToLiveResponse> call) {
+        View own = member.view();
+        List<byte[]> keys = times.keys();
+        if (keys.isEmpty()
+                || Arrays.deepEquals(keys.toArray(), keysOf(leaseId, own).toArray())) {
+            sendTimes(leaseId, times, own, call);
+        } else {
+            member.linearizableView(inPool(call, view -> sendTimes(leaseId, times, view, call)));
+        }
     }
 
     private void sendTimes(long leaseId, LeaseTimes times, View view, UnaryCall<LeaseTimeToLiveResponse> call) {
@@ -163,7 +207,8 @@ public final class LeaseService {
 
     /** As in etcd, the list is refused if the caller may not read every key attached to a lease. */
     private void leases(LeaseLeasesRequest request, UnaryCall<LeaseLeasesResponse> call) {
-        member.leases().leaseIds(call.<List<Long>>onResult(ids -> {
+        LongSupplier size = () -> LISTED_BYTES * member.view().leases().size();
+        list(call, size, member.leases()::leaseIds, (List<Long> ids) -> {
             View view = member.view();
             Supplier<Stream<byte[]>> keys = () -> view.leases().stream().flatMap(lease -> lease.keys().stream());
             if (!call.admitsIn(view, toAccess(Permission.Kind.READ, view, keys))) {
@@ -173,7 +218,7 @@ public final class LeaseService {
                     LeaseLeasesResponse.newBuilder().setHeader(responseMapper.header(view.revision()));
             ids.forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
             call.send(response.build());
-        }));
+        });
     }
 
     private void renew(long leaseId, Credentials caller, KeepAliveStream.Renewal renewal) {

@@ -30,6 +30,7 @@ public final class Leases implements LeaseApi {
     private final NodeContext node;
     private final StoreAgent store;
     private final LeaderLeases leases;
+    private final List<ResponseCallback<List<Long>>> waitingLists = new ArrayList<>(); // owned by the store thread
 
     public Leases(NodeContext node) {
         this.node = node;
@@ -70,7 +71,19 @@ public final class Leases implements LeaseApi {
 
     @Override
     public void leaseIds(ResponseCallback<List<Long>> callback) {
-        store.executeOrRefuse(callback, agent -> callback.succeed(leases.leaseIds(agent.view())));
+        store.executeOrRefuse(callback, agent -> {
+            waitingLists.add(callback);
+            if (waitingLists.size() == 1) {
+                store.execute(this::serveLists);
+            }
+        });
+    }
+
+    /** The requests that were in the store's queue together share one list, so a write waits for at most one. */
+    private void serveLists(StoreAgent agent) {
+        List<Long> ids = leases.leaseIds(agent.view());
+        waitingLists.forEach(callback -> callback.succeed(ids));
+        waitingLists.clear();
     }
 
     /** Goes the way of a renewal without renewing anything; see {@link LeaderLeases.RenewalPath}. */

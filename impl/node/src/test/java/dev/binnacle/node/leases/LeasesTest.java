@@ -115,6 +115,17 @@ class LeasesTest {
     }
 
     @Test
+    void requests_that_wait_together_share_one_list_of_the_leases() {
+        node.environment.thread("store").stall();
+        Outcome<List<Long>> first = node.call(leases::leaseIds);
+        Outcome<List<Long>> second = node.call(leases::leaseIds);
+        node.environment.thread("store").resume();
+        node.clock.settle();
+
+        assertThat(first.value()).containsExactly(7L).isSameAs(second.value());
+    }
+
+    @Test
     void the_leader_serves_the_other_members() {
         node.apply(new TxnOp.Put(new byte[] {1, 2}, new byte[0], 7, false, false, false));
         passScans(2);
