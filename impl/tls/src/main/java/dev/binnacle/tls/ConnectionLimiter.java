@@ -30,8 +30,8 @@ public final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
 
     private static final int FILES_NOT_FOR_CLIENTS = 4 * OTHER_CONNECTIONS_MAX;
 
-    /** An idle connection takes a quarter of this. */
-    private static final int HEAP_BYTES_PER_CLIENT = 32 << 10;
+    /** A new connection takes 8 KiB, and one with a full table of headers and its first calls about 22 KiB. */
+    private static final int HEAP_BYTES_PER_CLIENT = 48 << 10;
 
     private final String port;
     private final int countMax;

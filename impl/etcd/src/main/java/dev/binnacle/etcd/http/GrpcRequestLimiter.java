@@ -27,8 +27,8 @@ final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
     /** So much is part of the connection, so that its few calls go on whatever other connections hold. */
     static final int UNCOUNTED_BYTES = 8 << 10;
 
-    /** Without its headers. */
-    static final int CALL_BYTES = 1 << 10;
+    /** Measured for a stream with a deadline, without its headers. */
+    static final int CALL_BYTES = 2 << 10;
 
     private final GrpcHttp2ConnectionHandler handler;
     private final MemoryAccount memory;
@@ -106,7 +106,7 @@ final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
         PartialMessage message = stream.getProperty(state);
         if (message == null && !endOfStream) {
             message = new PartialMessage(memory.of(Share.REQUESTS)
-                    .newReservation(connection, context.executor(), () -> refuse(context, stream)));
+                    .newReservation(connection, context.executor(), () -> endStalled(context, stream)));
             stream.setProperty(state, message);
         }
         if (message != null && !message.tryAdd(data)) {
@@ -114,6 +114,12 @@ final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
             return data.readableBytes() + padding;
         }
         return super.onDataRead(context, streamId, data, padding, endOfStream);
+    }
+
+    /** Other refusals are flushed together at the end of their read. */
+    private void endStalled(ChannelHandlerContext context, Http2Stream stream) {
+        refuse(context, stream);
+        handler.flush(context);
     }
 
     /**
@@ -138,7 +144,6 @@ final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
             discarded.reservation.release();
         }
         handler.resetStream(context, stream.id(), error.code(), context.newPromise());
-        handler.flush(context);
     }
 
     /** Finds the ends of the messages of one stream by their prefixes. */

@@ -96,7 +96,7 @@ class RequestMemoryTest {
 
     /** The share and the connection have 48 KiB together. The other headers of a call have 95 bytes. */
     @ParameterizedTest
-    @CsvSource({"1, 43", "120, 39"})
+    @CsvSource({"1, 22", "120, 21"})
     void calls_beyond_the_limit_are_refused_until_others_end(int headerBytes, int acceptedCount) throws IOException {
         String authority = "a".repeat(headerBytes);
         int lastId = 2 * acceptedCount + 1;
