@@ -14,20 +14,25 @@ import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.api.WatchProgressRequest;
 import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.etcd.api.WatchResponse;
+import dev.binnacle.etcd.direct.FullSocket;
 import dev.binnacle.etcd.fixture.SteppedCall;
 import dev.binnacle.etcd.fixture.SteppedServer;
 import dev.binnacle.etcd.fixture.TestServer;
 import dev.binnacle.etcd.memory.ClientConnection;
+import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.shapes.Shape.Habit;
 import dev.binnacle.etcd.token.TokenProvider;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.TxnOp;
+import dev.binnacle.store.lease.LeaseClock;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -38,6 +43,8 @@ final class ShapeRun {
     private static final long HEAP_BYTES = 32 << 20;
     private static final int BYTES_PER_UNIT = 32;
     private static final int ROUND_COUNT_MAX = 2_000;
+    private static final long LEASE_SECONDS = 60;
+    private static final long WAITED_SECONDS_MAX = ClientMemory.STALL.toSeconds() + 3;
 
     private final Shape shape;
     private final FlatBackend backend = new FlatBackend();
@@ -82,6 +89,7 @@ final class ShapeRun {
             readAllEvents();
         });
         meter.measure("leaving", this::leave);
+        meter.measure("expiring", this::letLeasesExpire);
         meter.requireAtMost("reserved bytes after all have left", server.reservedBytes(), 0);
         meter.requireAtMost(
                 "the index after a restart",
@@ -116,7 +124,7 @@ final class ShapeRun {
     }
 
     private void write() {
-        IntStream.rangeClosed(1, shape.leaseCount()).forEach(id -> apply(new Command.LeaseGrant(id, 60), 1));
+        IntStream.rangeClosed(1, shape.leaseCount()).forEach(id -> apply(new Command.LeaseGrant(id, LEASE_SECONDS), 1));
         for (int number = 0; number < shape.keyCount(); number++) {
             put(key(number), shape.leaseCount() == 0 ? 0 : 1 + number % shape.leaseCount());
         }
@@ -175,14 +183,37 @@ final class ShapeRun {
         }
         meter.requireAtMost("turns until the list of another client", turnCount, connections.size() + 1L);
         server.resume(server.reads);
-        for (int second = 0; second < 100; second++) {
-            server.advanceMs(1_000);
-        }
-        meter.requireAtMost(
-                "bytes in the buffers of paused readers",
-                lists.stream().mapToLong(SteppedCall::unreadPartBytes).sum(),
-                server.reservedBytes());
+        waitBesidePausedLists();
         lists.stream().filter(call -> call.outcome().equals("open")).forEach(SteppedCall::cancel);
+    }
+
+    /** A large list of another client may have to wait until the paused readers have stalled, but no longer. */
+    private void waitBesidePausedLists() {
+        var other = server.call(KVGrpc.getRangeMethod(), prefix("k").build(), 0);
+        other.passResponsesTo(response -> {});
+        other.receiveAll();
+        requestedUnits += shape.keyCount();
+        Map<SteppedCall<?, ?>, FullSocket> sockets = new HashMap<>();
+        int waitedSeconds = 0;
+        for (int second = 0; second < 100; second++) {
+            waitedSeconds += other.outcome().equals("OK") ? 0 : 1;
+            server.advanceMs(1_000);
+            meter.requireAtMost(
+                    "bytes in the buffers of paused readers",
+                    lists.stream().mapToLong(SteppedCall::unreadPartBytes).sum(),
+                    server.reservedBytes());
+            for (var call : lists) {
+                if (call.isReset() && !call.isCancelled()) {
+                    FullSocket socket = sockets.computeIfAbsent(call, reset -> new FullSocket());
+                    socket.advanceMs(1_000);
+                    if (!socket.isOpen()) {
+                        call.cancel();
+                    }
+                }
+            }
+        }
+        lists.add(other);
+        meter.requireAtMost("seconds until the large list of another client", waitedSeconds, WAITED_SECONDS_MAX);
     }
 
     private static WatchRequest create(WatchCreateRequest.Builder watch) {
@@ -273,6 +304,19 @@ final class ShapeRun {
         }
         streams.forEach(SteppedCall::cancel);
         requestedUnits += shape.watchCount();
+    }
+
+    /** All leases of the client expire together, and the lock of another client a second later. */
+    private void letLeasesExpire() {
+        long lockId = shape.leaseCount() + 1L;
+        apply(new Command.LeaseGrant(lockId, LEASE_SECONDS + 1), 1);
+        List<Long> revoked = server.member.advanceSeconds(LEASE_SECONDS + 1);
+        requestedUnits += shape.leaseCount();
+        meter.requireAtMost("expired leases that wait for a timer", lockId - revoked.size(), 0);
+        meter.requireAtMost(
+                "revokes before that of another client's lock",
+                revoked.indexOf(lockId),
+                LeaseClock.REVOKES_PER_SCAN_MAX);
     }
 
     /** Two watches of one slow stream are behind: one by all rewrites, and one by a single event. */

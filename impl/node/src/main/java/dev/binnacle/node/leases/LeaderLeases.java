@@ -29,7 +29,6 @@ import java.util.function.Consumer;
 final class LeaderLeases implements StoreObserver {
     static final Duration SCAN_INTERVAL = Duration.ofMillis(500);
     private static final long OVERDUE_NS = 200_000_000L;
-    private static final int REVOKES_PER_SCAN_MAX = 500;
 
     private final LeaseClock clock = new LeaseClock();
     private final Clock time;
@@ -43,11 +42,6 @@ final class LeaderLeases implements StoreObserver {
     private volatile boolean isScanning;
     private long overdueFromNs;
     private long stoodStillNs;
-
-    /** The last lease of a scan that has left others. When its revoke is applied, the next scan follows at once. */
-    private long lastOfFullScan;
-
-    private boolean isScanDue;
     private final LongAdder renewals = new LongAdder();
     private final LongAdder expirations = new LongAdder();
 
@@ -96,8 +90,7 @@ final class LeaderLeases implements StoreObserver {
             awaitsFirstEntry = false;
             isPrimary = true;
         }
-        if (isScanDue) {
-            isScanDue = false;
+        if (clock.takeDueScan()) {
             scan();
         }
     }
@@ -167,7 +160,6 @@ final class LeaderLeases implements StoreObserver {
                 expirations.increment();
             }
             clock.revoked(revoke.leaseId());
-            isScanDue |= lastOfFullScan != 0 && revoke.leaseId() == lastOfFullScan;
         }
     }
 
@@ -201,9 +193,7 @@ final class LeaderLeases implements StoreObserver {
 
     private void revokeExpired() {
         Invariant.check(isPrimary, "only a leader that has applied an entry of its term lets leases expire");
-        List<Long> expired = clock.expired(nowMs(), REVOKES_PER_SCAN_MAX);
-        lastOfFullScan = expired.size() == REVOKES_PER_SCAN_MAX ? expired.get(expired.size() - 1) : 0;
-        for (long leaseId : expired) {
+        for (long leaseId : clock.expired(nowMs(), LeaseClock.REVOKES_PER_SCAN_MAX)) {
             revokeProposer.propose(term, new Command.LeaseRevoke(leaseId));
         }
     }

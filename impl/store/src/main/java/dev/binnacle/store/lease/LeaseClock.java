@@ -7,7 +7,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -15,6 +14,8 @@ import java.util.TreeSet;
  * live longer than its TTL, but never shorter. Has no clock of its own: {@code nowMs} is the time of a monotonic clock.
  */
 public final class LeaseClock {
+    /** The revokes that a leader proposes at once. Other writes wait behind no more of them. */
+    public static final int REVOKES_PER_SCAN_MAX = 500;
 
     /**
      * Time after which a lease that is still not revoked is reported again: the revoke can get lost at a leader change
@@ -28,6 +29,11 @@ public final class LeaseClock {
     private long leadershipEpoch;
     private final NavigableSet<LeaseDeadline> byNextCheck = new TreeSet<>(
             Comparator.comparingLong(LeaseDeadline::nextCheckMs).thenComparingLong(LeaseDeadline::leaseId));
+
+    /** The last lease of a scan that may have left others; 0 if it has left none. */
+    private long lastOfFullScan;
+
+    private boolean isScanDue;
 
     /** @param nextCheckMs the deadline, or the time to report the expired lease again */
     private record LeaseDeadline(long leaseId, long ttlSeconds, long deadlineMs, long nextCheckMs) {}
@@ -82,6 +88,17 @@ public final class LeaseClock {
         if (removed != null) {
             byNextCheck.remove(removed);
         }
+        isScanDue |= lastOfFullScan != 0 && leaseId == lastOfFullScan;
+    }
+
+    /**
+     * Returns true once, when the revokes of a full scan are applied. The next call of {@link #expired} should then not
+     * wait for its timer, so that leases expire as quickly as the cluster can revoke them.
+     */
+    public boolean takeDueScan() {
+        boolean isDue = isScanDue;
+        isScanDue = false;
+        return isDue;
     }
 
     /**
@@ -128,7 +145,7 @@ public final class LeaseClock {
      */
     public List<Long> expired(long nowMs, int countMax) {
         NavigableSet<LeaseDeadline> all = byNextCheck.headSet(new LeaseDeadline(Long.MAX_VALUE, 0, nowMs, nowMs), true);
-        Set<LeaseDeadline> due = new TreeSet<>(byNextCheck.comparator());
+        NavigableSet<LeaseDeadline> due = new TreeSet<>(byNextCheck.comparator());
         for (Iterator<LeaseDeadline> latest = all.descendingIterator();
                 latest.hasNext() && due.size() < countMax / 4; ) {
             due.add(latest.next());
@@ -139,6 +156,7 @@ public final class LeaseClock {
         for (LeaseDeadline deadline : due) {
             replace(new LeaseDeadline(deadline.leaseId, deadline.ttlSeconds, deadline.deadlineMs, nowMs + RETRY_MS));
         }
+        lastOfFullScan = due.size() == countMax ? due.last().leaseId : 0;
         return due.stream().map(LeaseDeadline::leaseId).toList();
     }
 
@@ -147,8 +165,10 @@ public final class LeaseClock {
     }
 
     private void replace(LeaseDeadline deadline) {
-        revoked(deadline.leaseId);
-        deadlines.put(deadline.leaseId, deadline);
+        LeaseDeadline replaced = deadlines.put(deadline.leaseId, deadline);
+        if (replaced != null) {
+            byNextCheck.remove(replaced);
+        }
         byNextCheck.add(deadline);
     }
 }
