@@ -7,15 +7,13 @@ import dev.binnacle.reports.run.RunWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Measures several systems in interleaved rounds, so that a drift of the machine affects all of them; their order
- * changes from round to round. Each round has new clusters, because two clusters of one build differ in speed, and the
- * rounds of one cluster would hide that.
+ * Measures several systems in rounds of {@link Turn}s, so that a drift of the machine affects all of them. Each round
+ * has new clusters, because two clusters of one build differ in speed, and the rounds of one cluster would hide that.
  */
 final class Bench {
     /** For the puts of a new cluster, and again for its ranges. */
@@ -54,50 +52,43 @@ final class Bench {
     void runUntil(int lastRound, List<Experiment> experiments) throws IOException, InterruptedException {
         if (roundCount == 0 && plan.needsWarmClients()) {
             for (BenchSystem system : systems) {
-                measureOnNewCluster(KubernetesTraffic.clientWarmUp(), system, 0);
+                take(new Turn(system, List.of(KubernetesTraffic.clientWarmUp())));
             }
         }
-        List<Experiment> shared =
-                experiments.stream().filter(Experiment::sharesCluster).toList();
-        List<Experiment> separate =
-                experiments.stream().filter(each -> !each.sharesCluster()).toList();
         while (roundCount < lastRound) {
             roundCount++;
-            List<BenchSystem> order = new ArrayList<>(systems);
-            if (roundCount % 2 == 0) {
-                Collections.reverse(order);
-            }
-            runOnWarmClusters(shared, order);
-            for (Experiment experiment : separate) {
-                for (BenchSystem system : order) {
-                    measureOnNewCluster(experiment, system, roundCount);
-                }
+            for (Turn turn : Turn.ofRound(roundCount, systems, experiments)) {
+                take(turn);
             }
         }
     }
 
-    private void runOnWarmClusters(List<Experiment> experiments, List<BenchSystem> order)
+    private void take(Turn turn) throws IOException, InterruptedException {
+        Experiment first = turn.experiments().get(0);
+        try (BenchCluster cluster = BenchCluster.start(
+                turn.system(),
+                first.memberCount() == 1 ? 1 : plan.memberCount(),
+                first.usesTls() && plan.store() == null,
+                data.resolve(turn.system().name()))) {
+            if (first.sharesCluster()) {
+                measureWhenWarm(turn.experiments(), cluster);
+            } else {
+                measure(first, cluster);
+            }
+        }
+    }
+
+    private void measureWhenWarm(List<Experiment> experiments, BenchCluster cluster)
             throws IOException, InterruptedException {
-        if (experiments.isEmpty()) {
-            return;
+        warmUp(cluster, experiments);
+        if (plan.usesWholeApi()) {
+            cluster.compact(); // every system starts with the same amount of data
         }
-        List<BenchCluster> clusters = new ArrayList<>();
-        try {
-            for (BenchSystem system : order) {
-                clusters.add(BenchCluster.start(system, plan.memberCount(), false, data.resolve(system.name())));
-            }
-            for (BenchCluster cluster : clusters) {
-                warmUp(cluster, experiments);
-            }
-            runRound(experiments, clusters, roundCount);
-            for (BenchCluster cluster : clusters) {
-                cluster.requireWorking();
-            }
-        } finally {
-            for (BenchCluster cluster : clusters) {
-                cluster.close();
-            }
+        for (Experiment experiment : experiments) {
+            awaitIdle(cluster.pids());
+            measure(experiment, cluster);
         }
+        cluster.requireWorking();
     }
 
     /** Writes all keys and gives the just-in-time compilers time for every path; not measured. */
@@ -124,42 +115,14 @@ final class Bench {
         }
     }
 
-    private void runRound(List<Experiment> experiments, List<BenchCluster> clusters, int round)
-            throws IOException, InterruptedException {
-        for (BenchCluster cluster : clusters) {
-            if (plan.usesWholeApi()) {
-                cluster.compact(); // every system starts with the same amount of data
-            }
-        }
-        for (Experiment experiment : experiments) {
-            for (BenchCluster cluster : clusters) {
-                awaitIdle(clusters);
-                measure(experiment, cluster, round);
-            }
-        }
-    }
-
     /** Members go on working after a compaction or a load, which must not count for the next case. */
-    private static void awaitIdle(List<BenchCluster> clusters) throws IOException, InterruptedException {
-        List<Long> pids =
-                clusters.stream().flatMap(cluster -> cluster.pids().stream()).toList();
+    private static void awaitIdle(List<Long> pids) throws IOException, InterruptedException {
         for (int check = 0; check < IDLE_CHECKS_MAX; check++) {
             long beforeNs = ResourceUsage.of(pids).cpuNs();
             TimeUnit.NANOSECONDS.sleep(IDLE_CHECK_NS);
             if (ResourceUsage.of(pids).cpuNs() - beforeNs <= IDLE_CHECK_NS / 4) {
                 return;
             }
-        }
-    }
-
-    private void measureOnNewCluster(Experiment experiment, BenchSystem system, int round)
-            throws IOException, InterruptedException {
-        try (BenchCluster cluster = BenchCluster.start(
-                system,
-                experiment.memberCount() == 1 ? 1 : plan.memberCount(),
-                experiment.usesTls() && plan.store() == null,
-                data.resolve(system.name()))) {
-            measure(experiment, cluster, round);
         }
     }
 
@@ -176,9 +139,8 @@ final class Bench {
         }
     }
 
-    private void measure(Experiment experiment, BenchCluster cluster, int round)
-            throws IOException, InterruptedException {
-        CaseRecorder recorder = new CaseRecorder(cluster, plan, round, this::nowNs);
+    private void measure(Experiment experiment, BenchCluster cluster) throws IOException, InterruptedException {
+        CaseRecorder recorder = new CaseRecorder(cluster, plan, roundCount, this::nowNs);
         run(experiment, cluster, recorder);
         for (LatencyHistogram histogram : recorder.histograms()) {
             writer.latency(histogram);

@@ -280,16 +280,17 @@ final class BenchCluster implements AutoCloseable {
         }
     }
 
-    /** Compacts all history, and waits until the leader has removed it. */
-    void compact() throws IOException {
-        BenchMember leader = leader();
-        // The write makes sure that this revision is not compacted yet.
-        long revision = leader.keyValueStub().put(WRITE).getHeader().getRevision();
-        leader.keyValueStub()
-                .compact(CompactionRequest.newBuilder()
-                        .setRevision(revision)
-                        .setPhysical(true)
-                        .build());
+    /** Compacts all history, and waits until every member has removed it. A request waits only for its own member. */
+    void compact() {
+        for (BenchMember member : members) {
+            // The write makes sure that this revision is not compacted yet.
+            long revision = member.keyValueStub().put(WRITE).getHeader().getRevision();
+            member.keyValueStub()
+                    .compact(CompactionRequest.newBuilder()
+                            .setRevision(revision)
+                            .setPhysical(true)
+                            .build());
+        }
     }
 
     private static void pause() throws IOException {

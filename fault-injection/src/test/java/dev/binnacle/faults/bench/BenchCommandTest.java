@@ -122,6 +122,18 @@ class BenchCommandTest {
     }
 
     @Test
+    void a_system_has_all_warm_cases_in_one_turn_and_every_second_round_reverses_the_systems() {
+        BenchPlan plan = new BenchPlan(BenchPlan.casesOf(BenchPlan.Scope.QUICK, List.of()), 2, 1, List.of(), null);
+        List<BenchSystem> systems = Stream.of("a", "b")
+                .map(name -> new BenchSystem(name, "1", List.of(name)))
+                .toList();
+
+        assertThat(Stream.of(1, 2).flatMap(round -> Turn.ofRound(round, systems, plan.experiments()).stream()))
+                .map(turn -> turn.system().name() + " " + turn.experiments().size())
+                .containsExactly("a 4", "b 4", "a 1", "b 1", "b 4", "a 4", "b 1", "a 1");
+    }
+
+    @Test
     void a_build_is_named_by_its_own_version() {
         assertThat(BenchSystem.versionIn("etcd Version: 3.7.1\nBinnacle Version: 0.1.0 (commit a)\n"))
                 .isEqualTo("0.1.0 (commit a)");
