@@ -54,9 +54,16 @@ public final class WatchRecorder implements ClientResponseObserver<WatchRequest,
         requests = stream;
     }
 
+    /**
+     * Progress speaks only of the watches whose creation the stream has confirmed. etcd may send it earlier, while it
+     * still holds back the events of this watch, and its client then does not pass it on either.
+     */
     @Override
     public synchronized void onNext(WatchResponse response) {
-        MemberClient.READER.response(response).ifPresent(this::add);
+        MemberClient.READER
+                .response(response)
+                .filter(read -> !read.isProgress() || createdNanoTime.isPresent())
+                .ifPresent(this::add);
         isEnded |= response.getCanceled();
         if (response.getCreated() && createdNanoTime.isEmpty()) {
             createdNanoTime = OptionalLong.of(System.nanoTime());

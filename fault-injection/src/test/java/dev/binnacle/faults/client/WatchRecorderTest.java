@@ -33,4 +33,20 @@ class WatchRecorderTest {
         assertThat(isCompleteAfterFirst).isFalse();
         assertThat(recorder.await(STORE_REVISION, 0)).isTrue();
     }
+
+    @Test
+    void progress_counts_for_a_watch_only_after_its_creation_is_confirmed() {
+        WatchRecorder recorder = new WatchRecorder("a", "z", 0);
+        WatchResponse progress = WatchResponse.newBuilder()
+                .setHeader(ResponseHeader.newBuilder().setRevision(STORE_REVISION))
+                .setWatchId(-1)
+                .build();
+
+        recorder.onNext(progress);
+        recorder.onNext(WatchResponse.newBuilder().setCreated(true).build());
+        recorder.onNext(responseWithEventAt(STORE_REVISION));
+        recorder.onNext(progress);
+
+        assertThat(recorder.close()).map(response -> response.isProgress()).containsExactly(false, true);
+    }
 }
