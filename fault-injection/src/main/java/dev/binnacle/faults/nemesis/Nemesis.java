@@ -1,5 +1,6 @@
 package dev.binnacle.faults.nemesis;
 
+import dev.binnacle.faults.cluster.CampaignCluster;
 import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.injection.Fault;
 import dev.binnacle.faults.injection.FaultContext;
@@ -11,10 +12,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +69,7 @@ public final class Nemesis {
     private final List<FaultRecord> faultRecords = Collections.synchronizedList(new ArrayList<>());
     private final List<String> healingErrors = Collections.synchronizedList(new ArrayList<>());
     private final List<String> failedRequests = new ArrayList<>();
+    private final Set<String> hadFailedCalls = new HashSet<>();
     private long startNs; // of the schedule, which stands still while the nemesis waits for a whole cluster
     private boolean awaitsRecovery;
     private long recoveredNs;
@@ -99,6 +103,7 @@ public final class Nemesis {
             if (Thread.currentThread().isInterrupted()) {
                 break;
             }
+            restartLateExits();
             long beforeNs = clock.nowNs() - startNs;
             inject(scheduled);
             if (awaitsRecovery && scheduled.durationNs() == 0 && areMembersUndisturbed()) {
@@ -107,6 +112,25 @@ public final class Nemesis {
             }
         }
         healDueFaults(Long.MAX_VALUE);
+    }
+
+    /**
+     * A member may end because a call has failed, and may still be stopping when that fault is healed. Like a service
+     * manager, the nemesis starts it again, or the rest of the run could lack a majority and show nothing.
+     */
+    private void restartLateExits() {
+        CampaignCluster cluster = context.cluster();
+        for (String member : cluster.members()) {
+            boolean isTarget = activeFaults.stream()
+                    .anyMatch(active -> active.affected.targets().contains(member));
+            if (!isTarget && cluster.process(member).hasEndedByItself() && hadFailedCalls.remove(member)) {
+                try {
+                    cluster.restart(member);
+                } catch (IOException e) {
+                    healingErrors.add("starting " + member + " again: " + e.getMessage());
+                }
+            }
+        }
     }
 
     private void healDueFaults(long untilNs) {
@@ -205,6 +229,9 @@ public final class Nemesis {
                 return;
             }
             healingErrors.add("healing '" + ended.scheduled + "': " + e.getMessage());
+        }
+        if (FaultKinds.failsCalls(ended.fault.name())) {
+            hadFailedCalls.addAll(ended.affected.targets());
         }
         awaitSelfHealing(ended);
         FaultRecord.Verifications verifications =

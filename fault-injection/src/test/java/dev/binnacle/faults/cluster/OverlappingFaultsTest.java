@@ -22,6 +22,8 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the nemesis does while several faults are active. */
@@ -75,6 +77,20 @@ class OverlappingFaultsTest {
         assertThat(nemesis.faultRecords())
                 .extracting(FaultRecord::skipReason)
                 .containsExactlyInAnyOrder("", "the cluster is not whole: n1 is not running");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void a_member_that_ends_only_after_its_calls_work_again_is_started_before_the_next_fault() {
+        nemesis.run(List.of(new ScheduledFault(0, List.of("limit-files", "n2"), 1)));
+        ProcessHandle stopping = ProcessHandle.of(cluster.process("n2").pid()).orElseThrow();
+        stopping.destroy();
+        stopping.onExit().join();
+
+        nemesis.run(List.of(new ScheduledFault(0, List.of("kill", "n1"), 1)));
+
+        assertThat(cluster.isRunning("n2")).isTrue();
+        assertThat(cluster.hasEndedByItself("n2")).as("for the check of exits").isTrue();
     }
 
     /** Links can only be healed while all members run. */
