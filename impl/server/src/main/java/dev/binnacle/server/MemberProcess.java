@@ -22,11 +22,13 @@ import dev.binnacle.server.jvm.HeapGrowthLimit;
 import dev.binnacle.tls.HostNames;
 import dev.binnacle.tls.NativeCiphers;
 import java.io.PrintStream;
+import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import javax.crypto.Cipher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -100,6 +102,7 @@ public final class MemberProcess {
                         () -> {
                             RocksBackend.loadLibrary();
                             EtcdServer.warmUp();
+                            readCryptoPolicy();
                         },
                         task -> new Thread(task, "warm-up").start())
                 .exceptionally(failure -> null);
@@ -138,6 +141,18 @@ public final class MemberProcess {
                 Runtime.getRuntime().addShutdownHook(new Thread(() -> stopOnSignal(member, giveFilesToOwner), "stop")));
         // After a signal, System.exit waits for the hook, and the process ends with the exit code of the signal.
         return member.termination().toCompletableFuture().join().exitCode();
+    }
+
+    /**
+     * The JDK reads its policy files at the first use of a cipher or a MAC. If no file can be opened in that moment, every
+     * later use fails too, such as those of the backup and of tokens.
+     */
+    private static void readCryptoPolicy() {
+        try {
+            Cipher.getMaxAllowedKeyLength("AES");
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every Java platform has AES", e);
+        }
     }
 
     private static void stopOnSignal(Member<?> member, Runnable lastStep) {

@@ -62,10 +62,21 @@ class ConnectionLimitSystemTest {
         }
     }
 
-    private RunningServer launch() {
+    /** That class reads files once, and stays unusable if the process has no descriptor left in that moment. */
+    @Test
+    void a_member_has_read_the_policy_of_the_ciphers_when_it_serves() {
+        Path loaded = directory.resolve("classes.txt");
+        try (RunningServer member = launch("-Xlog:class+load:file=" + loaded)) {
+            member.awaitReady();
+
+            assertThat(loaded).content().contains(" javax.crypto.JceSecurity ");
+        }
+    }
+
+    private RunningServer launch(String... jvmOptions) {
         List<String> command =
                 new ArrayList<>(List.of("sh", "-c", "ulimit -n " + OPEN_FILES_MAX + " && exec \"$@\"", "sh"));
-        command.addAll(new JvmLauncher().command());
+        command.addAll(new JvmLauncher(jvmOptions).command());
         return new ServerProcess(
                 command,
                 List.of(
