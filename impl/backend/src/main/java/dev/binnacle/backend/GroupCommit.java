@@ -2,6 +2,7 @@ package dev.binnacle.backend;
 
 import dev.binnacle.statemachine.storage.BackendException;
 import dev.binnacle.statemachine.storage.ReopeningNeededException;
+import dev.binnacle.store.BackendClosedException;
 import dev.binnacle.store.Invariant;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -100,7 +101,7 @@ final class GroupCommit {
             throw failed.again();
         }
         if (isStopped) {
-            throw new IllegalStateException("the backend is closed");
+            throw new BackendClosedException();
         }
     }
 
@@ -321,7 +322,7 @@ final class GroupCommit {
 
     private void failPendingRequests() {
         BackendException failed = failure.getNow(null);
-        failRequests(failed != null ? failed : new IllegalStateException("the backend is closed"), Integer.MAX_VALUE);
+        failRequests(failed != null ? failed : new BackendClosedException(), Integer.MAX_VALUE);
     }
 
     private void failRequests(RuntimeException reason, int countMax) {

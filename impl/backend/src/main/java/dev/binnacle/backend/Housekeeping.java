@@ -1,6 +1,7 @@
 package dev.binnacle.backend;
 
 import dev.binnacle.statemachine.storage.DatabaseDamagedException;
+import dev.binnacle.store.BackendClosedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
@@ -92,7 +93,7 @@ final class Housekeeping implements AutoCloseable {
     /** Rewrites all files. Requests that arrive before that begins share one run. */
     synchronized CompletableFuture<Void> defragment() {
         if (isClosed) {
-            return CompletableFuture.failedFuture(new IllegalStateException("the backend is closed"));
+            return CompletableFuture.failedFuture(new BackendClosedException());
         }
         if (queuedDefragmentation != null) {
             return queuedDefragmentation;

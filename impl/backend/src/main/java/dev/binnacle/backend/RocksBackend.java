@@ -12,6 +12,7 @@ import dev.binnacle.statemachine.storage.CopyStream;
 import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import dev.binnacle.statemachine.storage.ReceivedSnapshot;
 import dev.binnacle.statemachine.storage.SnapshotReceiver;
+import dev.binnacle.store.BackendClosedException;
 import dev.binnacle.store.Invariant;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.PinnedRecords;
@@ -179,7 +180,7 @@ public final class RocksBackend implements DurableBackend {
     private RocksBackend successor() {
         RocksBackend next = successor;
         if (next == null) {
-            throw new IllegalStateException("the backend is closed");
+            throw new BackendClosedException();
         }
         return next;
     }

@@ -9,6 +9,7 @@ import dev.binnacle.backend.file.TableEntry;
 import dev.binnacle.statemachine.file.DurableFiles;
 import dev.binnacle.statemachine.storage.BackendException;
 import dev.binnacle.statemachine.storage.DatabaseDamagedException;
+import dev.binnacle.store.BackendClosedException;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -284,7 +285,7 @@ final class RocksFiles {
 
     void acquire() {
         if (!tryAcquire()) {
-            throw new IllegalStateException("the backend is closed");
+            throw new BackendClosedException();
         }
     }
 

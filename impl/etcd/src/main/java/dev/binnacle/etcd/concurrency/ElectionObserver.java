@@ -126,7 +126,7 @@ public final class ElectionObserver {
 
         private void readLeader(View view) {
             try {
-                readExecutor.execute(() -> {
+                stream.runOn(readExecutor, () -> {
                     StoreResponse storeResponse = queryLeader(name, view, this::checkRead);
                     stream.onEventLoop(() -> onLeaderRead(storeResponse));
                 });

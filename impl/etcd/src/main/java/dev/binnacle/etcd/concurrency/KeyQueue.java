@@ -217,7 +217,7 @@ public final class KeyQueue {
 
         private void readPosition(QueuedKey queuedKey) {
             try {
-                readExecutor.execute(() -> {
+                call.runOn(readExecutor, () -> {
                     View view = member.view();
                     if (!mayRead.test(view.authState())) {
                         call.closeAsync(EtcdErrors.of(StoreError.PERMISSION_DENIED));

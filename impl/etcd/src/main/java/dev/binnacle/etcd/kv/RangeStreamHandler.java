@@ -146,8 +146,9 @@ public final class RangeStreamHandler {
         private void read(RangeCursor cursor, boolean isLarge) {
             try {
                 ClientConnection connection = unread.reservation().connection();
-                (isLarge ? readExecutor.largeReadsOf(connection) : readExecutor.of(connection))
-                        .execute(() -> readChunk(cursor, isLarge));
+                stream.runOn(
+                        isLarge ? readExecutor.largeReadsOf(connection) : readExecutor.of(connection),
+                        () -> readChunk(cursor, isLarge));
             } catch (RejectedExecutionException e) {
                 unread.release();
                 stream.closeAsync(EtcdErrors.TOO_MANY_REQUESTS);
@@ -166,7 +167,6 @@ public final class RangeStreamHandler {
             } else if (isCounted || unread.tryReserve(sizeBytes)) {
                 stream.onEventLoop(() -> onChunk(cursor, response));
             } else {
-
                 cursor.sorted = null;
                 readExecutor.awaitMemory(unread, sizeBytes, () -> read(cursor, isLarge), stream::closeAsync);
             }

@@ -123,7 +123,7 @@ final class SnapshotStreamHandler {
         private void read(SnapshotCursor cursor) {
             buffers.reservation().setWaitingForClient(false);
             try {
-                readExecutor.of(stream.connection()).execute(() -> {
+                stream.runOn(readExecutor.of(stream.connection()), () -> {
                     try {
                         List<SnapshotResponse> chunks = new ArrayList<>();
                         while (chunks.size() < CHUNKS_PER_READ && !cursor.isDone) {

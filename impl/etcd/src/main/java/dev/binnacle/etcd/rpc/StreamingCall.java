@@ -12,6 +12,7 @@ import io.grpc.Status;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The server's side of a streaming call. Owned by the event loop of its connection; only {@link #onEventLoop} and
- * {@link #closeAsync} may be called on other threads.
+ * The server's side of a streaming call. Owned by the event loop of its connection; only {@link #onEventLoop},
+ * {@link #runOn} and {@link #closeAsync} may be called on other threads.
  */
 public final class StreamingCall<R> {
     private static final Logger LOG = LoggerFactory.getLogger(StreamingCall.class);
@@ -237,12 +238,22 @@ public final class StreamingCall<R> {
         }
     }
 
+    /** Runs {@code task} on a thread of {@code executor}. If the task throws, the stream ends. */
+    public void runOn(Executor executor, Runnable task) throws RejectedExecutionException {
+        executor.execute(() -> {
+            try {
+                task.run();
+            } catch (RuntimeException | Error e) {
+                closeAsync(UnexpectedFailures.report(serverCall, e));
+            }
+        });
+    }
+
     void runGuarded(Runnable task) {
         try {
             task.run();
         } catch (RuntimeException | Error e) {
-            LOG.error("{} failed", serverCall.getMethodDescriptor().getFullMethodName(), e);
-            close(EtcdErrors.INTERNAL_ERROR);
+            close(UnexpectedFailures.report(serverCall, e));
         }
     }
 

@@ -262,10 +262,8 @@ public final class UnaryCall<R> {
         onEventLoop(() -> close(null, status));
     }
 
-    /** Logs an internal error and fails the call without details for the client. */
     public void fail(Throwable exception) {
-        LOG.error("{} failed", serverCall.getMethodDescriptor().getFullMethodName(), exception);
-        fail(EtcdErrors.INTERNAL_ERROR);
+        fail(UnexpectedFailures.report(serverCall, exception));
     }
 
     /**
