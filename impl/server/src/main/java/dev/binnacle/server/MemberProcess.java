@@ -144,8 +144,8 @@ public final class MemberProcess {
     }
 
     /**
-     * The JDK reads its policy files at the first use of a cipher or a MAC. If no file can be opened in that moment, every
-     * later use fails too, such as those of the backup and of tokens.
+     * The JDK reads its policy files at the first use of a cipher or a MAC. If no file can be opened in that moment,
+     * every later use fails too, such as those of the backup and of tokens.
      */
     private static void readCryptoPolicy() {
         try {
