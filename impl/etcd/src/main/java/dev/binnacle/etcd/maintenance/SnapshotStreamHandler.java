@@ -134,6 +134,9 @@ final class SnapshotStreamHandler {
                         LOG.warn("cannot read the copy of the database: {}", e.toString());
                         cursor.close();
                         stream.closeAsync(EtcdErrors.of(RequestFailure.COPY_FAILED));
+                    } catch (RuntimeException e) {
+                        cursor.close();
+                        throw e;
                     }
                 });
             } catch (RejectedExecutionException e) {

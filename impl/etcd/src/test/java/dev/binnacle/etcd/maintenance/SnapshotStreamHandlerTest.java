@@ -14,6 +14,7 @@ import dev.binnacle.etcd.fixture.TestServer;
 import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.etcd.rpc.MaintenanceApi.DatabaseCopy;
 import dev.binnacle.statemachine.request.RequestFailure;
+import dev.binnacle.store.BackendClosedException;
 import dev.binnacle.store.mvcc.StoreConfig;
 import java.io.ByteArrayInputStream;
 import java.security.MessageDigest;
@@ -29,10 +30,19 @@ class SnapshotStreamHandlerTest {
     private final SteppedServer server =
             new SteppedServer(TestServer.limitsWith(Share.RESPONSES, 15 << 20), StoreConfig.DEFAULT);
     private int closedCount;
+    private boolean isDatabaseClosed;
 
     private SteppedCall<SnapshotRequest, SnapshotResponse> snapshot(byte[] file, long sizeBytes, int receivableCount) {
         server.member.databaseCopy = () -> new DatabaseCopy(
                 new ByteArrayInputStream(file) {
+                    @Override
+                    public synchronized int read(byte[] buffer, int offset, int length) {
+                        if (isDatabaseClosed) {
+                            throw new BackendClosedException();
+                        }
+                        return super.read(buffer, offset, length);
+                    }
+
                     @Override
                     public void close() {
                         closedCount++;
@@ -114,6 +124,16 @@ class SnapshotStreamHandlerTest {
         var call = snapshot(new byte[5], 6, Integer.MAX_VALUE);
 
         assertThat(call.outcome()).startsWith("INTERNAL: etcdserver: cannot copy the database");
+        assertNothingIsHeld(call);
+    }
+
+    @Test
+    void a_read_that_throws_ends_the_stream_and_closes_the_copy() {
+        isDatabaseClosed = true;
+
+        var call = snapshotOf(1, Integer.MAX_VALUE);
+
+        assertThat(call.outcome()).isEqualTo("UNAVAILABLE: etcdserver: server stopped");
         assertNothingIsHeld(call);
     }
 
