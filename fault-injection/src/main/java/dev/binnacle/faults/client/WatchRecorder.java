@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Opens one watch on a stream of its own and records all responses. */
 public final class WatchRecorder implements ClientResponseObserver<WatchRequest, WatchResponse> {
+    private static final long WHOLE_STREAM = -1; // the watch id of an answer to a request for progress
+
     private final List<Watch.Response> responses = new ArrayList<>(); // guarded by this
     private @Nullable ClientCallStreamObserver<WatchRequest> requests;
     private long receivedRevision; // guarded by this
@@ -55,14 +57,15 @@ public final class WatchRecorder implements ClientResponseObserver<WatchRequest,
     }
 
     /**
-     * Progress speaks only of the watches whose creation the stream has confirmed. etcd may send it earlier, while it
-     * still holds back the events of this watch, and its client then does not pass it on either.
+     * The progress of the whole stream speaks only of the watches whose creation the stream has confirmed. etcd may
+     * send it earlier, while it still holds back the events of this watch, and its client then does not pass it on.
      */
     @Override
     public synchronized void onNext(WatchResponse response) {
+        boolean coversThisWatch = response.getWatchId() != WHOLE_STREAM || createdNanoTime.isPresent();
         MemberClient.READER
                 .response(response)
-                .filter(read -> !read.isProgress() || createdNanoTime.isPresent())
+                .filter(read -> !read.isProgress() || coversThisWatch)
                 .ifPresent(this::add);
         isEnded |= response.getCanceled();
         if (response.getCreated() && createdNanoTime.isEmpty()) {

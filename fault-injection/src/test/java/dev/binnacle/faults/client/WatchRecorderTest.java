@@ -35,7 +35,7 @@ class WatchRecorderTest {
     }
 
     @Test
-    void progress_counts_for_a_watch_only_after_its_creation_is_confirmed() {
+    void progress_of_the_whole_stream_counts_for_a_watch_only_after_its_creation_is_confirmed() {
         WatchRecorder recorder = new WatchRecorder("a", "z", 0);
         WatchResponse progress = WatchResponse.newBuilder()
                 .setHeader(ResponseHeader.newBuilder().setRevision(STORE_REVISION))
@@ -48,5 +48,16 @@ class WatchRecorderTest {
         recorder.onNext(progress);
 
         assertThat(recorder.close()).map(response -> response.isProgress()).containsExactly(false, true);
+    }
+
+    @Test
+    void progress_that_names_the_watch_counts_even_before_its_creation_is_confirmed() {
+        WatchRecorder recorder = new WatchRecorder("a", "z", 0);
+
+        recorder.onNext(WatchResponse.newBuilder()
+                .setHeader(ResponseHeader.newBuilder().setRevision(STORE_REVISION))
+                .build());
+
+        assertThat(recorder.close()).map(response -> response.isProgress()).containsExactly(true);
     }
 }
