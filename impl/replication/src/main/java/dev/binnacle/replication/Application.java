@@ -1,7 +1,7 @@
 package dev.binnacle.replication;
 
-import dev.binnacle.replication.apply.StateMachine;
 import dev.binnacle.replication.config.StartException;
+import dev.binnacle.statemachine.StateMachine;
 import dev.binnacle.statemachine.metrics.MetricFactory;
 import dev.binnacle.statemachine.storage.DurableState;
 import java.util.function.Function;

@@ -37,8 +37,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The life of a member: it opens its files or finds its cluster, runs a {@link Node}, and stops it. If it has lost
- * data, at its start or later, it gets a new generation from the leader and runs a new node on empty files. All of that
+ * The life of a member: it opens its files or finds its cluster, runs a {@link MemberRun}, and stops it. If it has lost
+ * data, at its start or later, it gets a new generation from the leader and runs again on empty files. All of that
  * happens on one worker, which never waits for another thread; the public methods may be called on any thread.
  */
 public final class Member<D extends DurableState> {
@@ -66,14 +66,14 @@ public final class Member<D extends DurableState> {
     // owned by the worker
     private Phase phase = new Phase(State.OPENING);
     private CompletionStage<?> closed = CompletableFuture.completedFuture(null); // all earlier phases
-    private long runningId; // of the data dir of the newest node; 0 if none has run
+    private long runningId; // of the data dir of the newest run; 0 if there was none
     private Duration reopenDelay = REOPEN_DELAY_MIN;
     private boolean hasStarted;
 
     private enum State {
         /** Opens its files, or finds its cluster and creates them. */
         OPENING,
-        /** Runs a node. */
+        /** Has a {@link MemberRun}. */
         RUNNING,
         /** Has lost data or was removed. Asks the others for a new generation or id, and changes no file. */
         WAITING,
@@ -156,7 +156,7 @@ public final class Member<D extends DurableState> {
     /**
      * The only method that changes the state. The result completes when all that earlier states have opened is closed.
      *
-     * @param isGraceful whether a running node transfers leadership first, and lets its calls end
+     * @param isGraceful whether a running member transfers leadership first, and lets its calls end
      */
     private CompletionStage<?> enter(State next, boolean isGraceful) {
         Phase left = phase;
@@ -241,7 +241,7 @@ public final class Member<D extends DurableState> {
     private void run(MemberStorage<D> storage) {
         runningId = storage.dataDir().id();
 
-        Node started = Node.assemble(config, environment, application, storage);
+        MemberRun started = MemberRun.assemble(config, environment, application, storage);
         enter(State.RUNNING, false);
         phase.closing = isGraceful -> started.stop(worker, isGraceful);
         then(started.failure(), this::onNodeFailure);
@@ -261,7 +261,7 @@ public final class Member<D extends DurableState> {
      * A member without a leader accepts calls after some seconds, too: serializable reads and snapshots need no quorum.
      * One that has still to receive the data of its cluster does not.
      */
-    private void serve(Node started, boolean isPublished) {
+    private void serve(MemberRun started, boolean isPublished) {
         if (!isPublished && !started.isHealing()) {
             LOG.warn("timed out waiting for the cluster: until it has a leader, this member serves only serializable"
                     + " reads and snapshots");
@@ -316,7 +316,7 @@ public final class Member<D extends DurableState> {
             return port.stop(Duration.ZERO);
         };
         long reopenNs = environment.clock().nowNs() + reopenDelay.toNanos();
-        // The other members object to the data dir of the last node, or to an empty one.
+        // The other members object to the data dir of the last run, or to an empty one.
         long lostId = loss.evidence() == DataLostException.Evidence.FILES || runningId == 0 ? files.id() : runningId;
         keepLooking(loss, lostId, files, reopenNs);
         then(request.run(urls), granted -> {

@@ -8,7 +8,6 @@ import dev.binnacle.raft.Output;
 import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.raft.RoleName;
 import dev.binnacle.raft.SnapshotMeta;
-import dev.binnacle.replication.apply.StateMachine;
 import dev.binnacle.replication.consensus.ConsensusState;
 import dev.binnacle.replication.consensus.PendingProposals;
 import dev.binnacle.replication.consensus.ReadRequest;
@@ -31,6 +30,7 @@ import dev.binnacle.replication.storage.DataDirRecord.Origin;
 import dev.binnacle.replication.storage.MemberStorage;
 import dev.binnacle.replication.storage.MembershipCodec;
 import dev.binnacle.replication.storage.ProposalHeader;
+import dev.binnacle.statemachine.StateMachine;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.members.MemberCodec;
 import dev.binnacle.statemachine.members.MemberCommand;
@@ -66,7 +66,7 @@ public abstract class ScriptedReplica<R> {
     public final InboxContents inbox;
 
     private final FakeProcess<?> process;
-    private final NodeAssembly<R> parts;
+    private final RunAssembly<R> parts;
     private long lastIndex;
     private long term = 1;
 
@@ -85,7 +85,7 @@ public abstract class ScriptedReplica<R> {
         process.coreFactory = (config, recovered, appliedIndex) -> scripted;
         DataDirRecord record = DataDirRecord.create(process.random(), generation, Origin.EMPTY, List.of());
         RecoveredLog recovered = log.recovered();
-        this.parts = new NodeAssembly<>(
+        this.parts = new RunAssembly<>(
                 process.replicaConfig,
                 process,
                 new MemberStorage<>(recovered.identity(), record, log, database, recovered, List.of()),

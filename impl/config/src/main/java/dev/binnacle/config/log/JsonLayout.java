@@ -11,7 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import org.slf4j.event.KeyValuePair;
 
-/** {@code {"level":"info","ts":"…","caller":"node.Node","msg":"…","key":"value"}} and a line end. */
+/** {@code {"level":"info","ts":"…","caller":"replication.Member","msg":"…","key":"value"}} and a line end. */
 public final class JsonLayout extends LayoutBase<ILoggingEvent> {
     /** RFC 3339. */
     private static final DateTimeFormatter TIME =

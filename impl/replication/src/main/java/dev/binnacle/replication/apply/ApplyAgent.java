@@ -12,6 +12,7 @@ import dev.binnacle.replication.runtime.Timers;
 import dev.binnacle.replication.runtime.WaitingList;
 import dev.binnacle.replication.storage.MembershipCodec;
 import dev.binnacle.replication.storage.ProposalHeader;
+import dev.binnacle.statemachine.StateMachine;
 import dev.binnacle.statemachine.members.MemberCodec;
 import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.statemachine.members.MemberTable;

@@ -3,6 +3,7 @@ package dev.binnacle.replication.apply;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.SnapshotMeta;
 import dev.binnacle.replication.storage.MembershipCodec;
+import dev.binnacle.statemachine.StateMachine;
 import dev.binnacle.statemachine.storage.AppliedState;
 import java.util.List;
 

@@ -2,10 +2,10 @@ package dev.binnacle.replication.healing;
 
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
-import dev.binnacle.replication.apply.StateMachine;
 import dev.binnacle.replication.runtime.Clock;
 import dev.binnacle.replication.storage.MemberStorage;
 import dev.binnacle.replication.storage.ProposalHeader;
+import dev.binnacle.statemachine.StateMachine;
 import dev.binnacle.statemachine.members.MemberCodec;
 import java.time.Duration;
 import java.util.function.Supplier;

@@ -117,7 +117,7 @@ final class LogCompactor implements ApplyObserver {
                 } else if (failure == null) {
                     compactLog(meta, throughIndex);
                 }
-                isRunning.set(false); // Node stops the member when the disk fails
+                isRunning.set(false); // MemberRun stops the member when the disk fails
             });
         }
     }

@@ -1,6 +1,6 @@
 package dev.binnacle.replication.fake;
 
-import dev.binnacle.replication.apply.StateMachine;
+import dev.binnacle.statemachine.StateMachine;
 import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.statemachine.members.MemberTable;
 import dev.binnacle.statemachine.storage.AppliedState;

@@ -181,7 +181,7 @@ class LayersTest {
                 .that()
                 .implement("dev.binnacle.replication.runtime.Agent")
                 .or()
-                .implement("dev.binnacle.replication.apply.StateMachine")
+                .implement("dev.binnacle.statemachine.StateMachine")
                 .should()
                 .callMethodWhere(isSynchronized)
                 .check(MAIN);

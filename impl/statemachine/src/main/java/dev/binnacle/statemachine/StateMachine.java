@@ -1,4 +1,4 @@
-package dev.binnacle.replication.apply;
+package dev.binnacle.statemachine;
 
 import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.statemachine.members.MemberTable;
@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * the log is passed once, in order, to one of the two methods that apply; both must store its index and term in the
  * {@link DurableState}, atomically with its effect.
  *
- * <p>The thread of the {@link ApplyAgent} makes all calls, unless a method says otherwise. An exception stops the
- * member. {@link ContractException} lists what replication checks.
+ * <p>The thread of the {@code ApplyAgent} makes all calls, unless a method says otherwise. An exception stops the
+ * member. {@code ContractException} lists what replication checks.
  *
  * @param <R> the result of a command
  */

@@ -5,7 +5,6 @@ import dev.binnacle.raft.RaftConfig;
 import dev.binnacle.replication.apply.ApplyAgent;
 import dev.binnacle.replication.apply.ContractException;
 import dev.binnacle.replication.apply.SlowApplyMonitor;
-import dev.binnacle.replication.apply.StateMachine;
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.ReplicaLimits;
 import dev.binnacle.replication.consensus.ConsensusClient;
@@ -27,13 +26,14 @@ import dev.binnacle.replication.runtime.Timers;
 import dev.binnacle.replication.runtime.WakeupSignal;
 import dev.binnacle.replication.runtime.Worker;
 import dev.binnacle.replication.storage.MemberStorage;
+import dev.binnacle.statemachine.StateMachine;
 import dev.binnacle.wal.format.WalIdentity;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 import java.util.function.Function;
 
 /** Creates what all features of a member build on: its agents, the Raft core, the peer network and the timers. */
-final class NodeAssembly<R> {
+final class RunAssembly<R> {
     final WakeupSignal walSignal = new WakeupSignal();
     final WakeupSignal storeSignal = new WakeupSignal();
     final WakeupSignal consensusSignal = new WakeupSignal();
@@ -41,7 +41,7 @@ final class NodeAssembly<R> {
     final Consensus core;
     final ReplicaContext<R> context;
 
-    NodeAssembly(
+    RunAssembly(
             ReplicaConfig config,
             ReplicaEnvironment<?> environment,
             MemberStorage<?> storage,

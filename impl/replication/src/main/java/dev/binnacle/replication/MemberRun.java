@@ -30,14 +30,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a member. This class lists its features, and starts and stops its threads in the right order. */
-final class Node {
+final class MemberRun {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(7);
 
     private final ReplicaEnvironment<?> environment;
     private final MemberStorage<?> storage;
     private final CompletableFuture<Termination> failure = new CompletableFuture<>();
     private final List<Worker> workers;
-    private final NodeAssembly<?> parts;
+    private final RunAssembly<?> parts;
     private final ReplicaContext<?> context;
 
     private final Healing healing;
@@ -51,7 +51,7 @@ final class Node {
     private @Nullable AgentRunner consensusRunner;
     private @Nullable ClientPort clientPort;
 
-    private <R> Node(
+    private <R> MemberRun(
             ReplicaConfig config,
             ReplicaEnvironment<?> environment,
             MemberStorage<?> storage,
@@ -61,8 +61,8 @@ final class Node {
         this.environment = environment;
         this.storage = storage.withoutEntries();
         this.workers = workers;
-        NodeAssembly<R> assembly =
-                new NodeAssembly<>(config, environment, storage, instance.machine(), registry, this::newWorker);
+        RunAssembly<R> assembly =
+                new RunAssembly<>(config, environment, storage, instance.machine(), registry, this::newWorker);
         this.parts = assembly;
         this.context = assembly.context;
         Worker fileWorker = newWorker("snapshot");
@@ -92,7 +92,7 @@ final class Node {
     /**
      * Takes over {@code storage}, and closes it if this fails. The next steps are {@link #connect} and {@link #start}.
      */
-    static <D extends DurableState> Node assemble(
+    static <D extends DurableState> MemberRun assemble(
             ReplicaConfig config,
             ReplicaEnvironment<D> environment,
             Application<D> application,
@@ -101,7 +101,7 @@ final class Node {
         try {
             PrometheusRegistry registry = new PrometheusRegistry();
             Application.Instance<?> instance = application.open(storage.backend(), new MetricFactory(registry));
-            return new Node(config, environment, storage, instance, registry, workers);
+            return new MemberRun(config, environment, storage, instance, registry, workers);
         } catch (RuntimeException e) {
             workers.forEach(Worker::shutDown);
             storage.close();

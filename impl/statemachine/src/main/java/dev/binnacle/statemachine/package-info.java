@@ -1,0 +1,5 @@
+/** What a member replicates. */
+@NullMarked
+package dev.binnacle.statemachine;
+
+import org.jspecify.annotations.NullMarked;
