@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.binnacle.checker.search.Reduction;
 import dev.binnacle.checker.search.Reductions;
 import dev.binnacle.history.History;
+import dev.binnacle.seeds.Seeds;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -35,7 +36,7 @@ class ReductionSettingsTest {
                         Reduction.RANDOMIZED_BACKTRACKING,
                         Reduction.DEPTH_FIRST,
                         Reduction.DOMINANCE));
-        for (int seed = 0; seed < 10_000; seed++) {
+        for (long seed : Seeds.from(0, 10_000)) {
             History history = SearchProperties.randomHistory(seed);
             Verdict expected = SearchProperties.exhaustiveVerdict(history);
             for (Reductions reductions : settings) {

@@ -2,13 +2,13 @@ package dev.binnacle.faults.neighbour;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.seeds.Seeds;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class NeighbourGeneratorTest {
     private static List<NeighbourShape> shapes(NeighbourKind kind) {
-        return LongStream.rangeClosed(1, 200)
+        return Seeds.stream(1, 200)
                 .mapToObj(seed -> NeighbourGenerator.generate(kind, seed))
                 .toList();
     }

@@ -6,6 +6,7 @@ import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.injection.FaultKinds;
 import dev.binnacle.faults.injection.FaultParser;
 import dev.binnacle.faults.workload.Workloads;
+import dev.binnacle.seeds.Seeds;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +67,7 @@ class SwarmScenarioGeneratorProperties {
     void every_workload_and_every_fault_is_drawn_by_some_seed() {
         TreeSet<String> faults = new TreeSet<>();
         TreeSet<String> workloads = new TreeSet<>();
-        for (long seed = 0; seed < 300; seed++) {
+        for (long seed : Seeds.from(0, 300)) {
             CampaignScenario scenario = draw(seed, ALL);
             workloads.addAll(scenario.workloads());
             faults.add("restore " + scenario.restored());

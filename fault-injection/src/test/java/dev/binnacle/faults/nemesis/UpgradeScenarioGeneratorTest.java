@@ -3,6 +3,7 @@ package dev.binnacle.faults.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.seeds.Seeds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +15,7 @@ class UpgradeScenarioGeneratorTest {
 
     @Test
     void every_seed_upgrades_and_rolls_back_among_kills_wipes_snapshots_and_the_backup() {
-        for (long seed = 1; seed <= 50; seed++) {
+        for (long seed : Seeds.from(1, 50)) {
             CampaignScenario scenario = UpgradeScenarioGenerator.generate(defaults(seed, 3));
 
             assertThat(scenario.faults())

@@ -3,6 +3,7 @@ package dev.binnacle.backend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.backend.file.Revision;
+import dev.binnacle.seeds.Seeds;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class AppendedRecordsTest {
     @Test
     void the_ring_holds_exactly_what_is_not_evicted_while_it_wraps_around_and_grows() {
-        Random random = new Random(1);
+        Random random = new Random(Seeds.of(1));
         AppendedRecords ring = new AppendedRecords();
         Deque<BufferedWrite.RecordWrite> expected = new ArrayDeque<>();
         for (int main = 1; main <= 2_000; main++) {

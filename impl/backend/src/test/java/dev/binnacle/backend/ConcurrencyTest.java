@@ -3,6 +3,7 @@ package dev.binnacle.backend;
 import static dev.binnacle.backend.BackendFixtures.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.seeds.Seeds;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ class ConcurrencyTest {
         try (RocksBackend backend = RocksBackend.open(directory, config)) {
             List<Future<?>> readers = new ArrayList<>();
             for (int reader = 0; reader < READERS; reader++) {
-                Random random = new Random(reader);
+                Random random = new Random(Seeds.of(reader));
                 readers.add(threads.submit(() -> read(backend, random)));
             }
             write(backend);

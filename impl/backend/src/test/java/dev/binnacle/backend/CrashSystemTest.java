@@ -3,6 +3,7 @@ package dev.binnacle.backend;
 import static dev.binnacle.backend.BackendFixtures.commitOnFlush;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.seeds.Seeds;
 import dev.binnacle.statemachine.storage.CopyStream;
 import dev.binnacle.statemachine.storage.SnapshotReceiver;
 import java.io.ByteArrayOutputStream;
@@ -54,7 +55,7 @@ class CrashSystemTest {
     }
 
     private void killWriter(int kills) throws IOException {
-        long seed = 20_261_124;
+        long seed = Seeds.of(20_261_124);
         Random random = new Random(seed);
         for (int kill = 0; kill < kills; kill++) {
             long durable = runAndKill(random.nextInt(60));

@@ -6,6 +6,7 @@ import static dev.binnacle.backend.BackendFixtures.contentsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.seeds.Seeds;
 import dev.binnacle.statemachine.file.DurableFiles;
 import dev.binnacle.statemachine.storage.BackendException;
 import dev.binnacle.statemachine.storage.CopyStream;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Damaged files cause one type of exception, and never wrong data or the end of the process. */
 class DamageTest {
-    private static final long SEED = 11;
+    private static final long SEED = Seeds.of(11);
     private static final int ENTRY_COUNT = 200;
 
     @TempDir

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.backend.bolt.BoltReader;
 import dev.binnacle.backend.bolt.BucketSource;
+import dev.binnacle.seeds.Seeds;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DataFileReaderTest {
-    private static final long SEED = 7;
+    private static final long SEED = Seeds.of(7);
     private static final int DAMAGED_FILES = 300;
 
     @TempDir

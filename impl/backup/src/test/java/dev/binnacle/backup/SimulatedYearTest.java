@@ -1,5 +1,6 @@
 package dev.binnacle.backup;
 
+import dev.binnacle.seeds.Seeds;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -14,19 +15,20 @@ class SimulatedYearTest {
 
     @Test
     void a_backup_is_left_alone_for_two_months() throws IOException {
-        new LongRun(1, Duration.ofDays(60), RARELY, RARELY, LongRun.Expiry.LIFECYCLE_RULE).run(40);
+        new LongRun(Seeds.of(1), Duration.ofDays(60), RARELY, RARELY, LongRun.Expiry.LIFECYCLE_RULE).run(40);
     }
 
     @Tag("exhaustive")
     @ParameterizedTest
     @CsvSource({"2, LIFECYCLE_RULE", "3, PERIODIC_BASES"})
     void a_backup_is_left_alone_for_a_year(long seed, LongRun.Expiry expiry) throws IOException {
-        new LongRun(seed, YEAR, RARELY, RARELY, expiry).run(200);
+        new LongRun(Seeds.of(seed), YEAR, RARELY, RARELY, expiry).run(200);
     }
 
     @Test
     @Tag("exhaustive")
     void a_backup_is_left_alone_for_a_year_with_a_write_each_second() throws IOException {
-        new LongRun(4, YEAR, Duration.ofSeconds(1), Duration.ofMinutes(1), LongRun.Expiry.LIFECYCLE_RULE).run(200);
+        new LongRun(Seeds.of(4), YEAR, Duration.ofSeconds(1), Duration.ofMinutes(1), LongRun.Expiry.LIFECYCLE_RULE)
+                .run(200);
     }
 }

@@ -17,6 +17,7 @@ import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.replication.storage.MemberStorage;
 import dev.binnacle.replication.storage.StorageOpener;
+import dev.binnacle.seeds.Seeds;
 import dev.binnacle.statemachine.file.DurableFiles;
 import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import dev.binnacle.store.MvccKeyValue;
@@ -61,7 +62,7 @@ class OverlaidCopiesTest {
             "wal/0000000001.wal", "wal/19700101-000059W.cq4", "wal/confirmed-99-9999-4096", "kv/db-20240101/notes");
     private static final int MOMENT_COUNT = 4;
 
-    private final SplittableRandom ids = new SplittableRandom(1);
+    private final SplittableRandom ids = new SplittableRandom(Seeds.of(1));
     private final List<Moment> moments = new ArrayList<>();
     private Path folder = Path.of("set before each try");
     private int directoryCount;

@@ -13,6 +13,7 @@ import dev.binnacle.raft.Output;
 import dev.binnacle.raft.RaftConfig;
 import dev.binnacle.raft.SnapshotMeta;
 import dev.binnacle.raft.core.RaftCore;
+import dev.binnacle.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -51,8 +52,8 @@ class ExecutedStepTest {
                 .toList();
 
         compareStepsThatNoRunHas();
-        for (long seed = 1; seed <= SEED_COUNT_MAX && !comparedKinds.containsAll(kinds); seed++) {
-            compareRun(seed);
+        for (int run = 1; run <= SEED_COUNT_MAX && !comparedKinds.containsAll(kinds); run++) {
+            compareRun(Seeds.of(run));
         }
 
         assertThat(comparedKinds).containsAll(kinds);

@@ -2,6 +2,7 @@ package dev.binnacle.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.seeds.Seeds;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -9,12 +10,12 @@ import org.junit.jupiter.api.Test;
 class ProofInvariantTest {
     @Test
     void the_core_keeps_the_invariant() {
-        assertInvariantHolds(LongStream.of(1));
+        assertInvariantHolds(Seeds.stream(1, 1));
     }
 
     @Test
     void the_core_keeps_the_invariant_in_more_clusters() {
-        assertInvariantHolds(LongStream.rangeClosed(2, 20));
+        assertInvariantHolds(Seeds.stream(2, 19));
     }
 
     private static void assertInvariantHolds(LongStream seeds) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.raft.ServerIds;
+import dev.binnacle.seeds.Seeds;
 import dev.binnacle.simulation.scenario.SimulationScenario;
 import dev.binnacle.spec.TraceCheck;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +32,7 @@ class TraceTest {
 
     /** The steps of all cores in the order in which they happened, from the first seed that has such a line early. */
     private static List<String> traceWith(String pattern) {
-        return LongStream.rangeClosed(1, SEED_COUNT_MAX)
+        return Seeds.stream(1, SEED_COUNT_MAX)
                 .mapToObj(seed -> TRACES.computeIfAbsent(seed, TraceTest::trace))
                 .filter(lines ->
                         lines.stream().anyMatch(Pattern.compile(pattern).asPredicate()))
@@ -82,7 +82,7 @@ class TraceTest {
 
     @Test
     void the_model_of_the_proof_accepts_whole_runs_in_which_a_member_loses_its_disk_and_returns() {
-        List<SimulatedTrace> traces = LongStream.rangeClosed(1, SEED_COUNT_MAX)
+        List<SimulatedTrace> traces = Seeds.stream(1, SEED_COUNT_MAX)
                 .filter(seed -> SimulationScenario.generate(seed).actions().stream()
                         .anyMatch(action -> action.type().losesData()))
                 .mapToObj(TraceTest::wholeTraceOf)

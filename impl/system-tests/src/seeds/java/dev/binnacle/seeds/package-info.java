@@ -1,4 +1,4 @@
-/** The seeds of all property tests of this project. */
+/** The seeds of all tests of this project. */
 @NullMarked
 package dev.binnacle.seeds;
 

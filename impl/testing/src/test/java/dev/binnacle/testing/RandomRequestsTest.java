@@ -14,6 +14,7 @@ import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.etcd.api.RequestOp;
 import dev.binnacle.etcd.api.ResponseHeader;
 import dev.binnacle.etcd.api.TxnRequest;
+import dev.binnacle.seeds.Seeds;
 import dev.binnacle.testing.cluster.EtcdClient;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A correct member is not blamed, whatever options its clients use. Also runs on etcd, like {@link HistoryTest}. */
 class RandomRequestsTest {
-    private static final long SEED = Long.getLong("binnacle.seed", 1);
+    private static final long SEED = Seeds.of(1);
 
     @RegisterExtension
     final Clients clients = new Clients();

@@ -14,6 +14,7 @@ import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
+import dev.binnacle.seeds.Seeds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -47,9 +48,10 @@ class PlantedViolationsTest {
 
     private static void assertNamed(int histories, int operationsMin, int operationsMax) {
         int found = 0;
-        for (long seed = 0; found < histories && seed < SEEDS_PER_HISTORY_MAX * histories; seed++) {
+        for (int run = 0; found < histories && run < SEEDS_PER_HISTORY_MAX * histories; run++) {
+            long seed = Seeds.of(run);
             Random random = new Random(seed * 31 + operationsMax);
-            Fault fault = Fault.values()[(int) (seed % Fault.values().length)];
+            Fault fault = Fault.values()[Math.floorMod(seed, Fault.values().length)];
             Workload workload = new Workload(
                     1 + random.nextInt(12),
                     operationsMin + random.nextInt(operationsMax - operationsMin + 1),

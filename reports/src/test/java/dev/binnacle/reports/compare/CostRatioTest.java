@@ -3,6 +3,7 @@ package dev.binnacle.reports.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.reports.run.RunVerdict;
+import dev.binnacle.seeds.Seeds;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -12,7 +13,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CostRatioTest {
-    private final Random random = new Random(1);
+    /** The tests count rare errors in one sample of noise. Another sample may miss their bounds by chance. */
+    private final Random random = new Random(Seeds.fixed(1));
 
     @Test
     void seven_pairs_are_the_fewest_that_give_an_interval() {

@@ -13,6 +13,7 @@ import dev.binnacle.raft.log.PersistQueue;
 import dev.binnacle.raft.log.RaftLog;
 import dev.binnacle.raft.quorum.Quorum;
 import dev.binnacle.raft.quorum.VoteCount;
+import dev.binnacle.seeds.Seeds;
 import dev.binnacle.spec.smt.Expr;
 import dev.binnacle.spec.smt.Exprs;
 import java.util.ArrayList;
@@ -109,7 +110,7 @@ class ExecutorTest {
         List<Value> arguments = new ArrayList<>();
         Expr result = execute(sample, arguments);
         var method = Samples.class.getDeclaredMethod(sample, long.class, long.class, long.class);
-        var random = new SplittableRandom(1);
+        var random = new SplittableRandom(Seeds.of(1));
 
         for (int round = 0; round < 200; round++) {
             long[] values = random.longs(3, 0, 6).toArray();

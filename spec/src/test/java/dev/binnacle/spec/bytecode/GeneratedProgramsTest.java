@@ -7,6 +7,7 @@ import static dev.binnacle.spec.smt.Exprs.number;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.seeds.Seeds;
 import dev.binnacle.spec.smt.Expr;
 import dev.binnacle.spec.smt.Exprs;
 import dev.binnacle.spec.smt.Solver;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
@@ -48,13 +48,13 @@ class GeneratedProgramsTest {
 
     @Test
     void the_executor_agrees_with_the_jvm() throws IOException, ReflectiveOperationException {
-        compareSeedsBelow(60);
+        comparePrograms(60);
     }
 
     @Tag("exhaustive")
     @Test
     void the_executor_agrees_with_the_jvm_on_many_programs() throws IOException, ReflectiveOperationException {
-        compareSeedsBelow(1000);
+        comparePrograms(1000);
     }
 
     @Test
@@ -69,15 +69,15 @@ class GeneratedProgramsTest {
                         .hasMessageContaining(body.substring(body.indexOf("// ") + 3)));
     }
 
-    private void compareSeedsBelow(int count) throws IOException, ReflectiveOperationException {
+    private void comparePrograms(int count) throws IOException, ReflectiveOperationException {
         List<String> bodies =
-                IntStream.range(0, count).mapToObj(generator::statements).toList();
+                Seeds.stream(0, count).mapToObj(generator::statements).toList();
         compile(bodies);
         int exactCount = 0;
         try (var loader = new URLClassLoader(new URL[] {directory.toUri().toURL()})) {
-            for (int seed = 0; seed < count; seed++) {
+            for (int number = 0; number < count; number++) {
                 try (var solver = new Solver(text -> {})) {
-                    exactCount += compare(seed, bodies.get(seed), loader.loadClass("generated.Programs"), solver);
+                    exactCount += compare(number, bodies.get(number), loader.loadClass("generated.Programs"), solver);
                 }
             }
         }
@@ -87,10 +87,11 @@ class GeneratedProgramsTest {
     }
 
     /** Returns the number of runs for which the executor allows no other result. */
-    private int compare(int seed, String body, Class<?> programs, Solver solver) throws ReflectiveOperationException {
+    private int compare(int number, String body, Class<?> programs, Solver solver) throws ReflectiveOperationException {
+        long seed = Seeds.of(number);
         Execution execution;
         try {
-            execution = execute(seed);
+            execution = execute(number);
         } catch (UnknownCodeException e) {
             // In a.slots[0] = new Circle(1).value, the executor takes the new slots for a replacement of the old.
             // A refusal can only make a proof fail, so it counts like a result that is not exact.
@@ -98,7 +99,7 @@ class GeneratedProgramsTest {
 
             return 0;
         }
-        var method = programs.getMethod("run" + seed, long.class, long.class, long.class);
+        var method = programs.getMethod("run" + number, long.class, long.class, long.class);
         var random = new SplittableRandom(seed);
         int exactCount = 0;
         for (int run = 0; run < RUN_COUNT; run++) {

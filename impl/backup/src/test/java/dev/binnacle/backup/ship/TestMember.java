@@ -12,6 +12,7 @@ import dev.binnacle.backup.format.QueuedExecutor;
 import dev.binnacle.backup.format.StateHash;
 import dev.binnacle.backup.journal.ChangeJournal;
 import dev.binnacle.backup.location.RecordingTarget;
+import dev.binnacle.seeds.Seeds;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -87,12 +88,12 @@ final class TestMember implements BackupSource {
     }
 
     ShippingContext context(ShippingSetup setup) {
-        return new ShippingContext(this, setup, clock, new Random(1), new ClockedTarget(target, clock));
+        return new ShippingContext(this, setup, clock, new Random(Seeds.of(1)), new ClockedTarget(target, clock));
     }
 
     /** The random part of its time until it takes over is half a second. */
     Shipper shipper(ShippingPolicy policy) {
-        Random random = new Random(1);
+        Random random = new Random(Seeds.of(1));
         RandomGenerator fixedWaits = new RandomGenerator() {
             @Override
             public long nextLong() {

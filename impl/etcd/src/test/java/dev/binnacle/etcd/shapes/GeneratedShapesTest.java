@@ -2,6 +2,7 @@ package dev.binnacle.etcd.shapes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.seeds.Seeds;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -14,13 +15,13 @@ public final class GeneratedShapesTest {
     @Test
     void no_client_costs_more_than_its_job_or_takes_more_than_its_share() throws ReflectiveOperationException {
         String[] seeds = System.getProperty("binnacle.shapes", "1..24").split("\\.\\.", 2);
-        assertNoViolation(Long.parseLong(seeds[0]), Long.parseLong(seeds[1]));
+        assertNoViolation(Seeds.of(Long.parseLong(seeds[0])), Seeds.of(Long.parseLong(seeds[1])));
     }
 
     /** Few shapes spend most of their work on the events of one key, so this test draws until it has two. */
     @Test
     void the_events_of_a_hot_key_cost_no_more_than_others() throws ReflectiveOperationException {
-        for (long seed : LongStream.iterate(1, each -> each + 1)
+        for (long seed : LongStream.iterate(Seeds.of(1), each -> each + 1)
                 .filter(each -> Shape.of(each).watchesHotKey())
                 .limit(2)
                 .toArray()) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.binnacle.backend.BackendConfig;
 import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.inspect.StateFixture;
+import dev.binnacle.seeds.Seeds;
 import dev.binnacle.store.MvccKeyValue;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -120,7 +121,7 @@ class SourceFilesTest {
     @Test
     void a_changed_byte_is_detected_anywhere() throws IOException {
         byte[] whole = Files.readAllBytes(snapshot());
-        Random random = new Random(18);
+        Random random = new Random(Seeds.of(18));
 
         for (int round = 0; round < 300; round++) {
             int offset = random.nextInt(whole.length);

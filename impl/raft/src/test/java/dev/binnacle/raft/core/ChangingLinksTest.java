@@ -3,6 +3,7 @@ package dev.binnacle.raft.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.raft.Message;
+import dev.binnacle.seeds.Seeds;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.LongPredicate;
@@ -27,12 +28,12 @@ class ChangingLinksTest {
     @ParameterizedTest
     @CsvSource({"3, 0", "5, 1"})
     void a_healthy_majority_commits_in_time_after_any_earlier_faults(int voterCount, int latePerThousand) {
-        List<Double> pauses = IntStream.range(0, RUN_COUNT)
+        List<Double> pauses = Seeds.stream(0, RUN_COUNT)
                 .mapToObj(seed -> longestPause(voterCount, seed))
                 .toList();
         List<String> late = IntStream.range(0, RUN_COUNT)
-                .filter(seed -> pauses.get(seed) > PROMISED_PAUSE)
-                .mapToObj(seed -> "seed " + seed + " paused for " + pauses.get(seed))
+                .filter(run -> pauses.get(run) > PROMISED_PAUSE)
+                .mapToObj(run -> "seed " + Seeds.of(run) + " paused for " + pauses.get(run))
                 .toList();
         System.out.printf("%d voters, %d runs, late: %s%n", voterCount, RUN_COUNT, late);
 

@@ -2,6 +2,7 @@ package dev.binnacle.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.seeds.Seeds;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -70,7 +71,7 @@ class LinkSweepTest {
         if (!graph.hasHealthyMajority()) {
             return;
         }
-        var cluster = new LinkedCluster(graph.links.length, behindCount, ++runCount);
+        var cluster = new LinkedCluster(graph.links.length, behindCount, Seeds.of(++runCount));
         cluster.cores.members().stream()
                 .filter(member -> has(graph.hangingDisks, (int) member.id - 1))
                 .forEach(TestNode::pauseDisk);
@@ -83,7 +84,7 @@ class LinkSweepTest {
         assertThat(pause)
                 .as(() -> "seed %d, links %s, hanging disks %s, %d behind"
                         .formatted(
-                                runCount,
+                                Seeds.of(runCount),
                                 Arrays.deepToString(graph.links),
                                 Integer.toBinaryString(graph.hangingDisks),
                                 behindCount))
@@ -114,7 +115,7 @@ class LinkSweepTest {
 
     @Test
     void five_voters_commit_on_random_graphs_with_hanging_disks() {
-        var random = new SplittableRandom(1);
+        var random = new SplittableRandom(Seeds.of(1));
         while (runCount < SAMPLE_COUNT) {
             check(
                     new Graph(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.Input;
+import dev.binnacle.seeds.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,7 +30,7 @@ class SlowClusterTest {
             int voterCount, int syncTicks, int delayTicks, boolean isEven) {
         double roundTripTicks = 2 * (delayTicks + 1);
         double limit = 5 + 10 * (syncTicks + roundTripTicks) / LinkedCluster.TIMEOUT_TICKS;
-        for (int seed = 0; seed < SEED_COUNT; seed++) {
+        for (long seed : Seeds.from(0, SEED_COUNT)) {
             var cluster = new LinkedCluster(voterCount, 0, seed);
             cluster.delayMessages(delayTicks);
             for (long id = 2; id <= voterCount; id += isEven ? 1 : 2) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.binnacle.raft.Input;
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.RoleName;
+import dev.binnacle.seeds.Seeds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +22,7 @@ class StalledLeaderTest {
 
     @Test
     void a_leader_whose_entries_are_lost_gives_way_and_is_not_elected_again() {
-        for (int seed = 0; seed < 30; seed++) {
+        for (long seed : Seeds.from(0, 30)) {
             var cluster = new LinkedCluster(3, 0, seed);
 
             assertThat(cluster.run(12, this::isNoEntryOf1)).as("seed %d", seed).isBetween(4.0, 10.0);
@@ -81,9 +82,11 @@ class StalledLeaderTest {
 
     @Test
     void earlier_stalls_do_not_lengthen_the_wait_of_a_healthy_majority() {
-        for (int seed = 0; seed < 10; seed++) {
+        for (long seed : Seeds.from(0, 10)) {
             var cluster = new LinkedCluster(3, 0, seed);
-            cluster.run(100 + seed, LinkedCluster.links("1-2 1-3").and(this::isNoEntryOf1));
+            cluster.run(
+                    100 + Math.floorMod(seed, 10),
+                    LinkedCluster.links("1-2 1-3").and(this::isNoEntryOf1));
 
             assertThat(cluster.run(1, 30, this::isNoEntryOf1))
                     .as("seed %d", seed)
@@ -184,9 +187,9 @@ class StalledLeaderTest {
 
     @Test
     void a_faulty_member_does_not_keep_winning_after_all_have_stalled() {
-        for (int seed = 0; seed < 40; seed++) {
+        for (long seed : Seeds.from(0, 40)) {
             var cluster = new LinkedCluster(3, 0, seed);
-            cluster.run(40 + seed % 10, message -> message.payloadBytes() == 0);
+            cluster.run(40 + Math.floorMod(seed, 10), message -> message.payloadBytes() == 0);
 
             assertThat(cluster.run(1, 30, this::isNoEntryOf1))
                     .as("seed %d", seed)

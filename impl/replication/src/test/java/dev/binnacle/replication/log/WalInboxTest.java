@@ -7,6 +7,7 @@ import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Output;
 import dev.binnacle.replication.runtime.WakeupSignal;
+import dev.binnacle.seeds.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class WalInboxTest {
     private static final int RING_BYTES = 2 << 10;
 
-    private final Random random = new Random(1);
+    private final Random random = new Random(Seeds.of(1));
     private final List<String> handled = new ArrayList<>();
     private final WalInbox inbox = new WalInbox(RING_BYTES, new WakeupSignal());
 

@@ -3,12 +3,12 @@ package dev.binnacle.simulation.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.diagnosis.FindingKind;
+import dev.binnacle.seeds.Seeds;
 import dev.binnacle.simulation.diagnosis.JudgedDiagnosis.Blame;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -18,12 +18,7 @@ import org.junit.jupiter.api.Test;
 class DiagnosisJudgeTest {
     private static final int NAMED_PERCENT_MIN = 95;
 
-    private final long firstSeed = firstSeed();
-
-    private static long firstSeed() {
-        String setting = System.getProperty("binnacle.seed", "1");
-        return setting.equals("random") ? ThreadLocalRandom.current().nextLong(1L << 40) : Long.parseLong(setting);
-    }
+    private final long firstSeed = Seeds.of(1);
 
     private <T> List<T> run(int count, LongFunction<T> seeded) {
         return LongStream.range(0, count)

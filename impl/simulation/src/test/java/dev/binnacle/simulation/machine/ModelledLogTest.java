@@ -8,6 +8,7 @@ import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.SnapshotMeta;
+import dev.binnacle.seeds.Seeds;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.WalException;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class ModelledLogTest {
     private static final WalIdentity IDENTITY = new WalIdentity(1, 1);
 
-    private final SimulationRandom random = new SimulationRandom(7);
+    private final SimulationRandom random = new SimulationRandom(Seeds.of(7));
     private ModelledLog disk = new ModelledLog();
     private WriteAheadLog log = open();
     private long lastIndex;

@@ -2,6 +2,7 @@ package dev.binnacle.simulation.machine;
 
 import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.backend.DurableBackendContract;
+import dev.binnacle.seeds.Seeds;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 class SimulatedBackendTest extends DurableBackendContract {
     private final Map<String, SimulatedDatabase> disks = new HashMap<>();
     private final QuietSurroundings surroundings = new QuietSurroundings();
-    private final SimulationRandom random = new SimulationRandom(1);
+    private final SimulationRandom random = new SimulationRandom(Seeds.of(1));
 
     @Override
     protected DurableBackend open(String disk) {

@@ -3,6 +3,7 @@ package dev.binnacle.store.storage;
 import static dev.binnacle.store.TestCommands.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.seeds.Seeds;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.util.ArrayList;
@@ -122,7 +123,7 @@ class StorageBackendTest {
 
     @Test
     void a_crash_returns_to_the_state_after_any_entry_since_the_last_flush() {
-        Random random = new Random(1);
+        Random random = new Random(Seeds.of(1));
         List<Contents> history = new ArrayList<>(List.of(contents()));
         for (int step = 0; step < 400; step++) {
             int index = history.size();

@@ -3,6 +3,7 @@ package dev.binnacle.system.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.seeds.Seeds;
 import dev.binnacle.testing.cluster.EtcdClient;
 import dev.binnacle.testing.server.Launcher;
 import dev.binnacle.testing.server.RunningServer;
@@ -129,7 +130,7 @@ class BadInputSystemTest {
     }
 
     private static void sendGarbage(int port) throws IOException {
-        Random random = new Random(port);
+        Random random = new Random(Seeds.of(1));
         byte[] randomBytes = new byte[4096];
         random.nextBytes(randomBytes);
         List<byte[]> openings = List.of(

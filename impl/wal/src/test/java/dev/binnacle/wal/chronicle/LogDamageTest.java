@@ -8,6 +8,7 @@ import static dev.binnacle.wal.chronicle.LogFixture.smallSegmentConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.seeds.Seeds;
 import dev.binnacle.wal.chronicle.LogFixture.RecordPosition;
 import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.RecordKind;
@@ -120,7 +121,7 @@ class LogDamageTest {
             throws IOException {
         WalConfig original = oneSegment(implementation, LAST);
         Path file = implementation.file(original, 1);
-        Random random = new Random(7);
+        Random random = new Random(Seeds.of(7));
 
         for (RecordPosition position : recordPositions(file)) {
             if (position.kind() != RecordKind.SYNC_MARK) {

@@ -3,6 +3,7 @@ package dev.binnacle.wal.chronicle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.raft.HardState;
+import dev.binnacle.seeds.Seeds;
 import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.WalException;
 import dev.binnacle.wal.log.WalConfig;
@@ -78,7 +79,7 @@ class LogFormatTest {
                 assertThat(e).isNotInstanceOf(LogDamagedException.class);
             }
             Path after = temp.resolve("after" + operations);
-            storage.writePossibleCrashState(after, new Random(operations));
+            storage.writePossibleCrashState(after, new Random(Seeds.of(operations)));
 
             assertThat(LogFixture.indices(LogImplementation.CHRONICLE, LogFixture.smallSegmentConfig(after)))
                     .as("power loss after %d operations", operations)

@@ -3,6 +3,7 @@ package dev.binnacle.wal.chronicle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.raft.Entry;
+import dev.binnacle.seeds.Seeds;
 import dev.binnacle.wal.log.WalConfig;
 import dev.binnacle.wal.log.WriteAheadLog;
 import java.io.BufferedReader;
@@ -34,7 +35,7 @@ class ProcessKillSystemTest {
     @EnumSource
     void a_killed_writer_loses_nothing_acknowledged(LogImplementation implementation)
             throws IOException, InterruptedException {
-        Random random = new Random(implementation.ordinal());
+        Random random = new Random(Seeds.of(implementation.ordinal()));
         for (int kill = 0; kill < KILLS; kill++) {
             long acknowledged = runAndKill(implementation, 1 + random.nextInt(ROUNDS_MAX));
 

@@ -2,6 +2,7 @@ package dev.binnacle.wal.chronicle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.seeds.Seeds;
 import dev.binnacle.wal.disk.FileSystemStorage;
 import dev.binnacle.wal.format.RecordCodec;
 import dev.binnacle.wal.format.RecordHeader;
@@ -24,7 +25,7 @@ class RecordScannerTest {
     @TempDir
     Path temp;
 
-    private final Random random = new Random(11);
+    private final Random random = new Random(Seeds.of(11));
     private final ByteArrayOutputStream content = new ByteArrayOutputStream();
     private final RecordHeader header = new RecordHeader();
 

@@ -7,6 +7,7 @@ import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.SnapshotMeta;
+import dev.binnacle.seeds.Seeds;
 import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.RecordCodec;
 import dev.binnacle.wal.format.RecordHeader;
@@ -44,7 +45,7 @@ class SegmentReuseTest {
     /** The entries after the last snapshot that were forced. */
     private final List<Entry> forced = new ArrayList<>();
 
-    private final Random random = new Random(1);
+    private final Random random = new Random(Seeds.of(1));
     private long lastIndex;
 
     private static WalConfig config(Path directory) {
