@@ -28,12 +28,19 @@ public final class ProofModel {
     private ProofModel() {}
 
     public static ProofModel parse(String text) {
+        return parseWithout(text, Set.of());
+    }
+
+    /** Leaves out the conjuncts of the invariant and the safety properties that have these names. */
+    public static ProofModel parseWithout(String text, Set<String> names) {
         ProofModel model = new ProofModel();
         for (SExpression declaration : SExpression.readAll(text)) {
             if (!model.vocabulary.declare(declaration)) {
                 model.add(declaration);
             }
         }
+        model.invariant.removeIf(conjunct -> names.contains(conjunct.name()));
+        model.safety.removeIf(property -> names.contains(property.name()));
         return model;
     }
 

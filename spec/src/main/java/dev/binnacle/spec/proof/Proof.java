@@ -43,8 +43,12 @@ public final class Proof {
     ProofReport prove(String text) {
         ProofModel model = ProofModel.parse(text + read("-runs.proof"));
         List<String> runProblems = VacuityCheck.problemsOf(model);
-        ProofReport report = Prover.prove(model, KnownPremises.parse(read(".premises")));
+        ProofReport report = Prover.prove(model, knownPremises());
         return new ProofReport(report.checks(), report.trivialCount(), runProblems, report.durationMs());
+    }
+
+    KnownPremises knownPremises() {
+        return KnownPremises.parse(read(".premises"));
     }
 
     public List<ProofMutant> mutants() {

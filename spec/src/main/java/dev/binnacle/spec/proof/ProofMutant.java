@@ -8,6 +8,7 @@ import dev.binnacle.spec.logic.SExpression;
 import dev.binnacle.spec.replay.RunPlayer;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,15 +21,19 @@ import java.util.stream.Stream;
  * (mutant NAME "the mistake"
  *   (replace "text of the model" "other text")
  *   (breaks ACTION CONJUNCT)
+ *   (alone PROPERTY CONJUNCT...)
  *   (run NAME (world ...) ...))
  * </pre>
  *
  * The proof fails at the action, because it does not keep the conjunct. The run leads from the initial state to the
- * violation of a safety property.
+ * violation of a safety property. The optional {@code alone} claims that the mistake breaks no other property: without
+ * these conjuncts, the invariant still proves all others.
  */
 public final class ProofMutant {
     private final String name;
     private final String mistake;
+    private final String changedText;
+    private final List<String> lostFormulas;
     private final ProofModel model;
     private final Action action;
     private final Conjunct conjunct;
@@ -39,11 +44,16 @@ public final class ProofMutant {
         this.name = parts.get(0).word();
         this.mistake = parts.get(1).word();
         String text = original;
-        for (SExpression part : parts.subList(2, parts.size() - 2)) {
+        for (SExpression part : clauses(parts, "replace")) {
             text = replace(text, part.rest().get(0).word(), part.rest().get(1).word());
         }
+        this.changedText = text;
+        this.lostFormulas = clauses(parts, "alone").stream()
+                .flatMap(clause -> clause.rest().stream())
+                .map(SExpression::word)
+                .toList();
         this.model = ProofModel.parse(text);
-        List<SExpression> broken = parts.get(parts.size() - 2).rest();
+        List<SExpression> broken = clauses(parts, "breaks").get(0).rest();
         this.action = Objects.requireNonNull(model.actions().get(broken.get(0).word()), name);
         String conjunctName = broken.get(1).word();
         this.conjunct = Stream.concat(model.invariant().stream(), action.lemmas().stream())
@@ -51,6 +61,10 @@ public final class ProofMutant {
                 .findFirst()
                 .orElseThrow(() -> broken.get(1).error("unknown conjunct " + conjunctName));
         this.run = ProofRun.parse(parts.get(parts.size() - 1), model);
+    }
+
+    private static List<SExpression> clauses(List<SExpression> parts, String head) {
+        return parts.stream().filter(part -> part.startsWith(head)).toList();
     }
 
     /** Reads the mutants of a model. */
@@ -97,6 +111,16 @@ public final class ProofMutant {
             }
         }
         return description;
+    }
+
+    /** Whether the mutant claims to break this safety property, and no other. */
+    boolean claimsToBreakOnly(String property) {
+        return lostFormulas.indexOf(property) == 0;
+    }
+
+    /** The changed model, with the formulas that it claims to keep. */
+    ProofModel remainder() {
+        return ProofModel.parseWithout(changedText, Set.copyOf(lostFormulas));
     }
 
     /** Plays the mutant's run, until a safety property is violated. */

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ class ProofTest {
     }
 
     /** The solver proves each of these models, since they exclude what could go wrong. */
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -68,6 +70,7 @@ class ProofTest {
     }
 
     /** Each mistake matters: with it, a run from the initial state violates a safety property. */
+    @Tag("full")
     @TestFactory
     Stream<DynamicTest> every_mutant_is_unsafe() {
         return Proof.all().stream()
@@ -77,6 +80,7 @@ class ProofTest {
     }
 
     /** The proof cannot succeed with the mistake: a step leads from a state that satisfies the invariant to another. */
+    @Tag("full")
     @TestFactory
     Stream<DynamicTest> every_mutant_has_a_counterexample() {
         return Proof.all().stream().flatMap(proof -> {
@@ -89,6 +93,7 @@ class ProofTest {
         });
     }
 
+    @Tag("full")
     @Test
     void a_failed_check_shows_the_smallest_counterexample() {
         String model =
