@@ -10,6 +10,7 @@ import dev.binnacle.store.storage.StorageBackend;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /**
  * The database as a member sees it. Writes become durable some time after they are visible, so the log must keep every
@@ -77,6 +78,12 @@ public interface DurableBackend extends StorageBackend, DurableState {
 
     /** Passes the duration in ns of each write to disk to {@code observer}, also after {@link #replaceWith}. */
     void observeCommits(LongConsumer observer);
+
+    /**
+     * Lets merges and checks of the files follow {@code pace}, which any thread may ask. Call it once, and again on the
+     * result of {@link #replaceWith}.
+     */
+    default void paceUpkeepBy(Supplier<UpkeepPace> pace) {}
 
     /** Reads and copies in progress. Thread-safe. */
     int openReadCount();

@@ -11,20 +11,27 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The thread that runs {@link FileCheck} and {@link SpaceReclaimer}, and closes copies that nobody reads. */
+/**
+ * The thread that runs {@link FileCheck} and {@link SpaceReclaimer}, and closes copies that nobody reads. It waits for
+ * its merges, so a second thread adjusts their {@link MergePacer}.
+ */
 final class Housekeeping implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
     private static final long TIDY_INTERVAL_MS = 10_000;
+    private static final long PACE_INTERVAL_MS = 100;
 
     private final RocksFiles files;
     private final OpenCopies copies;
     private final FileCheck check;
     private final SpaceReclaimer reclaimer;
     private final ScheduledThreadPoolExecutor thread;
+    private final MergePacer pacer;
+    private final ScheduledThreadPoolExecutor pacingThread = newThread("backend-pace");
     private final AtomicLong removedBytes = new AtomicLong();
     private final AtomicBoolean isTidyQueued = new AtomicBoolean();
     private volatile long fileBytes;
@@ -34,11 +41,15 @@ final class Housekeeping implements AutoCloseable {
     private boolean isClosed;
 
     Housekeeping(RocksFiles files, LongSupplier usedBytes, OpenCopies copies) {
-        this(files, usedBytes, copies, new ScheduledThreadPoolExecutor(1, task -> {
-            Thread created = new Thread(task, "backend-housekeeping");
+        this(files, usedBytes, copies, newThread("backend-housekeeping"));
+    }
+
+    private static ScheduledThreadPoolExecutor newThread(String name) {
+        return new ScheduledThreadPoolExecutor(1, task -> {
+            Thread created = new Thread(task, name);
             created.setDaemon(true);
             return created;
-        }));
+        });
     }
 
     /** @param thread has one thread, and is shut down by {@link #close} */
@@ -50,9 +61,22 @@ final class Housekeeping implements AutoCloseable {
         this.reclaimer = new SpaceReclaimer(files, usedBytes);
         this.fileBytes = files.fileBytes();
         this.thread = thread;
+        this.pacer = new MergePacer(files);
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         schedule(this::checkNextFile, FileCheck.PAUSE_MS_MIN);
         schedule(this::tidyRegularly, TIDY_INTERVAL_MS);
+    }
+
+    /** Called at most once. Until then, all work is done at full speed. */
+    void paceBy(Supplier<UpkeepPace> pace) {
+        pacer.follow(pace);
+        var unused = pacingThread.scheduleWithFixedDelay(
+                () -> run(this::adjustPace), 0, PACE_INTERVAL_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private void adjustPace() {
+        pacer.adjust();
+        copies.closeIdle(); // a paced merge can occupy the other thread for minutes
     }
 
     /** The size of the files at the last flush, or up to ten seconds ago. */
@@ -84,13 +108,13 @@ final class Housekeeping implements AutoCloseable {
     private void checkNextFile() {
         long pauseMs = FileCheck.PAUSE_MS_MIN;
         try {
-            pauseMs = check.checkNext();
+            pauseMs = pacer.pace() == UpkeepPace.OUT_OF_TURN ? PACE_INTERVAL_MS : check.checkNext();
         } finally {
             schedule(this::checkNextFile, pauseMs);
         }
     }
 
-    /** Rewrites all files. Requests that arrive before that begins share one run. */
+    /** Rewrites all files at full speed. Requests that arrive before that begins share one run. */
     synchronized CompletableFuture<Void> defragment() {
         if (isClosed) {
             return CompletableFuture.failedFuture(new BackendClosedException());
@@ -100,6 +124,7 @@ final class Housekeeping implements AutoCloseable {
         }
         CompletableFuture<Void> done = new CompletableFuture<>();
         queuedDefragmentation = done;
+        pacer.addWaiter();
         schedule(() -> defragment(done), 0);
         return done;
     }
@@ -116,6 +141,8 @@ final class Housekeeping implements AutoCloseable {
             done.completeExceptionally(new UncheckedIOException(new IOException(e.getMessage(), e)));
         } catch (RuntimeException e) {
             done.completeExceptionally(e);
+        } finally {
+            pacer.removeWaiter();
         }
     }
 
@@ -148,11 +175,14 @@ final class Housekeeping implements AutoCloseable {
             isClosed = true;
         }
         thread.shutdown();
+        pacingThread.shutdown();
+        pacer.addWaiter();
         reclaimer.cancel();
         boolean isInterrupted = false;
-        while (!thread.isTerminated()) {
+        while (!thread.isTerminated() || !pacingThread.isTerminated()) {
             try {
                 thread.awaitTermination(1, TimeUnit.MINUTES);
+                pacingThread.awaitTermination(1, TimeUnit.MINUTES);
             } catch (InterruptedException e) {
                 isInterrupted = true;
             }

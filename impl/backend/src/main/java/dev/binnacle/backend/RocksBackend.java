@@ -35,6 +35,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -342,6 +343,11 @@ public final class RocksBackend implements DurableBackend {
     @Override
     public void observeCommits(LongConsumer observer) {
         commits.observeCommits(observer);
+    }
+
+    @Override
+    public void paceUpkeepBy(Supplier<UpkeepPace> pace) {
+        database.housekeeping().paceBy(pace);
     }
 
     @Override

@@ -26,6 +26,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.RateLimiter;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -222,6 +223,23 @@ final class RocksFiles {
             return db.getAggregatedLongProperty("rocksdb.size-all-mem-tables")
                     + db.getAggregatedLongProperty("rocksdb.estimate-table-readers-mem")
                     + db.getLongProperty("rocksdb.block-cache-usage"); // the column families share the cache
+        } catch (RocksDBException e) {
+            throw failed("read", e);
+        }
+    }
+
+    RateLimiter mergeLimiter() {
+        return options.mergeLimiter;
+    }
+
+    /** The flushed files that wait for their first merge, in the column family that has the most. */
+    int unmergedFileCount() {
+        try {
+            int count = 0;
+            for (ColumnFamilyHandle family : families) {
+                count = Math.max(count, Integer.parseInt(db.getProperty(family, "rocksdb.num-files-at-level0")));
+            }
+            return count;
         } catch (RocksDBException e) {
             throw failed("read", e);
         }

@@ -14,6 +14,8 @@ import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
+import org.rocksdb.RateLimiter;
+import org.rocksdb.RateLimiterMode;
 import org.rocksdb.RocksDB;
 import org.rocksdb.WriteOptions;
 
@@ -27,9 +29,14 @@ final class RocksOptions implements AutoCloseable {
     private static final int KEYS_PER_RESTART = 4; // a read searches these one by one
     private static final int FILTER_BITS_PER_KEY = 10;
     private static final int CACHE_SHARD_BITS = 2;
+    private static final long MERGE_STEP_US = 5_000;
+
+    /** RocksDB's default, which it would otherwise take from the limiter of the merges. */
+    private static final long DELAYED_WRITE_BYTES_PER_SECOND = 16L << 20;
 
     final DBOptions database;
     final WriteOptions write;
+    final RateLimiter mergeLimiter;
 
     /** In the order of {@link RocksFiles.Family}. */
     final List<ColumnFamilyDescriptor> families;
@@ -37,7 +44,14 @@ final class RocksOptions implements AutoCloseable {
     private final Deque<AbstractNativeReference> owned = new ArrayDeque<>();
 
     RocksOptions(BackendConfig config, boolean createsDatabase) {
+        mergeLimiter = own(new RateLimiter(
+                MergePacer.FULL_BYTES_PER_SECOND,
+                MERGE_STEP_US,
+                RateLimiter.DEFAULT_FAIRNESS,
+                RateLimiterMode.READS_ONLY));
         database = own(new DBOptions())
+                .setRateLimiter(mergeLimiter)
+                .setDelayedWriteRate(DELAYED_WRITE_BYTES_PER_SECOND)
                 .setCreateIfMissing(createsDatabase)
                 .setCreateMissingColumnFamilies(createsDatabase)
                 .setAtomicFlush(true)

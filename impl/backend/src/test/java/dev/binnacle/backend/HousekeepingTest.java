@@ -21,6 +21,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -179,5 +180,28 @@ class HousekeepingTest {
 
         assertThat(Thread.interrupted()).isTrue();
         assertThat(hasEnded).isDone();
+    }
+
+    @Test
+    void the_check_of_the_files_waits_for_the_turn_of_its_member() throws IOException {
+        AtomicReference<UpkeepPace> pace = new AtomicReference<>(UpkeepPace.OUT_OF_TURN);
+        housekeeping.paceBy(pace::get);
+        Files.writeString(directory.resolve("db-1/CURRENT"), "something else");
+        assertThat(run(0)).containsExactly(100L);
+        assertThat(database.failure()).isNotDone();
+
+        pace.set(UpkeepPace.IN_TURN);
+        run(1);
+
+        assertThat(database.failure()).isDone();
+    }
+
+    @Test
+    void a_request_for_a_defragmentation_lifts_the_limit_also_from_a_merge_that_is_ahead_of_it() {
+        database.files().mergeLimiter().setBytesPerSecond(1 << 20);
+
+        assertThat(housekeeping.defragment()).isNotDone();
+
+        assertThat(database.files().mergeLimiter().getBytesPerSecond()).isEqualTo(MergePacer.FULL_BYTES_PER_SECOND);
     }
 }

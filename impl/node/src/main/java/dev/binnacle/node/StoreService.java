@@ -10,6 +10,7 @@ import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.node.leases.Leases;
 import dev.binnacle.node.maintenance.Maintenance;
 import dev.binnacle.node.space.SpaceLimits;
+import dev.binnacle.node.upkeep.UpkeepTurns;
 import dev.binnacle.node.watch.Watches;
 import dev.binnacle.replication.ClientPort;
 import dev.binnacle.replication.Replica;
@@ -57,6 +58,7 @@ final class StoreService implements Service {
         environment.addMonitors(context);
         NodeMetrics.register(context, replica.membership());
         StoreMetrics metrics = new StoreMetrics(context.metrics(), context.store());
+        compactor.paceBy(new UpkeepTurns(context, metrics::operationCount, space::isShort)::pace);
         this.localMember = new LocalMember(
                 context,
                 leases,

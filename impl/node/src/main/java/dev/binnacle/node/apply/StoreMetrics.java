@@ -74,6 +74,11 @@ public final class StoreMetrics implements StoreObserver {
         return view.range(COUNT).result() instanceof Result.Range range ? range.count() : 0;
     }
 
+    /** The ranges, puts and deletes so far. Any thread. */
+    public long operationCount() {
+        return ranges.sum() + puts.sum() + deletes.sum();
+    }
+
     /** Counts a linearizable read that has failed. Any thread. */
     public void countReadIndex(@Nullable RequestFailure failure) {
         if (failure != null) {

@@ -1,5 +1,6 @@
 package dev.binnacle.node.compaction;
 
+import dev.binnacle.backend.UpkeepPace;
 import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.node.feature.NodeContext;
@@ -16,6 +17,7 @@ import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.storage.StorageBackend;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -24,6 +26,9 @@ import org.slf4j.spi.LoggingEventBuilder;
  * Removes the records that a compaction made superfluous. It works in small slices with pauses between them, so that
  * writes do not wait for a large compaction (etcd {@code --compaction-batch-limit},
  * {@code --compaction-sleep-interval}). While no writes arrive, it does not pause.
+ *
+ * <p>The first slice runs at once, which is all that a small compaction needs. After that, while it is another member's
+ * turn, this one only keeps up with the writes.
  */
 public final class RevisionCompactor implements StoreObserver {
     private static final Logger LOG = LoggerFactory.getLogger(RevisionCompactor.class);
@@ -31,11 +36,13 @@ public final class RevisionCompactor implements StoreObserver {
     /** A slice looks at the clock after so many records. */
     private static final int RECORDS_PER_STEP = 100;
 
-    /** A slice ends after this part of the interval, because writes wait for it, on all members at the same time. */
+    /** A slice ends after this part of the interval, because writes wait for it. */
     private static final int INTERVAL_DIVISOR = 8;
 
     /** A put adds one record, and the deletion of its key another. */
     private static final int RECORDS_PER_OPERATION = 2;
+
+    private static final Duration TURN_CHECK_INTERVAL = Duration.ofMillis(10);
 
     private final StoreAgent store;
     private final int recordsPerSlice;
@@ -44,6 +51,7 @@ public final class RevisionCompactor implements StoreObserver {
     private final Timers timers;
     private final CompactionMetrics metrics;
     private final WaitingList<CompactionWaiter> waiters;
+    private Supplier<UpkeepPace> pace = () -> UpkeepPace.FULL;
     private long startNs; // of the compaction that is running
     private boolean isRunning;
     private long operationsSinceSlice;
@@ -64,6 +72,11 @@ public final class RevisionCompactor implements StoreObserver {
         store.addObserver(this);
         scheduleSlice(Duration.ZERO); // the last stop may have interrupted a compaction
         AutoCompaction.start(node);
+    }
+
+    /** Only before the store thread starts. */
+    public void paceBy(Supplier<UpkeepPace> newPace) {
+        pace = newPace;
     }
 
     /** Succeeds once all records that are superseded at {@code revision} are removed. Any thread. */
@@ -107,6 +120,11 @@ public final class RevisionCompactor implements StoreObserver {
 
     private void runSlice() {
         isSliceScheduled = false;
+        boolean isOutOfTurn = isRunning && waiters.isEmpty() && pace.get() == UpkeepPace.OUT_OF_TURN;
+        if (isOutOfTurn && RECORDS_PER_OPERATION * operationsSinceSlice < Math.min(RECORDS_PER_STEP, recordsPerSlice)) {
+            scheduleSlice(TURN_CHECK_INTERVAL);
+            return;
+        }
         long nowNs = clock.nowNs();
         KeySpace keySpace = store.keySpace();
         long finishedBefore = keySpace.finishedCompactRevision();
@@ -115,7 +133,7 @@ public final class RevisionCompactor implements StoreObserver {
             isRunning = true;
             startNs = nowNs;
         }
-        boolean hasWork = compactUntil(nowNs + pause.toNanos() / INTERVAL_DIVISOR);
+        boolean hasWork = compactUntil(isOutOfTurn ? nowNs - 1 : nowNs + pause.toNanos() / INTERVAL_DIVISOR);
         boolean isFinished = keySpace.finishedCompactRevision() != finishedBefore;
         if (hasWork || isFinished) {
             metrics.recordSlice(clock.nowNs() - nowNs, keySpace.removedRecordCount() - removedBefore);

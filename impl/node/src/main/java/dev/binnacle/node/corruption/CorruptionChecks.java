@@ -13,7 +13,6 @@ import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -100,7 +99,7 @@ public final class CorruptionChecks {
         LOG.info("starting initial corruption check");
         View view = node.store().view();
         boolean isLarge = node.store().backend().size().usedBytes() > AWAITED_SIZE_BYTES_MAX;
-        CompletableFuture<Void> check = hashesOfPeers(view.revision()).thenAccept(hashes -> {
+        CompletableFuture<Void> check = hashesOfPeers(view.revision(), isLarge).thenAccept(hashes -> {
             if (!hashes.isEmpty()) {
                 MemberHash own = MemberHash.of(view, 0);
                 if (isLarge && hashes.values().stream().anyMatch(own::contradicts)) {
@@ -132,24 +131,34 @@ public final class CorruptionChecks {
         }
     }
 
-    /** Completes on the thread of the hasher. */
-    private CompletableFuture<Map<Long, MemberHash>> hashesOfPeers(long revision) {
+    /**
+     * Completes on the thread of the hasher.
+     *
+     * @param takesTurns whether a member is asked only when the one before has answered, so that no two of them read
+     *     all their records at the same time
+     */
+    private CompletableFuture<Map<Long, MemberHash>> hashesOfPeers(long revision, boolean takesTurns) {
         Map<Long, MemberHash> hashes = new ConcurrentHashMap<>();
-        List<CompletableFuture<Void>> replies = new ArrayList<>();
+        CompletableFuture<Void> replies = CompletableFuture.completedFuture(null);
         for (ClusterMember each : node.store().view().members()) {
             if (each.memberId() != node.memberId()) {
-                CompletableFuture<Void> reply = new CompletableFuture<>();
-                replies.add(reply);
-                node.peers().request(each.memberId(), HASH_KV, revision, (hash, failure) -> {
-                    if (hash != null) {
-                        hashes.put(each.memberId(), hash);
-                    }
-                    reply.complete(null);
-                });
+                replies = takesTurns
+                        ? replies.thenCompose(done -> addHash(each.memberId(), revision, hashes))
+                        : CompletableFuture.allOf(replies, addHash(each.memberId(), revision, hashes));
             }
         }
-        return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
-                .thenApplyAsync(done -> hashes, hasher);
+        return replies.thenApplyAsync(done -> hashes, hasher);
+    }
+
+    private CompletableFuture<Void> addHash(long peerId, long revision, Map<Long, MemberHash> hashes) {
+        CompletableFuture<Void> reply = new CompletableFuture<>();
+        node.peers().request(peerId, HASH_KV, revision, (hash, failure) -> {
+            if (hash != null) {
+                hashes.put(peerId, hash);
+            }
+            reply.complete(null);
+        });
+        return reply;
     }
 
     /** One comparison runs at a time. */
@@ -170,7 +179,7 @@ public final class CorruptionChecks {
 
     private CompletableFuture<Void> compareWithPeers() {
         MemberHash before = MemberHash.of(node.store().view(), 0);
-        return hashesOfPeers(before.hashRevision()).thenCompose(hashes -> {
+        return hashesOfPeers(before.hashRevision(), true).thenCompose(hashes -> {
             CompletableFuture<Optional<View>> newest = new CompletableFuture<>();
             node.read((view, failure) -> newest.complete(Optional.ofNullable(view)));
             return newest.thenAcceptAsync(view -> view.ifPresent(after -> compare(before, after, hashes)), hasher);
@@ -190,7 +199,7 @@ public final class CorruptionChecks {
             return CompletableFuture.completedFuture(null);
         }
         MemberHash own = MemberHash.of(compactions.get(0), view.revision());
-        return hashesOfPeers(own.hashRevision())
+        return hashesOfPeers(own.hashRevision(), true)
                 .thenCompose(hashes -> isDecided(own, hashes, peerCount)
                         ? CompletableFuture.completedFuture(null)
                         : checkCompactions(view, compactions.subList(1, compactions.size())));

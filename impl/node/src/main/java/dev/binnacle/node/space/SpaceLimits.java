@@ -151,6 +151,11 @@ public final class SpaceLimits implements SpaceApi, StoreObserver {
         return !fullness.isAtLeast(costBytes <= SMALL_WRITE_BYTES ? Fullness.EXHAUSTED : Fullness.OVERFULL);
     }
 
+    /** Whether the store is near one of its limits, or beyond it. */
+    public boolean isShort() {
+        return fullness != Fullness.ROOMY;
+    }
+
     public boolean hasAmpleDiskSpace() {
         return ofDisk == Fullness.ROOMY;
     }

@@ -2,6 +2,7 @@ package dev.binnacle.node.compaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.backend.UpkeepPace;
 import dev.binnacle.node.BareNode;
 import dev.binnacle.node.fake.FakeEnvironment;
 import dev.binnacle.replication.fake.LogLines;
@@ -194,5 +195,45 @@ class RevisionCompactorTest {
 
         assertThat(restarted.context.store().keySpace().finishedCompactRevision())
                 .isEqualTo(3);
+    }
+
+    @Test
+    void after_its_first_slice_a_compaction_waits_for_the_turn_of_its_member() {
+        compactor.paceBy(() -> UpkeepPace.OUT_OF_TURN);
+        node.apply(new Command.Compact(9));
+        node.clock.advanceMs(1_000);
+        assertThat(removedCount()).isEqualTo(2);
+
+        compactor.paceBy(() -> UpkeepPace.IN_TURN);
+        node.clock.advanceMs(10);
+
+        assertThat(removedCount()).isEqualTo(7);
+    }
+
+    @Test
+    void out_of_turn_a_compaction_visits_two_records_for_each_write() {
+        BareNode large = new BareNode();
+        new RevisionCompactor(large.context).paceBy(() -> UpkeepPace.OUT_OF_TURN);
+        large.start();
+        large.put(2_500);
+        large.apply(new Command.Compact(2_500));
+
+        for (int i = 0; i < 15; i++) {
+            large.put(10);
+            large.clock.advanceMs(10);
+        }
+
+        assertThat(large.context.store().keySpace().removedRecordCount()).isEqualTo(1_000 + 300);
+    }
+
+    @Test
+    void a_compaction_for_which_a_client_waits_needs_no_turn() {
+        compactor.paceBy(() -> UpkeepPace.OUT_OF_TURN);
+        node.apply(new Command.Compact(9));
+        Outcome<Boolean> compacted = await(9);
+
+        node.clock.advanceMs(10);
+
+        assertThat(compacted.value()).isTrue();
     }
 }

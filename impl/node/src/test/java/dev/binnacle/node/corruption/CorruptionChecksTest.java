@@ -16,6 +16,7 @@ import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.storage.StorageBackend.Size;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -69,12 +70,13 @@ class CorruptionChecksTest {
 
     /** Members 2 and 3 were asked for {@code revision}. Null stands for no answer. */
     private void answer(long revision, @Nullable MemberHash second, @Nullable MemberHash third) {
-        List<SentRequest> requests = node.transport.takeRequests();
+        List<SentRequest> requests = new ArrayList<>(node.transport.takeRequests());
+        answer(requests.get(0), second);
+        requests.addAll(node.transport.takeRequests());
         assertThat(requests).map(SentRequest::receiver).containsExactly(2L, 3L);
         assertThat(requests)
                 .map(request -> request.as(CorruptionChecks.HASH_KV))
                 .containsOnly(revision);
-        answer(requests.get(0), second);
         answer(requests.get(1), third);
         node.clock.settle();
     }
@@ -200,7 +202,7 @@ class CorruptionChecksTest {
 
         node.serveReads();
 
-        assertThat(requestsWithin(1_000)).hasSize(2);
+        assertThat(requestsWithin(1_000)).hasSize(1);
         assertThat(log.take()).noneMatch(line -> line.startsWith("WARN"));
     }
 
@@ -213,7 +215,18 @@ class CorruptionChecksTest {
         node.failReads(RequestFailure.LEADER_CHANGED);
 
         assertThat(node.takeCommands()).isEmpty();
-        assertThat(requestsWithin(1_000)).hasSize(2);
+        assertThat(requestsWithin(1_000)).hasSize(1);
+    }
+
+    @Test
+    void the_next_member_hashes_only_when_the_one_before_has_finished() {
+        start(PERIODIC);
+        List<SentRequest> first = requestsWithin(3_000);
+        assertThat(first).map(SentRequest::receiver).containsExactly(2L);
+
+        answer(first.get(0), own());
+
+        assertThat(requestsWithin(0)).map(SentRequest::receiver).containsExactly(3L);
     }
 
     private void compact(long revision) {
