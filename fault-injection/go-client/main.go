@@ -1,6 +1,7 @@
 // The load of a large Kubernetes cluster through etcd's client for Go, which `binnacle bench --go-client` runs.
 // It prints one line for each request and watch event: KIND MICROSECONDS SUCCEEDED. A latency counts from the time
-// at which its request was due.
+// at which its request was due. An update that is due between two lists has a second line, of the kind "calm" before
+// the first compaction and "upkeep" after it.
 package main
 
 import (
@@ -12,7 +13,10 @@ import (
 	"os"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
+
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 )
 
 var (
@@ -25,12 +29,14 @@ var (
 	duration        = flag.Duration("duration", 90*time.Second, "duration of the load")
 	listInterval    = flag.Duration("list", 15*time.Second, "time between two lists")
 	compactInterval = flag.Duration("compact", time.Minute, "time between two compactions")
+	keptCount       = flag.Int64("keep", 0, "revisions that a compaction keeps; 0 for those since the previous one")
 	isCached        = flag.Bool("cached", false, "read as with ConsistentGetFromCache, and watch without previous values")
 	fills           = flag.Bool("fill", false, "write all objects first")
 )
 
 const (
-	fillWriterCount = 120
+	// So many that the fill is not slower with delayed syncs.
+	fillWriterCount = 300
 	// For the fill, and for the requests that are pending at the end of the load.
 	extraTime = 10 * time.Minute
 )
@@ -74,6 +80,8 @@ func fill(ctx context.Context, servers []*apiServer) {
 
 func load(ctx context.Context, servers []*apiServer) {
 	var requests sync.WaitGroup
+	var runningLists atomic.Int32
+	phase := "calm"
 	interval := time.Second / time.Duration(*rate)
 	stepsPerList := max(1, int(*listInterval/interval))
 	stepsPerCompaction := max(1, int(*compactInterval/interval))
@@ -82,15 +90,36 @@ func load(ctx context.Context, servers []*apiServer) {
 	for step := range int(*duration / interval) {
 		due, server := first+time.Duration(step)*interval, servers[step%len(servers)]
 		time.Sleep(due - now())
-		requests.Go(func() { record("updates", due, server.update(ctx, due)) })
+		isBetweenLists, phaseOfUpdate := runningLists.Load() == 0, phase
+		requests.Go(func() {
+			err := server.update(ctx, due)
+			record("updates", due, err)
+			if isBetweenLists {
+				record(phaseOfUpdate, due, err)
+			}
+		})
 		requests.Go(func() { record("reads", due, server.read(ctx)) })
 		if step%stepsPerList == stepsPerList/2 {
-			requests.Go(func() { record("lists", due, servers[step/stepsPerList%len(servers)].list(ctx)) })
+			runningLists.Add(1)
+			requests.Go(func() {
+				defer runningLists.Add(-1)
+				record("lists", due, servers[step/stepsPerList%len(servers)].list(ctx))
+			})
 		}
 		// As in Kubernetes, a compaction keeps the revisions since the previous one.
 		if step > 0 && step%stepsPerCompaction == 0 {
+			if *keptCount > 0 {
+				nextCompaction = servers[0].watched.current() - *keptCount
+			}
 			if revision := nextCompaction; revision > compacted {
-				requests.Go(func() { require("a compaction", server.compact(ctx, revision)) })
+				phase = "upkeep"
+				requests.Go(func() {
+					// A later compaction through another member can overtake this one.
+					if err := server.compact(ctx, revision); err != rpctypes.ErrCompacted {
+						require("a compaction", err)
+						record("compactions", due, nil)
+					}
+				})
 			}
 			compacted, nextCompaction = nextCompaction, servers[0].watched.current()
 		}

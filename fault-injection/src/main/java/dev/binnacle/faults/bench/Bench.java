@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -24,6 +25,7 @@ final class Bench {
 
     private final List<BenchSystem> systems;
     private final BenchPlan plan;
+    private final Delays delays;
     private final Path data;
     private final RunWriter writer;
     private final Consumer<Measurement> progress;
@@ -31,9 +33,16 @@ final class Bench {
     private final long startedNs = System.nanoTime();
     private int roundCount;
 
-    Bench(List<BenchSystem> systems, BenchPlan plan, Path data, RunWriter writer, Consumer<Measurement> progress) {
+    Bench(
+            List<BenchSystem> systems,
+            BenchPlan plan,
+            Delays delays,
+            Path data,
+            RunWriter writer,
+            Consumer<Measurement> progress) {
         this.systems = List.copyOf(systems);
         this.plan = plan;
+        this.delays = delays;
         this.data = data;
         this.writer = writer;
         this.progress = progress;
@@ -69,6 +78,7 @@ final class Bench {
                 turn.system(),
                 first.memberCount() == 1 ? 1 : plan.memberCount(),
                 first.usesTls() && plan.store() == null,
+                Objects.requireNonNullElse(first.delays(), delays),
                 data.resolve(turn.system().name()))) {
             if (first.sharesCluster()) {
                 measureWhenWarm(turn.experiments(), cluster);

@@ -6,6 +6,7 @@ import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.MemberAddRequest;
 import dev.binnacle.etcd.api.PutRequest;
 import dev.binnacle.etcd.api.StatusResponse;
+import dev.binnacle.faults.delay.LinkDelay;
 import dev.binnacle.faults.recording.RequestCoverage;
 import dev.binnacle.local.Directories;
 import dev.binnacle.local.FreePort;
@@ -42,27 +43,34 @@ final class BenchCluster implements AutoCloseable {
 
     private final BenchSystem system;
     private final Path directory;
+    private final Delays delays;
+    private final LinkDelay links;
+    private final DelayMeter delayMeter;
     private final List<BenchMember> members = new CopyOnWriteArrayList<>();
     private double startMs;
 
-    private BenchCluster(BenchSystem system, Path directory) {
+    private BenchCluster(BenchSystem system, Delays delays, Path directory) {
         this.system = system;
         this.directory = directory;
+        this.delays = delays;
+        this.links = new LinkDelay(delays.roundTripUs());
+        this.delayMeter = new DelayMeter(delays, links, this::pids);
     }
 
     /** Starts the members concurrently and returns when they work as one store. */
-    static BenchCluster start(BenchSystem system, int memberCount, boolean usesTls, Path directory) throws IOException {
+    static BenchCluster start(BenchSystem system, int memberCount, boolean usesTls, Delays delays, Path directory)
+            throws IOException {
         Files.createDirectories(directory);
-        BenchCluster cluster = new BenchCluster(system, directory);
+        BenchCluster cluster = new BenchCluster(system, delays, directory);
         try {
             List<BenchMember.MemberAddress> addresses =
-                    addresses(system.name(), memberCount, usesTls ? SharedCertificate.createIn(directory) : null);
+                    cluster.addresses(memberCount, usesTls ? SharedCertificate.createIn(directory) : null);
             if (system.store() != null) {
                 system.store().prepare(directory);
             }
             long startedNs = System.nanoTime();
             for (BenchMember.MemberAddress address : addresses) {
-                cluster.members.add(BenchMember.start(system, address, addresses, directory));
+                cluster.members.add(BenchMember.start(system, address, addresses, directory, delays));
             }
             cluster.startMs = (cluster.firstWriteNs(cluster.members) - startedNs) / 1e6;
             cluster.requireWorking();
@@ -73,14 +81,22 @@ final class BenchCluster implements AutoCloseable {
         }
     }
 
-    private static List<BenchMember.MemberAddress> addresses(
-            String name, int memberCount, @Nullable SharedCertificate tls) throws IOException {
+    private List<BenchMember.MemberAddress> addresses(int memberCount, @Nullable SharedCertificate tls)
+            throws IOException {
         List<BenchMember.MemberAddress> addresses = new ArrayList<>();
         for (int number = 1; number <= memberCount; number++) {
-            addresses.add(
-                    new BenchMember.MemberAddress(name.charAt(0) + "" + number, FreePort.next(), FreePort.next(), tls));
+            addresses.add(newAddress(system.name().charAt(0) + "" + number, tls));
         }
         return addresses;
+    }
+
+    private BenchMember.MemberAddress newAddress(String name, @Nullable SharedCertificate tls) throws IOException {
+        int peerListenPort = FreePort.next();
+        return new BenchMember.MemberAddress(name, FreePort.next(), links.before(peerListenPort), peerListenPort, tls);
+    }
+
+    DelayMeter delayMeter() {
+        return delayMeter;
     }
 
     /** Waits until every member serves, and then runs the {@link ReplicationCheck}. */
@@ -126,15 +142,19 @@ final class BenchCluster implements AutoCloseable {
     /** Adds a learner to a cluster of one member, and writes until the learner has caught up. */
     void addLearnerWhileWriting() throws IOException {
         BenchMember leader = leader();
-        var address = new BenchMember.MemberAddress(
-                "learner", FreePort.next(), FreePort.next(), leader.address().tls());
+        var address = newAddress("learner", leader.address().tls());
         var unused = ClusterGrpc.newBlockingStub(leader.channel())
                 .memberAdd(MemberAddRequest.newBuilder()
                         .addPeerURLs(address.peerUrl())
                         .setIsLearner(true)
                         .build());
         BenchMember learner = BenchMember.start(
-                system, address, List.of(leader.address(), address), directory, "--initial-cluster-state=existing");
+                system,
+                address,
+                List.of(leader.address(), address),
+                directory,
+                delays,
+                "--initial-cluster-state=existing");
         members.add(learner);
         long endNs = System.nanoTime() + JOIN_TIMEOUT_NS;
         while (System.nanoTime() < endNs) {
@@ -163,7 +183,7 @@ final class BenchCluster implements AutoCloseable {
         members.forEach(BenchMember::close);
         members.clear();
         for (BenchMember.MemberAddress address : addresses) {
-            members.add(BenchMember.start(system, address, addresses, directory));
+            members.add(BenchMember.start(system, address, addresses, directory, delays));
         }
         firstWriteNs(members);
     }
@@ -177,7 +197,8 @@ final class BenchCluster implements AutoCloseable {
                 system,
                 old.address(),
                 members.stream().map(BenchMember::address).toList(),
-                directory);
+                directory,
+                delays);
         try {
             firstWriteNs(List.of(started));
         } finally {
@@ -306,6 +327,7 @@ final class BenchCluster implements AutoCloseable {
     @Override
     public void close() throws IOException {
         members.forEach(BenchMember::close);
+        links.close();
         Directories.delete(directory);
     }
 }

@@ -2,6 +2,7 @@ package dev.binnacle.faults.bench;
 
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.cli.Subcommand;
+import dev.binnacle.faults.delay.SyncDelay;
 import dev.binnacle.faults.host.Checkout;
 import dev.binnacle.faults.store.StoreFile;
 import dev.binnacle.reports.compare.BenchComparison;
@@ -32,6 +33,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -59,6 +61,7 @@ import picocli.CommandLine.Option;
             "  ./binnacle bench --quick                         the most important cases",
             "  ./binnacle bench --etcd /opt/etcd-3.7/etcd       with another etcd than /usr/bin/etcd",
             "  ./binnacle bench --cases 'put-.*' --rounds 3",
+            "  ./binnacle bench --quick --round-trip-ms 2 --sync-ms 3            as in three zones of a cloud",
             "  ./binnacle bench --store kine.store --quick      another store, in the cases that it supports",
             "  ./binnacle bench --quick --against runs/accepted --margin 0.1     fails if slower by more than 10 %%",
             "  ./binnacle bench --quick --alone --previous ../base/binnacle --margin 0.2 --tail-margin 1",
@@ -108,6 +111,15 @@ public final class BenchCommand extends Subcommand {
             paramLabel = "FILE",
             description = "also load a large cluster with this build of fault-injection/go-client (cases: go-.*)")
     private @Nullable Path goClient;
+
+    @Option(
+            names = "--round-trip-ms",
+            paramLabel = "MS",
+            description = "time added to each round trip between members (default: 0)")
+    private double roundTripMs;
+
+    @Option(names = "--sync-ms", paramLabel = "MS", description = "time added to each sync; needs perl (default: 0)")
+    private double syncMs;
 
     @Option(
             names = "--growth",
@@ -176,6 +188,9 @@ public final class BenchCommand extends Subcommand {
         if (acceptedRun != null && !acceptedRun.run().isBench()) {
             throw usageError("--against needs the run of a bench, but " + accepted + " is a campaign");
         }
+        if (acceptedRun != null) {
+            requireSameDelays(acceptedRun);
+        }
         try {
             return measure(plan, run -> comparisons(run, acceptedRun, margins));
         } catch (StatusRuntimeException | CompletionException e) {
@@ -183,8 +198,30 @@ public final class BenchCommand extends Subcommand {
         }
     }
 
+    private Delays delays() {
+        return new Delays(roundTripMs, syncMs);
+    }
+
+    private void requireSameDelays(RunDirectory acceptedRun) {
+        String earlier = acceptedRun.run().environment().properties().getOrDefault(Delays.PROPERTY, Delays.NONE.text());
+        if (!earlier.equals(delays().text())) {
+            throw usageError("--against: " + accepted + " was measured with other delays; use " + earlier);
+        }
+    }
+
+    private void requireDelayedSyncs(BenchPlan plan) throws IOException {
+        boolean isNeeded = plan.experiments().stream()
+                .anyMatch(each ->
+                        Objects.requireNonNullElse(each.delays(), delays()).syncUs() > 0);
+        String reason = isNeeded ? SyncDelay.unavailableReason() : "";
+        if (!reason.isEmpty()) {
+            throw new IOException("syncs cannot be delayed here: " + reason);
+        }
+    }
+
     private int measure(BenchPlan plan, Function<RunDirectory, List<BenchComparison>> compare)
             throws IOException, MalformedFileException, InterruptedException {
+        requireDelayedSyncs(plan);
         Path checkout = Checkout.root();
         List<BenchSystem> benchSystems = systems(plan.store(), checkout);
         Instant started = Instant.now();
@@ -204,7 +241,7 @@ public final class BenchCommand extends Subcommand {
                 validators,
                 Activity.ofBench(plan.cases()));
         try (RunWriter writer = RunWriter.create(runDirectory)) {
-            Bench bench = new Bench(benchSystems, plan, data, writer, this::printMeasurement);
+            Bench bench = new Bench(benchSystems, plan, delays(), data, writer, this::printMeasurement);
             List<BenchComparison> comparisons = runUntilDecided(
                     bench,
                     plan,
@@ -329,9 +366,10 @@ public final class BenchCommand extends Subcommand {
             throw new IllegalArgumentException("--go-client: " + goClient
                     + " cannot be executed; create it with fault-injection/go-client/build FILE");
         }
+        Delays delays = delays();
         return Stream.concat(
                         Stream.ofNullable(apiServer).map(PodCreation::through),
-                        Stream.ofNullable(goClient).flatMap(GoClient::experiments))
+                        Stream.ofNullable(goClient).flatMap(program -> GoClient.experiments(program, delays)))
                 .toList();
     }
 
@@ -342,7 +380,7 @@ public final class BenchCommand extends Subcommand {
         return isQuick ? BenchPlan.Scope.QUICK : BenchPlan.Scope.STANDARD;
     }
 
-    private static RunEnvironment setup(List<BenchSystem> benchSystems, BenchPlan plan, Path checkout) {
+    private RunEnvironment setup(List<BenchSystem> benchSystems, BenchPlan plan, Path checkout) {
         List<TestedSystem> systems = benchSystems.stream()
                 .map(benchSystem -> new TestedSystem(
                         benchSystem.name(),
@@ -357,7 +395,7 @@ public final class BenchCommand extends Subcommand {
                 "processes",
                 List.of(),
                 BenchEnvironment.commandLine("bench"),
-                BenchEnvironment.environment(checkout));
+                BenchEnvironment.environment(checkout, delays()));
     }
 
     private static List<BenchComparison> comparisons(
@@ -380,6 +418,9 @@ public final class BenchCommand extends Subcommand {
                                 Metric.CPU_US_PER_REQUEST,
                                 Metric.ANONYMOUS_MIB,
                                 Metric.OTHER_CORES,
+                                Metric.DISK_MIB,
+                                Metric.ADDED_ROUND_TRIP_US,
+                                Metric.ADDED_SYNC_US,
                                 Metric.START_MS,
                                 Metric.DURATION_MS,
                                 Metric.CPU_MS,

@@ -29,7 +29,7 @@ final class BenchEnvironment {
     }
 
     /** Properties that identify the machine and the build. */
-    static Map<String, String> environment(Path checkout) {
+    static Map<String, String> environment(Path checkout, Delays delays) {
         Map<String, String> environment = new LinkedHashMap<>();
         if (!Checkout.isArchive()) {
             environment.put("commit", commit(checkout));
@@ -39,6 +39,9 @@ final class BenchEnvironment {
         environment.put("cpu", processorName());
         environment.put("cores", Integer.toString(Runtime.getRuntime().availableProcessors()));
         environment.put("load", "from this machine, to the leader; Kubernetes' traffic to all members");
+        if (!delays.equals(Delays.NONE)) {
+            environment.put(Delays.PROPERTY, delays.text());
+        }
         return environment;
     }
 

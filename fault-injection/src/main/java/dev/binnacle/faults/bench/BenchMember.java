@@ -4,6 +4,7 @@ import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.MaintenanceGrpc;
 import dev.binnacle.etcd.api.StatusRequest;
 import dev.binnacle.etcd.api.StatusResponse;
+import dev.binnacle.faults.delay.SyncDelay;
 import dev.binnacle.faults.store.StoreFile;
 import dev.binnacle.local.ManagedProcess;
 import dev.binnacle.local.MemberSpec;
@@ -32,11 +33,12 @@ final class BenchMember implements AutoCloseable {
     private static final long STOP_TIMEOUT_S = 60;
     /** Enough for ten million objects. */
     private static final long QUOTA_BYTES = 64L << 30;
-    /** The name and the ports of a member. */
+    /** @param peerPort differs from {@code peerListenPort} if a relay delays the links */
     record MemberAddress(
             String name,
             int clientPort,
             int peerPort,
+            int peerListenPort,
             @Nullable SharedCertificate tls) {
         private String url(int port) {
             return (tls == null ? "http" : "https") + "://127.0.0.1:" + port;
@@ -51,7 +53,7 @@ final class BenchMember implements AutoCloseable {
         }
 
         MemberSpec specIn(Path directory) {
-            return new MemberSpec(name, directory.resolve(name), clientUrl(), peerUrl());
+            return new MemberSpec(name, directory.resolve(name), clientUrl(), peerUrl(), url(peerListenPort));
         }
     }
 
@@ -84,7 +86,12 @@ final class BenchMember implements AutoCloseable {
 
     /** Starts the process without waiting until it serves requests. */
     static BenchMember start(
-            BenchSystem system, MemberAddress address, List<MemberAddress> cluster, Path directory, String... flags)
+            BenchSystem system,
+            MemberAddress address,
+            List<MemberAddress> cluster,
+            Path directory,
+            Delays delays,
+            String... flags)
             throws IOException {
         Path log = directory.resolve(address.name() + ".log");
         List<MemberSpec> specs =
@@ -92,7 +99,8 @@ final class BenchMember implements AutoCloseable {
         StoreFile store = system.store();
         if (store != null) {
             List<String> start = store.prepareStart(address.specIn(directory), specs, "new", directory, List.of());
-            return new BenchMember(address, ManagedProcess.startGroup(start, Map.of(), log));
+            return new BenchMember(
+                    address, ManagedProcess.startGroup(SyncDelay.around(start, delays.syncUs()), Map.of(), log));
         }
         List<String> command = new ArrayList<>(system.command());
         command.addAll(address.specIn(directory).flags(specs));
@@ -100,7 +108,8 @@ final class BenchMember implements AutoCloseable {
         command.addAll(address.tls == null ? List.of() : address.tls.memberFlags());
         command.addAll(List.of(flags));
 
-        return new BenchMember(address, ManagedProcess.start(command, Map.of(), log));
+        return new BenchMember(
+                address, ManagedProcess.start(SyncDelay.around(command, delays.syncUs()), Map.of(), log));
     }
 
     MemberAddress address() {

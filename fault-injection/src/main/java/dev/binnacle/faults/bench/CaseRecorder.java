@@ -64,6 +64,7 @@ final class CaseRecorder {
      * @param payloadBytes keys and values that one request writes; 0 to leave out the bytes written to the disk
      */
     void recordLoad(BenchCase benchCase, int payloadBytes, Load load) throws IOException, InterruptedException {
+        cluster.delayMeter().restart();
         long measureNs = measureNs();
         long fromNs = runTimeNs.getAsLong();
         ResourceUsage before = ResourceUsage.of(cluster.pids());
@@ -86,6 +87,7 @@ final class CaseRecorder {
         double otherProcessesNs = after.machineCpuNs() - before.machineCpuNs() - cpuNs - clientCpuNs;
         metrics.put(Metric.RSS_MIB, after.rssMiB());
         metrics.put(Metric.ANONYMOUS_MIB, after.anonymousMiB());
+        metrics.put(Metric.DISK_MIB, cluster.diskBytes() / 1048576.0);
         metrics.put(Metric.CLIENT_CORES, clientCpuNs / wallNs);
         metrics.put(Metric.OTHER_CORES, Math.max(0, otherProcessesNs / wallNs));
         add(benchCase, interval, result, metrics);
@@ -159,7 +161,9 @@ final class CaseRecorder {
     private void add(BenchCase benchCase, long fromNs, Map<Metric, Double> metrics) {
         if (isSelected(benchCase)) {
             TimeInterval interval = new TimeInterval(fromNs, runTimeNs.getAsLong());
-            measurements.add(new Measurement(cluster.system().name(), benchCase.name(), round, interval, metrics));
+            Map<Metric, Double> all = cluster.delayMeter().metrics();
+            all.putAll(metrics);
+            measurements.add(new Measurement(cluster.system().name(), benchCase.name(), round, interval, all));
         }
     }
 }

@@ -3,18 +3,29 @@ package dev.binnacle.faults.bench;
 import dev.binnacle.reports.run.BenchCase;
 import java.io.IOException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures some cases on one cluster, once in each round.
  *
  * @param memberCount of the new cluster that each round gets, or {@link #WARM_CLUSTER}
+ * @param delays of that cluster; null for those of the command line
  */
-record Experiment(List<BenchCase> cases, int memberCount, boolean usesTls, Steps steps) {
+record Experiment(
+        List<BenchCase> cases,
+        int memberCount,
+        boolean usesTls,
+        @Nullable Delays delays,
+        Steps steps) {
     /** The experiment shares three members with others of its round, after a warm-up. */
     static final int WARM_CLUSTER = 0;
 
     Experiment(List<BenchCase> cases, int memberCount, Steps steps) {
         this(cases, memberCount, false, steps);
+    }
+
+    Experiment(List<BenchCase> cases, int memberCount, boolean usesTls, Steps steps) {
+        this(cases, memberCount, usesTls, null, steps);
     }
 
     boolean sharesCluster() {

@@ -20,31 +20,62 @@ import org.HdrHistogram.Histogram;
  * A large cluster under the load of {@code fault-injection/go-client}, which uses etcd's client for Go as Kubernetes
  * does. That program writes one line for each request: its kind, its latency in microseconds, and whether it succeeded.
  *
+ * @param prefix of the names of its cases
  * @param readsFromCache whether a read waits for the client's watch, as with Kubernetes' ConsistentGetFromCache
  */
-record GoClient(Path program, boolean readsFromCache) {
+record GoClient(Path program, String prefix, boolean readsFromCache) {
     private static final List<String> KINDS = List.of("updates", "reads", "events", "lists");
+
+    /**
+     * Updates between the lists before the first compaction; the same during frequent compactions; and all updates
+     * during those. A list delays updates more than upkeep does, and would hide it.
+     */
+    private static final List<String> UPKEEP_KINDS = List.of("calm", "upkeep", "compacting");
+
     private static final Pattern SAMPLE = Pattern.compile("([a-z]+) ([0-9]{1,18}) (true|false)");
     private static final int OBJECT_COUNT = 50_000;
     private static final int VALUE_BYTES = 4096;
     private static final int UPDATES_PER_SECOND = 200;
     private static final long END_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(15);
 
-    /** In measurements of {@code --seconds}; by default 15 s, 30 s, a minute and 90 s. */
-    private static final int LIST_INTERVAL_FACTOR = 5;
+    private static final long LIST_INTERVAL_NS = TimeUnit.SECONDS.toNanos(15);
+    private static final Delays THREE_ZONES = new Delays(2, 3);
+    private static final Delays SLOW_DISK = new Delays(0, 20);
+    private static final int COMPACTION_COUNT = 10;
 
+    /** A short warm-up has a higher rate, because a JVM compiles a method after a number of calls. */
+    private static final long WARM_UP_UPDATE_COUNT = 6_000;
+
+    private static final int WARM_UP_RATE_MAX = 3 * UPDATES_PER_SECOND;
+
+    /** In measurements of {@code --seconds}; by default 30 s, a minute and 90 s. */
     private static final int WARM_UP_FACTOR = 10;
+
     private static final int COMPACTION_INTERVAL_FACTOR = 20;
     private static final int DURATION_FACTOR = 30;
 
-    static Stream<Experiment> experiments(Path program) {
-        return Stream.of(new GoClient(program, false), new GoClient(program, true))
-                .map(client -> new Experiment(
-                        KINDS.stream().map(client::caseOf).toList(), BenchPlan.MEMBER_COUNT, true, client::measure));
+    /** @param delays of the command line, which replace the three usual settings */
+    static Stream<Experiment> experiments(Path program, Delays delays) {
+        GoClient plain = new GoClient(program, "go-", false);
+        List<Experiment> experiments = new ArrayList<>();
+        experiments.add(plain.experiment(delays, UPKEEP_KINDS));
+        experiments.add(new GoClient(program, "go-cached-", true).experiment(delays, List.of()));
+        if (delays.equals(Delays.NONE)) {
+            experiments.add(new GoClient(program, "go-zones-", false).experiment(THREE_ZONES, List.of()));
+            experiments.add(new GoClient(program, "go-slow-disk-", false).experiment(SLOW_DISK, List.of()));
+        }
+        return experiments.stream();
+    }
+
+    private Experiment experiment(Delays delays, List<String> furtherKinds) {
+        List<BenchCase> cases = Stream.concat(KINDS.stream(), furtherKinds.stream())
+                .map(this::caseOf)
+                .toList();
+        return new Experiment(cases, BenchPlan.MEMBER_COUNT, true, delays, this::measure);
     }
 
     private BenchCase caseOf(String kind) {
-        String name = (readsFromCache ? "go-cached-" : "go-") + kind + "-" + OBJECT_COUNT;
+        String name = prefix + kind + "-" + OBJECT_COUNT;
         return new BenchCase(
                 name,
                 name,
@@ -55,18 +86,43 @@ record GoClient(Path program, boolean readsFromCache) {
     private void measure(BenchCluster cluster, CaseRecorder recorder) throws IOException, InterruptedException {
         long unitNs = recorder.measureNs();
         long durationNs = DURATION_FACTOR * unitNs;
-        run(cluster, unitNs, WARM_UP_FACTOR * unitNs, true);
+        fillAndWarmUp(cluster, WARM_UP_FACTOR * unitNs);
         List<String> lines = new ArrayList<>();
         recorder.recordLoad(caseOf("updates"), VALUE_BYTES, (warmUpNs, ns) -> {
-            lines.addAll(run(cluster, unitNs, durationNs, false));
+            lines.addAll(run(cluster, durationNs, UPDATES_PER_SECOND, COMPACTION_INTERVAL_FACTOR * unitNs));
             return resultOf(lines, "updates", durationNs);
         });
         for (String kind : KINDS.subList(1, KINDS.size())) {
             recorder.recordRequests(caseOf(kind), resultOf(lines, kind, durationNs));
         }
+        if (UPKEEP_KINDS.stream().map(this::caseOf).anyMatch(recorder::isSelected)) {
+            recorder.recordRequests(caseOf("calm"), resultOf(lines, "calm", durationNs));
+            measureUpkeep(cluster, recorder, durationNs);
+        }
     }
 
-    private List<String> run(BenchCluster cluster, long unitNs, long durationNs, boolean fills)
+    private void fillAndWarmUp(BenchCluster cluster, long durationNs) throws IOException, InterruptedException {
+        long rate = Math.min(WARM_UP_RATE_MAX, TimeUnit.SECONDS.toNanos(WARM_UP_UPDATE_COUNT) / durationNs);
+        run(cluster, durationNs, Math.max(UPDATES_PER_SECOND, rate), 2 * durationNs, "-fill");
+    }
+
+    /** The compactions keep the revisions that a running list needs. */
+    private void measureUpkeep(BenchCluster cluster, CaseRecorder recorder, long durationNs)
+            throws IOException, InterruptedException {
+        long keptCount = 1 + TimeUnit.NANOSECONDS.toSeconds(UPDATES_PER_SECOND * durationNs / 2);
+        List<String> lines =
+                run(cluster, durationNs, UPDATES_PER_SECOND, durationNs / (COMPACTION_COUNT + 1), "-keep=" + keptCount);
+        long compactionCount = resultOf(lines, "compactions", durationNs).ok();
+        if (compactionCount < COMPACTION_COUNT) {
+            throw new IOException("only " + compactionCount + " of " + COMPACTION_COUNT
+                    + " compactions had new revisions; raise --seconds");
+        }
+        recorder.recordRequests(caseOf("upkeep"), resultOf(lines, "upkeep", durationNs));
+        recorder.recordRequests(caseOf("compacting"), resultOf(lines, "updates", durationNs));
+    }
+
+    private List<String> run(
+            BenchCluster cluster, long durationNs, long rate, long compactionIntervalNs, String... flags)
             throws IOException, InterruptedException {
         SharedCertificate tls =
                 Objects.requireNonNull(cluster.members().get(0).address().tls());
@@ -75,19 +131,20 @@ record GoClient(Path program, boolean readsFromCache) {
                 .collect(Collectors.joining(","));
         Path samples = cluster.directory().resolve("go-client.txt");
         Path log = cluster.directory().resolve("go-client.log");
-        Process process = new ProcessBuilder(
-                        program.toAbsolutePath().toString(),
-                        "-endpoints=" + endpoints,
-                        "-cert=" + tls.certificate(),
-                        "-key=" + tls.key(),
-                        "-objects=" + OBJECT_COUNT,
-                        "-bytes=" + VALUE_BYTES,
-                        "-rate=" + UPDATES_PER_SECOND,
-                        "-duration=" + durationNs + "ns",
-                        "-list=" + LIST_INTERVAL_FACTOR * unitNs + "ns",
-                        "-compact=" + COMPACTION_INTERVAL_FACTOR * unitNs + "ns",
-                        "-cached=" + readsFromCache,
-                        "-fill=" + fills)
+        List<String> command = new ArrayList<>(List.of(
+                program.toAbsolutePath().toString(),
+                "-endpoints=" + endpoints,
+                "-cert=" + tls.certificate(),
+                "-key=" + tls.key(),
+                "-objects=" + OBJECT_COUNT,
+                "-bytes=" + VALUE_BYTES,
+                "-rate=" + rate,
+                "-duration=" + durationNs + "ns",
+                "-list=" + Math.min(LIST_INTERVAL_NS, durationNs) + "ns",
+                "-compact=" + compactionIntervalNs + "ns",
+                "-cached=" + readsFromCache));
+        command.addAll(List.of(flags));
+        Process process = new ProcessBuilder(command)
                 .redirectOutput(samples.toFile())
                 .redirectError(log.toFile())
                 .start();

@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
         description = {
             "Draws where a store serves: it runs a cluster for each sync time, bandwidth and round trip of a grid.",
             "Each cluster must start, keep a lease through a burst of writes, confirm a write after its leader is"
-                    + " killed, and let that member catch up. It needs root, tc and strace."
+                    + " killed, and let that member catch up. It needs root, tc and perl."
         },
         exitCodeOnInvalidInput = ExitCodes.ERROR,
         exitCodeOnExecutionException = ExitCodes.ERROR,

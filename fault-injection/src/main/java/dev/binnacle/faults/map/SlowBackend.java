@@ -4,6 +4,7 @@ import dev.binnacle.faults.client.Endpoint;
 import dev.binnacle.faults.cluster.ClusterBackend;
 import dev.binnacle.faults.cluster.MemberLaunch;
 import dev.binnacle.faults.cluster.NetnsBackend;
+import dev.binnacle.faults.delay.SyncDelay;
 import dev.binnacle.faults.host.ClusterReservation;
 import dev.binnacle.faults.host.HostCapabilities;
 import dev.binnacle.faults.network.Link;
@@ -17,13 +18,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Runs members in network namespaces under the conditions of a cell. The links carry packets, so each store meets the
- * kernel's TCP: a queue before each link drops what it cannot hold. strace delays the syncs of any program.
+ * kernel's TCP: a queue before each link drops what it cannot hold. {@link SyncDelay} delays the syncs.
  */
 final class SlowBackend implements ClusterBackend {
-    private static final String SYNC_CALLS = "fsync,fdatasync,msync";
+
     /** A queue holds what is on its way during one round trip, as is usual for routers, and at least this much. */
     private static final long QUEUE_BYTES_MIN = 60_000;
 
@@ -41,12 +43,13 @@ final class SlowBackend implements ClusterBackend {
 
     /** Returns the reason why it cannot be used, or an empty string. */
     static String unavailableReason() {
-        for (String tool : List.of("tc", "strace", "perl")) {
+        for (String tool : List.of("tc", "perl")) {
             if (!HostCapabilities.hasTool(tool)) {
-                return tool + " is not installed (Debian: apt-get install iproute2 strace perl)";
+                return tool + " is not installed (Debian: apt-get install iproute2 perl)";
             }
         }
-        return NetnsBackend.unavailableReason();
+        String reason = NetnsBackend.unavailableReason();
+        return reason.isEmpty() ? SyncDelay.unavailableReason() : reason;
     }
 
     @Override
@@ -94,14 +97,7 @@ final class SlowBackend implements ClusterBackend {
 
     @Override
     public ManagedProcess launch(MemberLaunch launch) throws IOException {
-        List<String> command = new ArrayList<>();
-        if (cell.syncMs() > 0) {
-            // -D keeps the member's process id, and with --seccomp-bpf no other system call is slowed down.
-            command.addAll(List.of("strace", "-D", "-f", "-qq", "-o", "/dev/null", "--seccomp-bpf"));
-            command.add("--trace=" + SYNC_CALLS);
-            command.add("--inject=" + SYNC_CALLS + ":delay_exit=" + cell.syncMs() + "ms");
-        }
-        command.addAll(launch.command());
+        List<String> command = SyncDelay.around(launch.command(), TimeUnit.MILLISECONDS.toMicros(cell.syncMs()));
         return namespaces.launch(new MemberLaunch(
                 launch.member(), command, launch.environment(), launch.home(), launch.log(), launch.isGroup()));
     }

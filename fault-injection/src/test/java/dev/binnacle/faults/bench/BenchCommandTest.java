@@ -43,6 +43,8 @@ class BenchCommandTest {
                 "--margin=NaN | must be fractions of 0 or more",
                 "--tail-margin=-1 | must be fractions of 0 or more",
                 "--go-client=missing | create it with fault-injection/go-client/build",
+                "--sync-ms=-1 | must be between 0 and 500",
+                "--round-trip-ms=NaN | must be between 0 and 500",
                 "--fast | Unknown option: '--fast'",
             })
     void an_invalid_option_is_reported_before_anything_is_measured(String argument, String message) {
@@ -162,5 +164,15 @@ class BenchCommandTest {
                 Stream.concat(Stream.of("bench"), Arrays.stream(arguments)).toArray(String[]::new),
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void the_go_client_runs_in_three_settings_unless_the_command_line_has_one() {
+        assertThat(GoClient.experiments(directory, Delays.NONE))
+                .map(Experiment::delays)
+                .containsOnly(Delays.NONE, new Delays(2, 3), new Delays(0, 20));
+        assertThat(GoClient.experiments(directory, new Delays(1, 0)))
+                .map(Experiment::delays)
+                .containsOnly(new Delays(1, 0));
     }
 }

@@ -7,10 +7,15 @@ import dev.binnacle.reports.run.TestedSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The medians of a bench as a table of text, with the ratio of the first system to the second. */
 public final class MedianTable {
-    private static final String LABEL_FORMAT = "%-24s %-28s";
+    private static final String LABEL_FORMAT = "%-28s %-24s";
+    private static final List<Metric> METRICS = Stream.concat(
+                    BenchComparison.COMPARED_METRICS.stream(),
+                    Stream.of(Metric.ADDED_ROUND_TRIP_US, Metric.ADDED_SYNC_US))
+            .toList();
 
     private MedianTable() {}
 
@@ -23,7 +28,7 @@ public final class MedianTable {
         lines.add(String.format(Locale.ROOT, LABEL_FORMAT, "case", "median of")
                 + String.format(Locale.ROOT, " %11s".repeat(systems.size()), systems.toArray()));
         for (BenchCase benchCase : run.run().activity().cases()) {
-            for (Metric metric : BenchComparison.COMPARED_METRICS) {
+            for (Metric metric : METRICS) {
                 List<double[]> rounds = systems.stream()
                         .map(system -> measurements.rounds(system, benchCase.name(), metric))
                         .toList();

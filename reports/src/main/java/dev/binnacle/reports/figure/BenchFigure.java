@@ -23,7 +23,7 @@ final class BenchFigure {
     private static final int BARS_WIDTH = 450;
 
     /** The values of all rounds of one case and metric. */
-    private record Row(String label, Metric metric, List<Double> binnacle, List<Double> etcd) {
+    record Row(String label, Metric metric, List<Double> binnacle, List<Double> etcd) {
         double ratio() {
             return median(binnacle) / median(etcd);
         }
@@ -33,7 +33,7 @@ final class BenchFigure {
         }
 
         boolean isBehind() {
-            return costRatio() > 1;
+            return metric.betterWhen() != Metric.BetterWhen.NOT_COMPARED && costRatio() > 1;
         }
     }
 
@@ -48,7 +48,7 @@ final class BenchFigure {
         List<Row> rows = new ArrayList<>();
         StringBuilder table = new StringBuilder(Markdown.tableHead("measure", "Binnacle", "etcd", "ratio", "rounds"));
         for (String line : lines) {
-            Row row = row(runs, line);
+            Row row = Collections.max(rowsOf(runs, line), Comparator.comparingDouble(Row::costRatio));
             rows.add(row);
             String ratio = Double.isFinite(row.ratio()) ? Markdown.number(row.ratio()) : "none";
             table.append(Markdown.row(List.of(
@@ -65,7 +65,8 @@ final class BenchFigure {
         return new Figure(markdown, Map.of(picture, draw(rows)), List.of());
     }
 
-    private static Row row(List<RunDirectory> runs, String line) throws MissingRunsException {
+    /** Returns one row for each case of the line. */
+    static List<Row> rowsOf(List<RunDirectory> runs, String line) throws MissingRunsException {
         String[] words = line.split("\\s+", 3);
         Metric metric = Arrays.stream(Metric.values())
                 .filter(each -> words.length == 3 && each.toString().equals(words[1]))
@@ -76,7 +77,7 @@ final class BenchFigure {
         for (String benchCase : words[0].split(",", -1)) {
             rows.add(row(runs, benchCase, metric, words[2]));
         }
-        return Collections.max(rows, Comparator.comparingDouble(Row::costRatio));
+        return rows;
     }
 
     private static Row row(List<RunDirectory> runs, String benchCase, Metric metric, String label)
@@ -101,12 +102,12 @@ final class BenchFigure {
                         new MissingRunsException("no bench has " + metric + " of " + benchCase + " for both systems"));
     }
 
-    private static double median(List<Double> values) {
+    static double median(List<Double> values) {
         return MedianRatio.median(
                 values.stream().mapToDouble(Double::doubleValue).toArray());
     }
 
-    private static String withUnit(double value, Metric metric) {
+    static String withUnit(double value, Metric metric) {
         String unit = metric.unit();
         if (value >= 1_000 && (unit.equals("µs") || unit.equals("ms"))) {
             return Markdown.number(value / 1_000) + (unit.equals("µs") ? " ms" : " s");
