@@ -4,11 +4,12 @@ import dev.binnacle.cli.Main;
 import dev.binnacle.faults.host.Checkout;
 import dev.binnacle.local.Shell;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The machine and the build that are measured. */
 final class BenchEnvironment {
@@ -63,9 +64,10 @@ final class BenchEnvironment {
 
     private static String commandOutput(Path directory, String... command) {
         try {
-            Process process =
-                    new ProcessBuilder(command).directory(directory.toFile()).start();
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+            String output = Shell.script("cd %s && %s 2>/dev/null"
+                    .formatted(
+                            Shell.quote(directory.toString()),
+                            Stream.of(command).map(Shell::quote).collect(Collectors.joining(" "))));
             return output.isEmpty() ? "unknown" : output;
         } catch (IOException e) {
             return "unknown";

@@ -3,8 +3,8 @@ package dev.binnacle.faults.bench;
 import dev.binnacle.faults.cluster.BinnacleBuild;
 import dev.binnacle.faults.host.Checkout;
 import dev.binnacle.faults.store.StoreFile;
+import dev.binnacle.local.Shell;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,15 +67,7 @@ record BenchSystem(
     }
 
     private static String readVersion(String... command) throws IOException {
-        Process process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        int exitCode = process.onExit().join().exitValue();
-        if (exitCode != 0) {
-            throw new IOException(String.join(" ", command) + " ended with " + exitCode + ": " + output.strip());
-        }
-        return versionIn(output);
+        return versionIn(Shell.runLong(command));
     }
 
     /** Every build of Binnacle prints the same version of etcd, so its own version comes first. */

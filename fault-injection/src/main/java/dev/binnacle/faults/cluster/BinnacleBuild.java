@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param version of the project; {@code --version} prints the etcd version that Binnacle is compatible with
  */
 public record BinnacleBuild(Path root, Path jar, String version) {
-    private static final Pattern JAR = Pattern.compile("binnacle-server-([0-9.]+(?:-SNAPSHOT)?)\\.jar");
+    private static final Pattern JAR = Pattern.compile("binnacle-server-([0-9.]+(?:-[0-9A-Za-z.]+)?)\\.jar");
 
     /** Builds the member if necessary. */
     public static BinnacleBuild build(Path root) throws IOException {
@@ -27,7 +27,7 @@ public record BinnacleBuild(Path root, Path jar, String version) {
             throw new IOException(
                     root + " is neither a checkout nor an unpacked archive of Binnacle: it has no launcher");
         }
-        Shell.run(launcher(root).toString(), "server", "--version");
+        Shell.runLong(launcher(root).toString(), "server", "--version");
         Path target = root.resolve(isArchive(root) ? "lib" : "impl/server/target");
         try (Stream<Path> files = Files.list(target)) {
             for (Path file : files.toList()) {

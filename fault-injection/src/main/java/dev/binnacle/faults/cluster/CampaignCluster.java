@@ -286,7 +286,7 @@ public final class CampaignCluster implements AutoCloseable {
             List<String> command = new ArrayList<>(restoreCommand);
             command.addAll(specOf(member)
                     .identityFlags(members.stream().map(this::specOf).toList()));
-            Shell.run(command);
+            Shell.runLong(command);
         }
         launch(member, "new");
     }

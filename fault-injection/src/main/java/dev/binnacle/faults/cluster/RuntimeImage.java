@@ -95,7 +95,7 @@ final class RuntimeImage {
         Path java = Path.of(System.getProperty("java.home"));
         Path runtime = root.resolve(java.toString().substring(1));
         Files.createDirectories(runtime.getParent());
-        Shell.run(
+        Shell.runLong(
                 java.resolve("bin/jlink").toString(),
                 "--add-modules",
                 MODULES,

@@ -95,7 +95,7 @@ public record SystemUnderTest(
             throw new IOException(binary + " is not an executable file: name an etcd binary with --etcd FILE"
                     + " (Debian: apt-get install etcd-server)");
         }
-        String versionOutput = Shell.run(binary.toString(), "--version");
+        String versionOutput = Shell.runLong(binary.toString(), "--version");
         Map<Capability, String> missing = new EnumMap<>(Capability.class);
         missing.put(Capability.CLOCKS, "libfaketime has no effect on programs written in Go");
         missing.put(Capability.HEAP, "programs written in Go have no hard limit for their heap");

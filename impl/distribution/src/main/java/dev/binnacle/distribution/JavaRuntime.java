@@ -1,5 +1,6 @@
 package dev.binnacle.distribution;
 
+import dev.binnacle.local.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,6 +80,6 @@ record JavaRuntime(Path jdk, Path linker) {
         if (!jdk.equals(linker)) {
             command.add("--module-path=" + jdk.resolve("jmods"));
         }
-        ProcessOutput.of(command);
+        Shell.runLong(command);
     }
 }

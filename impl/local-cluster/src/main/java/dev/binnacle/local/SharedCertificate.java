@@ -2,7 +2,6 @@ package dev.binnacle.local;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -26,11 +25,7 @@ public record SharedCertificate(Path certificate, Path key) {
         command.addAll(List.of("-keystore", store.toString(), "-storepass", PASSWORD, "-alias", NAME));
         command.addAll(List.of("-keyalg", "RSA", "-keysize", "2048", "-dname", "CN=" + NAME, "-startdate", "-1d"));
         command.addAll(List.of("-ext", "san=ip:127.0.0.1", "-ext", "eku=serverAuth,clientAuth"));
-        Process keytool = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (keytool.onExit().join().exitValue() != 0) {
-            throw new IOException("keytool cannot create a certificate: " + output.strip());
-        }
+        Shell.runLong(command);
         try {
             KeyStore keys = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
             byte[] key = keys.getKey(NAME, PASSWORD.toCharArray()).getEncoded();

@@ -18,6 +18,6 @@ public record BinaryLauncher(Path etcd) implements Launcher {
         List<String> command = new ArrayList<>(
                 List.of(etcd.resolveSibling("etcdutl").toString(), "snapshot", "restore", snapshot.toString()));
         command.addAll(flags);
-        Shell.run(command);
+        Shell.runLong(command);
     }
 }

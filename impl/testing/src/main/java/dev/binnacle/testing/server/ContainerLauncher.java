@@ -70,6 +70,6 @@ public final class ContainerLauncher implements Launcher {
         List<String> command = new ArrayList<>(command(newName(), "etcdutl"));
         command.addAll(List.of("snapshot", "restore", snapshot.toString()));
         command.addAll(flags);
-        Shell.run(command);
+        Shell.runLong(command);
     }
 }
