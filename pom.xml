@@ -17,6 +17,8 @@
 
   <!-- A module may depend only on modules above it in this list; LayersTest in impl/system-tests holds the finer rules. -->
   <modules>
+    <module>impl/conventions</module>
+    <module>impl/notices</module>
     <module>impl/cli</module>
     <module>impl/local-cluster</module>
     <module>impl/raft</module>
@@ -107,9 +109,9 @@
     <!-- Releases from 1.84 to 1.85 have no executable; code made by 1.83 runs on 1.85. -->
     <protoc-gen-grpc-java.version>1.83.1</protoc-gen-grpc-java.version>
 
-    <!-- By default, only the tests that need no more than their own JVM run. "slow" is the former name of "processes". -->
-    <excludedGroups>processes,slow,exhaustive</excludedGroups>
-
+    <!-- By default, only the quick tests run. "slow" is the former name of "processes". -->
+    <excludedGroups>full,processes,slow,exhaustive</excludedGroups>
+    <binnacle.size>small</binnacle.size>
     <root.dir>${maven.multiModuleProjectDirectory}</root.dir>
     <!-- Lint names that only newer compilers know; set by the profile at the end. -->
     <lint.newer/>
@@ -121,6 +123,8 @@
     <jvm.args.module/>
     <!-- A module that ./binnacle runs sets this to false and gets its run-time jars in target/lib. -->
     <lib.skip>true</lib.skip>
+    <!-- Only the libraries for users set this to false. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- Set this to true to build without the packages for users. -->
     <packages.skip>false</packages.skip>
     <!-- Error Prone checks a module switches off, with its reason beside it. -->
@@ -130,6 +134,11 @@
   <dependencyManagement>
     <dependencies>
       <!-- Our own modules. -->
+      <dependency>
+        <groupId>dev.binnacle</groupId>
+        <artifactId>binnacle-notices</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <dependency>
         <groupId>dev.binnacle</groupId>
         <artifactId>binnacle-cli</artifactId>
@@ -499,6 +508,19 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>${root.dir}</directory>
+        <includes>
+          <include>LICENSE</include>
+        </includes>
+        <targetPath>META-INF</targetPath>
+      </resource>
+    </resources>
+
     <pluginManagement>
       <plugins>
         <plugin>
@@ -536,12 +558,17 @@
               <include>**/*Test.java</include>
               <include>**/*Properties.java</include>
             </includes>
+            <systemPropertyVariables>
+              <binnacle.size>${binnacle.size}</binnacle.size>
+            </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
             <!-- Tests provoke warnings on purpose. Their output is in target/surefire-reports/*-output.txt. -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <properties>
               <configurationParameters>
                 jqwik.database = target/jqwik-database
+                junit.jupiter.extensions.autodetection.enabled = true
+                junit.jupiter.extensions.autodetection.include = dev.binnacle.seeds.*
               </configurationParameters>
             </properties>
           </configuration>
@@ -778,11 +805,25 @@
       </build>
     </profile>
     <profile>
+      <!-- Adds the costly tests, and gives the others their full size. Naming a test with -Dtest does that too. -->
+      <id>full</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>processes,slow,exhaustive</excludedGroups>
+        <binnacle.size>full</binnacle.size>
+      </properties>
+    </profile>
+    <profile>
       <!-- Runs the tests that start processes instead of the others; with -Dgroups=exhaustive, the nightly ones. -->
       <id>processes</id>
       <properties>
         <groups>processes,slow</groups>
         <excludedGroups>none</excludedGroups>
+        <binnacle.size>full</binnacle.size>
         <jvm.args.compiler/>
       </properties>
     </profile>
@@ -792,6 +833,7 @@
       <properties>
         <groups>processes,slow</groups>
         <excludedGroups>none</excludedGroups>
+        <binnacle.size>full</binnacle.size>
         <jvm.args.compiler/>
       </properties>
     </profile>

@@ -14,6 +14,7 @@
 
   <properties>
     <lib.skip>false</lib.skip>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
 
   <build>
@@ -56,6 +57,7 @@
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <includes>
                 <include>dev/binnacle/checker/benchmark/**</include>
+                <include>META-INF/LICENSE</include>
               </includes>
             </configuration>
           </execution>

@@ -49,6 +49,13 @@
         <directory>src/main/tla</directory>
         <targetPath>dev/binnacle/spec/tla</targetPath>
       </resource>
+      <resource>
+        <directory>${root.dir}</directory>
+        <includes>
+          <include>LICENSE</include>
+        </includes>
+        <targetPath>META-INF</targetPath>
+      </resource>
     </resources>
   </build>
 </project>

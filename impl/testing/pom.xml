@@ -17,6 +17,8 @@
     <!-- The tests are too short to gain from the optimizing compiler. -->
     <jvm.args.module>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</jvm.args.module>
     <maven.jar.forceCreation>true</maven.jar.forceCreation>
+    <not.bundled>junit-*,opentest4j-*,apiguardian-*</not.bundled>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
 
   <dependencies>
@@ -82,6 +84,12 @@
       <artifactId>binnacle-local-cluster</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Only for the build. -->
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-notices</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -109,10 +117,15 @@
             </goals>
             <configuration>
               <target>
+                <fileset id="bundled" dir="${project.build.directory}/lib" excludes="${not.bundled}"/>
+                <java classname="dev.binnacle.notices.LibraryNotices" classpathref="maven.test.classpath" fork="true" failonerror="true">
+                  <arg file="${project.build.directory}"/>
+                  <arg value="${toString:bundled}"/>
+                </java>
                 <zip destfile="${project.build.directory}/${project.build.finalName}.jar" update="true" compress="false"
                      keepcompression="true" modificationtime="2026-11-24T00:00:00">
-                  <zipfileset dir="${project.build.directory}/lib" prefix="META-INF/binnacle-testing"
-                              excludes="junit-*,opentest4j-*,apiguardian-*"/>
+                  <zipfileset dir="${project.build.directory}/lib" prefix="META-INF/binnacle-testing" excludes="${not.bundled}"/>
+                  <zipfileset file="${project.build.directory}/THIRD-PARTY-NOTICES" prefix="META-INF"/>
                 </zip>
               </target>
             </configuration>

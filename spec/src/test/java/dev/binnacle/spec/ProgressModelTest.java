@@ -9,9 +9,11 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An action that is never possible would make the timed model claim more than it checks. */
+@Tag("full")
 class ProgressModelTest {
     private static final Pattern ACTION = Pattern.compile("(?<=\\\\/ )[A-Z]\\w+(\\((Other\\(s\\)|[\\w, ])+\\))?");
 

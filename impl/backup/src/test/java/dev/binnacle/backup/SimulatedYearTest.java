@@ -9,6 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs a {@link LongRun}. The quick ones write less often than Kubernetes, and ship each write at once. */
+@Tag("full")
 class SimulatedYearTest {
     private static final Duration YEAR = Duration.ofDays(365);
     private static final Duration RARELY = Duration.ofMinutes(15);

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** No wrong answer of S3 loses a restorable point, or changes the result of a command. */
 @Isolated
+@Tag("full")
 class SpoiledRequestTest {
     /** Repeats a request as a command does, but without pauses. */
     private static final Retries THREE_ATTEMPTS = new Retries() {

@@ -1,7 +1,7 @@
 package dev.binnacle.distribution;
 
 import dev.binnacle.local.Directories;
-import java.io.File;
+import dev.binnacle.notices.LibraryNotices;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -74,11 +74,7 @@ record ApplicationFolder(Path root, Path packageFiles, PackageInfo info) {
 
     /** Maven starts this program with the libraries of the packages on its class path. */
     private void writeNotices() throws IOException {
-        List<Path> classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .map(Path::of)
-                .toList();
-        Path notices = root.resolve(LibraryNotices.FILE_NAME);
-        Files.writeString(notices, LibraryNotices.of(jarNames(), classPath));
+        Path notices = LibraryNotices.write(root, jarNames());
         Files.setPosixFilePermissions(notices, PosixFilePermissions.fromString("rw-r--r--"));
     }
 
@@ -104,6 +100,10 @@ record ApplicationFolder(Path root, Path packageFiles, PackageInfo info) {
             entry.setLastModifiedTime(FileTime.from(info.fileTime()));
             jar.putNextEntry(entry);
             manifest.write(jar);
+            ZipEntry license = new ZipEntry("META-INF/LICENSE");
+            license.setLastModifiedTime(FileTime.from(info.fileTime()));
+            jar.putNextEntry(license);
+            Files.copy(root.resolve("LICENSE"), jar);
             jar.closeEntry();
         }
     }

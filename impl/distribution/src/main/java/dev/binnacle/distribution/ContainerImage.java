@@ -79,7 +79,7 @@ final class ContainerImage {
             json.writeStringField("mediaType", INDEX_TYPE);
             json.writeArrayFieldStart("manifests");
             for (String name : names) {
-                String tag = name.substring(name.indexOf(':') + 1);
+                String tag = name.substring(name.lastIndexOf(':') + 1);
                 writeDescriptor(
                         json,
                         MANIFEST_TYPE,

@@ -1,5 +1,6 @@
 package dev.binnacle.distribution;
 
+import dev.binnacle.notices.LibraryNotices;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -43,7 +44,7 @@ final class DebianPackage {
 
     static void write(Path packages, ApplicationFolder application, PackageInfo info) throws IOException {
         String architecture = info.architecture().toString();
-        String version = info.version().replace("-SNAPSHOT", "~snapshot");
+        String version = info.debianVersion();
         Path files = application.packageFiles();
         Path data = packages.resolve("data.tar.gz");
         Path control = packages.resolve("control.tar.gz");

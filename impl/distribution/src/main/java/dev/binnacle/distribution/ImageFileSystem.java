@@ -33,20 +33,6 @@ record ImageFileSystem(ApplicationFolder application, TargetSystem system, Sorte
     /** Without it, the JVM cannot read arguments and file names beyond ASCII. */
     private static final List<String> LOCALES = List.of("usr/lib/locale/C.utf8", "usr/lib/locale/C.UTF-8");
 
-    /** The Debian packages that these commands and their libraries come from. */
-    private static final List<String> SYSTEM_PACKAGES = List.of(
-            "coreutils",
-            "dash",
-            "libacl1",
-            "libattr1",
-            "libc6",
-            "libgcc-s1",
-            "libpcre2-8-0",
-            "libselinux1",
-            "libstdc++6",
-            "sed",
-            "zlib1g");
-
     void addTo(TarWriter tar) throws IOException {
         for (String folder :
                 List.of("proc", "sys", "dev", "var", "var/lib", "etc", "usr", "usr/local", "usr/local/bin", "bin")) {
@@ -80,12 +66,7 @@ record ImageFileSystem(ApplicationFolder application, TargetSystem system, Sorte
         for (Path library : libraries()) {
             tar.addFile(system.root().relativize(library).toString(), library, TarWriter.EXECUTABLE);
         }
-        for (String name : SYSTEM_PACKAGES) {
-            String copyright = "usr/share/doc/" + name + "/copyright";
-            if (Files.isRegularFile(system.root().resolve(copyright))) {
-                tar.addFile(copyright, system.root().resolve(copyright), TarWriter.READABLE);
-            }
-        }
+        ImageNotices.addTo(tar, system, etcdTools);
         for (String locale : LOCALES) {
             if (Files.isDirectory(system.root().resolve(locale))) {
                 tar.addTree(system.root().resolve(locale), locale);

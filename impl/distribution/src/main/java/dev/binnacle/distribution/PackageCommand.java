@@ -1,11 +1,13 @@
 package dev.binnacle.distribution;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Creates all packages in the folder {@code target/packages} of this module, or those for another processor in {@code
@@ -42,10 +44,28 @@ public final class PackageCommand {
             TarWriter.write(packages.resolve(name + "-no-runtime.tar.gz"), info, archive);
         }
         application.addRuntime(system);
-        TarWriter.write(packages.resolve(name + "-linux-" + info.architecture() + ".tar.gz"), info, archive);
+        Path archiveFile = packages.resolve(name + "-linux-" + info.architecture() + ".tar.gz");
+        ImageFileSystem image = new ImageFileSystem(application, system, etcdTools(arguments[3]));
+        writeSideBySide(
+                () -> TarWriter.write(archiveFile, info, archive),
+                () -> DebianPackage.write(packages, application, info),
+                () -> ContainerImage.write(packages, image, info));
         Deployments.write(module, packages, info);
-        DebianPackage.write(packages, application, info);
-        ContainerImage.write(packages, new ImageFileSystem(application, system, etcdTools(arguments[3])), info);
+    }
+
+    private interface PackageWriter {
+        void write() throws IOException;
+    }
+
+    /** Each writer spends its time on compression, which uses one core. */
+    private static void writeSideBySide(PackageWriter... writers) {
+        Stream.of(writers).parallel().forEach(writer -> {
+            try {
+                writer.write();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 
     /** An etcdutl beside the etcdctl is included, too. */

@@ -1,6 +1,7 @@
 package dev.binnacle.distribution;
 
 import dev.binnacle.local.Directories;
+import dev.binnacle.notices.LibraryNotices;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ final class ToolsFolder {
                 .filter(entry -> entry.endsWith(".jar"))
                 .map(Path::of)
                 .filter(ApplicationFolder::isForLinux)
+                .filter(jar -> !jar.getFileName().toString().startsWith("binnacle-notices-"))
                 .filter(jar -> !Files.exists(module.resolve("target/lib").resolve(jar.getFileName())))
                 .toList();
         for (Path jar : jars) {

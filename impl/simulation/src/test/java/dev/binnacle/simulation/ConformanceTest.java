@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.simulation.scenario.ConformanceStep;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The runs in which a model predicts every response, and the deadlines at the end of the other runs. */
+@Tag("full")
 class ConformanceTest {
     private static final String CLUSTER = """
             binnacle-scenario 1

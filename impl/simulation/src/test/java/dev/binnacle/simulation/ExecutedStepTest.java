@@ -23,12 +23,14 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The executor with which the core is proved agrees with the JVM on whole steps of simulated members. A step is
  * compared if no earlier one had the same kind of input, the same role, and the same kinds of output.
  */
+@Tag("full")
 class ExecutedStepTest {
     private static final int SEED_COUNT_MAX = 300;
 

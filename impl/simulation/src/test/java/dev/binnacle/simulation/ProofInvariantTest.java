@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.seeds.Seeds;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The invariant of Raft's proof holds for the core in simulated clusters. */
+@Tag("full")
 class ProofInvariantTest {
     @Test
     void the_core_keeps_the_invariant() {

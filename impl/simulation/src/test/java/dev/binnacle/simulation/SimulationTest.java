@@ -3,10 +3,12 @@ package dev.binnacle.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.simulation.scenario.ScenarioFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("full")
 class SimulationTest {
     @Test
     void the_same_seed_gives_the_same_run() {

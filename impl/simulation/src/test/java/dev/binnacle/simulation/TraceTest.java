@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The specification accepts the traces of simulated cores, and rejects traces with changed lines. */
+@Tag("full")
 class TraceTest {
     private static final int SEED_COUNT_MAX = 200;
     private static final int LINE_COUNT_MAX = 2_500;

@@ -11,10 +11,12 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Also runs on etcd, with {@code -Dbinnacle.testing.binary}. */
+@Tag("full")
 class FaultsTest {
     @RegisterExtension
     final EtcdCluster etcd = EtcdCluster.ofMembers(3).withFlags("--election-timeout=1000");

@@ -31,10 +31,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Also runs on etcd, with {@code -Dbinnacle.testing.binary}. */
+@Tag("full")
 class HistoryTest {
     @RegisterExtension
     final Clients clients = new Clients();

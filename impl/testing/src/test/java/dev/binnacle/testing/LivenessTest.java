@@ -12,8 +12,10 @@ import io.grpc.CallOptions;
 import io.grpc.stub.ClientCalls;
 import java.time.Duration;
 import java.util.Iterator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class LivenessTest {
     @Test
     void a_healed_cluster_gives_an_open_watch_its_events_and_owes_a_closed_one_nothing() {

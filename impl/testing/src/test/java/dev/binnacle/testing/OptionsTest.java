@@ -11,11 +11,13 @@ import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Also runs on etcd, with {@code -Dbinnacle.testing.binary}. */
+@Tag("full")
 class OptionsTest {
     @RegisterExtension
     final Clients clients = new Clients();

@@ -22,10 +22,12 @@ import java.util.HashSet;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A correct member is not blamed, whatever options its clients use. Also runs on etcd, like {@link HistoryTest}. */
+@Tag("full")
 class RandomRequestsTest {
     private static final long SEED = Seeds.of(1);
 

@@ -8,6 +8,7 @@ import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.etcd.HistoryFiles;
 import dev.binnacle.checker.report.Report;
 import dev.binnacle.history.MalformedHistoryException;
+import dev.binnacle.seeds.TestSize;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +19,7 @@ import java.util.function.Supplier;
 /** Compares the verdicts of the checker with those of a reference, for many histories of one kind. */
 final class Agreement {
     /** The number of histories of each kind; {@code -Dbinnacle.histories=20000} is the full comparison. */
-    static final int HISTORIES = Integer.getInteger("binnacle.histories", 500);
+    static final int HISTORIES = Integer.getInteger("binnacle.histories", TestSize.of(500));
 
     private final String kind;
     private int valid;

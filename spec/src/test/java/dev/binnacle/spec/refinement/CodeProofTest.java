@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** The proof of the code fails for code that it does not cover, and for planted bugs. */
+@Tag("full")
 class CodeProofTest {
     private static final CodeProof.Bounds SMALL = new CodeProof.Bounds(3, 1);
     private static final Path SOURCES = Path.of("../impl/raft/src/main/java/dev/binnacle/raft");

@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs each regression scenario with all seeds of its budget. The runner shows that these seeds catch its bug. */
+@Tag("full")
 class RegressionTest {
     @ParameterizedTest
     @MethodSource("scenarios")

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.binnacle.seeds.Seeds;
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The promise of progress, on graphs of links: if a majority of the voters has working disks and is fully connected,
  * the cluster commits, whatever the other links and disks do.
  */
+@Tag("full")
 class LinkSweepTest {
     /** The promised number of election timeouts, for small writes. */
     private static final int PAUSE_MAX = 20;

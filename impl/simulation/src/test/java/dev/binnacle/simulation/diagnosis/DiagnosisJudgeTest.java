@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code -Dbinnacle.seed} sets the first seed, or draws it with {@code random}. A failure has the seed of its run. */
+@Tag("full")
 class DiagnosisJudgeTest {
     private static final int NAMED_PERCENT_MIN = 95;
 

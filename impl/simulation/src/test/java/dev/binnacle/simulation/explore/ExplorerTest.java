@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.spec.script.Script;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Every schedule within small bounds. The numbers of states depend only on the core and on what {@link
  * StateFingerprint} includes.
  */
+@Tag("full")
 class ExplorerTest {
     private static final int STATE_COUNT_MAX = 30_000;
 

@@ -20,9 +20,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The production log on simulated files, under all faults of the disk. Opening it checks it against the model. */
+@Tag("full")
 class ModelledLogTest {
     private static final WalIdentity IDENTITY = new WalIdentity(1, 1);
 

@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.properties.HasName;
+import dev.binnacle.conventions.SourceTree;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -73,8 +74,8 @@ class LayersTest {
     private static final DescribedPredicate<HasName> ENVIRONMENT =
             named("replication.(system|disk).*", "replication.config.MemberPaths", "replication.storage.DiskSpace");
 
-    private static final JavaClasses MAIN = SourceTree.mainClasses();
-    private static final JavaClasses TESTS = SourceTree.testClasses();
+    private static final JavaClasses MAIN = BuiltClasses.mainClasses();
+    private static final JavaClasses TESTS = BuiltClasses.testClasses();
 
     @ParameterizedTest
     @EnumSource
@@ -95,7 +96,7 @@ class LayersTest {
 
     @Test
     void this_module_is_built_after_all_others_except_the_packages() {
-        assertThat(SourceTree.modules()).endsWith(SourceTree.THIS_MODULE, "impl/distribution");
+        assertThat(SourceTree.modules()).endsWith(BuiltClasses.THIS_MODULE, "impl/distribution");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.binnacle.system.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.conventions.SourceTree;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;

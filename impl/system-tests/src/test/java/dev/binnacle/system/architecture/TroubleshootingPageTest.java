@@ -2,6 +2,7 @@ package dev.binnacle.system.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.conventions.SourceTree;
 import dev.binnacle.diagnosis.DiagnosedMetric;
 import dev.binnacle.diagnosis.FindingKind;
 import dev.binnacle.etcd.rpc.EtcdErrors;

@@ -26,10 +26,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The user ann may read and write keys that start with "a": on every member, and after a restart. */
+@Tag("full")
 class AuthSystemTest {
     private static final String PERMISSION_DENIED = "etcdserver: permission denied";
     private static final String USER_NAME_EMPTY = "etcdserver: user name is empty";

@@ -8,10 +8,12 @@ import dev.binnacle.etcd.api.MemberListRequest;
 import dev.binnacle.testing.server.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A new cluster is created from the snapshot of another, or from a member that has lost the others. */
+@Tag("full")
 class BackupSystemTest {
     private static final int KEYS = 300;
 

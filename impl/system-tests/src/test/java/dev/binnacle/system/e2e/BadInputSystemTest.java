@@ -20,10 +20,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member that cannot start logs the reason in one line. A running member survives invalid input. */
+@Tag("full")
 class BadInputSystemTest {
     private static final int EXIT_CANNOT_START = 1;
 

@@ -14,10 +14,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member that has lost a record is found. */
+@Tag("full")
 class CorruptionSystemTest {
     private static final int COUNT = 3;
 

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Opens a data dir of format version 1, which a killed member has left. It contains 50 keys below {@code /registry/}
  * and a few others, a compaction at revision 900, a lease, and the users root and ann with authentication enabled.
  */
+@Tag("full")
 class DataFormatSystemTest {
     private static final String DATA_DIR = "data-dir-v1.zip";
     private static final long NEWEST_REVISION = 1007;

@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * files of k3s and RKE2. These inputs are in the resource folder {@code deployments}, written from public
  * documentation; only ports and folders are replaced.
  */
+@Tag("full")
 class DeploymentSystemTest {
     private static final List<String> CERTIFICATES = List.of("server", "peer", "server-client", "peer-server-client");
     private static final List<String> AUTHORITIES = List.of("ca", "server-ca", "peer-ca");

@@ -47,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Spoils one flag or one file at a time, and requires that the dry run and the start that follows it agree. */
 @EnabledOnOs(OS.LINUX)
 @Isolated("the commands replace the log of the JVM, from which other tests learn that their members are ready")
+@Tag("full")
 class DryRunTest {
     static final Path DATA = Path.of("../datadir/src/test/resources/dev/binnacle/datadir/migration/etcd-3.7.zip");
     private static final Path FLAG_TABLE = Path.of("../config/src/main/resources/dev/binnacle/config/flags.txt");

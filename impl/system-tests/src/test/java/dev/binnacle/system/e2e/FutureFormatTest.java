@@ -32,6 +32,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -51,6 +52,7 @@ import org.rocksdb.RocksDB;
  */
 @EnabledOnOs(OS.LINUX)
 @Isolated("the commands replace the log of the JVM, from which other tests learn that their members are ready")
+@Tag("full")
 class FutureFormatTest {
     /** The footer of a table file of RocksDB ends with the version of its format and a magic number. */
     private static final int TABLE_VERSION_FROM_END = Integer.BYTES + Long.BYTES;

@@ -16,10 +16,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients of a follower notice a change of leader only as a pause. */
+@Tag("full")
 class LeaderChangeSystemTest {
     private static final long TTL_SECONDS = 60;
     private static final int SIGTERM_EXIT_CODE = 143;

@@ -23,10 +23,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What operators see of a member: ports, health checks and log lines. */
+@Tag("full")
 class OperationSystemTest {
     @TempDir
     Path directory = Path.of("set by JUnit");

@@ -19,11 +19,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members are removed, replaced and promoted under load, while the log is compacted. */
 @Order(1)
+@Tag("full")
 class RejoinSystemTest {
     private static final int SNAPSHOT_COUNT = 200;
     private static final int CATCH_UP_COUNT = 50;

@@ -33,10 +33,12 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client, the recorder and the check of a campaign, against a store that changes one field of its responses. */
+@Tag("full")
 class LyingStoreTest {
     private static final Path MANUAL = Path.of("../../docs/checking/checks.md");
     private static final long TIMEOUT_MS = 60_000;

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The clients and the checks of a campaign, against a store that withholds or delays what it owes. */
+@Tag("full")
 class WithholdingStoreTest {
     private static final Path MANUAL = Path.of("../../docs/checking/checks.md");
     private static final long PATIENT_MS = 60_000;

@@ -15,6 +15,7 @@ import dev.binnacle.wal.log.WriteAheadLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damage to the files of an open log is found by its next write or by its verification, and ends no process. */
+@Tag("full")
 class OpenLogDamageTest {
     private static final int STEPS_MAX = 1000;
     private static final int CHRONICLE_HEADER_BYTES = 512;

@@ -1,4 +1,4 @@
-package dev.binnacle.system.architecture;
+package dev.binnacle.conventions;
 
 import com.sun.source.tree.AssertTree;
 import com.sun.source.tree.ClassTree;

@@ -1,4 +1,4 @@
-package dev.binnacle.system.architecture;
+package dev.binnacle.conventions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -56,8 +56,13 @@ class SuiteTableTest {
     }
 
     @Test
-    void the_workflow_for_pull_requests_runs_the_gate() {
-        assertThat(read(".github/workflows/gate.yml")).contains("bash .ci/run");
+    void the_workflow_for_pull_requests_runs_every_part_of_the_gate() {
+        String workflow = read(".github/workflows/gate.yml");
+
+        assertThat(workflow).contains("bash .ci/run ${{ matrix.part }}");
+        assertThat(listAfter("part: \\[([^]]*)]", workflow))
+                .isEqualTo(listAfter("all_parts=\\((.*)\\)", read(".ci/run")))
+                .isEqualTo(matches("(?m)^part_([\\w-]+)\\(\\)", read(".ci/run")));
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.binnacle.distribution;
+package dev.binnacle.notices;
 
 import java.io.IOException;
 import java.nio.file.Files;

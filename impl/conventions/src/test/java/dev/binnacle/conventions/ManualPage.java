@@ -1,4 +1,4 @@
-package dev.binnacle.system.architecture;
+package dev.binnacle.conventions;
 
 import java.nio.file.Path;
 import java.util.HashMap;

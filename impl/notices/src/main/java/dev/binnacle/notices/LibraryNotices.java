@@ -1,8 +1,10 @@
-package dev.binnacle.distribution;
+package dev.binnacle.notices;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,12 +14,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /** The text that names each bundled library with its licenses, and repeats the license and notice files in its jar. */
-final class LibraryNotices {
-    static final String FILE_NAME = "THIRD-PARTY-NOTICES";
+public final class LibraryNotices {
+    public static final String FILE_NAME = "THIRD-PARTY-NOTICES";
 
     private static final String OWN_PREFIX = "binnacle-";
     private static final Pattern NOTICE_FILE = Pattern.compile("(?i)(.*[/-])?(licen[sc]e|notice|copying)[^/]*");
@@ -33,12 +36,25 @@ final class LibraryNotices {
 
     private LibraryNotices() {}
 
+    /** Arguments: the folder for the file, and the names of the jars with semicolons between them. */
+    public static void main(String[] arguments) throws IOException {
+        write(Path.of(arguments[0]), List.of(arguments[1].split(";", -1)));
+    }
+
+    /** Writes the notices of jars that are on the class path of this program, and returns the file. */
+    public static Path write(Path folder, List<String> jarNames) throws IOException {
+        List<Path> classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .map(Path::of)
+                .toList();
+        return Files.writeString(folder.resolve(FILE_NAME), of(jarNames, classPath));
+    }
+
     /**
      * @param jarNames the files that the packages contain; Binnacle's own jars are left out of the text
      * @param classPath has these jars at their places in the local Maven repository
      * @throws IOException if the origin or the license of a jar is unknown
      */
-    static String of(List<String> jarNames, List<Path> classPath) throws IOException {
+    public static String of(List<String> jarNames, List<Path> classPath) throws IOException {
         StringBuilder text = new StringBuilder(INTRODUCTION);
         Map<String, Set<String>> jarsByNotice = new LinkedHashMap<>();
         for (String name : new TreeSet<>(jarNames)) {

@@ -1,4 +1,4 @@
-package dev.binnacle.system.architecture;
+package dev.binnacle.conventions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

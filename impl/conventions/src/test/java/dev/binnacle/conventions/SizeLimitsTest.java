@@ -1,9 +1,9 @@
-package dev.binnacle.system.architecture;
+package dev.binnacle.conventions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.system.architecture.SourceSizes.Limit;
-import dev.binnacle.system.architecture.SourceSizes.Measure;
+import dev.binnacle.conventions.SourceSizes.Limit;
+import dev.binnacle.conventions.SourceSizes.Measure;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package dev.binnacle.distribution;
+package dev.binnacle.notices;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
