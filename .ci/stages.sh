@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# Sourced by `run` and `extended`: stages with their times, a last line that begins with PASSED or FAILED, and the tools
-# that both need.
+# Sourced by `run`, `extended` and `release`: stages with their times, a last line that begins with PASSED or FAILED, and
+# the tools that they need.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -15,12 +15,12 @@ verdict() {
     local exit_code=$? minutes=$(((SECONDS - started + 59) / 60))
     kill "${background[@]}" 2>/dev/null || true
     if [ "$stage" != 'done' ]; then
-        echo "FAILED in: $failed_stages$stage (exit $exit_code, ${minutes} min)"
+        echo "FAILED in: $failed_stages$stage (${part:+part $part, }exit $exit_code, ${minutes} min)"
     elif [ -n "$failed_stages" ]; then
         echo "FAILED in: ${failed_stages%; } (${minutes} min)${left_out}"
         exit 1
     else
-        echo "PASSED: $tests_total tests, ${minutes} min${left_out}"
+        echo "PASSED: ${result:-$tests_total tests}, ${minutes} min${left_out}"
     fi
 }
 trap verdict EXIT
@@ -49,6 +49,7 @@ note_failure() { # exit code
 
 # Runs a command with the lowest priority. `await_background` prints its output, and fails if it has failed.
 in_background() { # name, command
+    mkdir -p target
     nice -n 19 "${@:2}" >"target/$1.log" 2>&1 &
     background[$1]=$!
 }
@@ -89,17 +90,39 @@ install() {
 
 has() { command -v "$1" >/dev/null; }
 
-delete_test_reports # of earlier builds, which would be counted
+# Checks the array `parts` against `all_parts`, which is also its default.
+# shellcheck disable=SC2154 # the caller sets all_parts
+choose_parts() {
+    [ "${#parts[@]}" -gt 0 ] || parts=("${all_parts[@]}")
+    local name
+    for name in "${parts[@]}"; do
+        if [[ $name == *' '* || " ${all_parts[*]} " != *" $name "* ]]; then
+            echo "unknown part '$name'; the parts are: ${all_parts[*]}" >&2
+            exit 2
+        fi
+    done
+    delete_test_reports # of earlier builds, which would be counted
+}
 
-stage 'install missing tools'
-if ! javac -version 2>&1 | grep -E '^javac (1[7-9]|[2-9][0-9])' >/dev/null; then
-    install openjdk-17-jdk-headless
-fi
-has etcdctl || install etcd-client
-has ip || install iproute2
-has iptables-restore || install iptables
-has curl || install curl
-has openssl || install openssl
-has shellcheck || install shellcheck
-has chromium || install chromium
-has go || { echo 'Go is needed to build etcd for the comparisons: install a current release'; exit 1; }
+is_chosen() { # parts, of which one suffices
+    local name
+    for name; do
+        if [[ " ${parts[*]} " == *" $name "* ]]; then return 0; fi
+    done
+    return 1
+}
+
+install_tools() {
+    stage 'install missing tools'
+    if ! javac -version 2>&1 | grep -E '^javac (1[7-9]|[2-9][0-9])' >/dev/null; then
+        install openjdk-17-jdk-headless
+    fi
+    has etcdctl || install etcd-client
+    has ip || install iproute2
+    has iptables-restore || install iptables
+    has curl || install curl
+    has openssl || install openssl
+    has shellcheck || install shellcheck
+    has chromium || install chromium
+    has go || { echo 'Go is needed to build etcd for the comparisons: install a current release'; exit 1; }
+}

@@ -3,6 +3,7 @@ name: gate
 
 on:
   pull_request:
+  workflow_call:
   push:
     branches: [main]
 
@@ -15,8 +16,12 @@ concurrency:
 
 jobs:
   run:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [text, tests, processes, packages, threads, libraries, etcd, proof, planted-bugs, campaign]
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -31,13 +36,13 @@ jobs:
         with: { go-version: stable, cache: false }
       - run: |
           set -o pipefail
-          sudo -E env "PATH=$PATH" bash .ci/run | tee run.log
+          sudo -E env "PATH=$PATH" bash .ci/run ${{ matrix.part }} | tee run.log
       - name: verdict
         if: always()
         run: tail -n 1 run.log >> "$GITHUB_STEP_SUMMARY"
       - uses: actions/upload-artifact@v4
         if: failure()
-        with: { name: test-reports, path: '**/target/surefire-reports', if-no-files-found: ignore }
+        with: { name: 'test-reports-${{ matrix.part }}', path: '**/target/surefire-reports', if-no-files-found: ignore }
 
   jdk-25:
     runs-on: ubuntu-24.04
@@ -47,6 +52,7 @@ jobs:
       - uses: actions/setup-java@v4
         with: { distribution: temurin, java-version: '25', cache: maven }
       - run: ./mvnw -B verify -Plint
+      - run: ./mvnw -B verify -Pfull
       - run: ./mvnw -B verify -Pprocesses
       - uses: actions/upload-artifact@v4
         if: failure()

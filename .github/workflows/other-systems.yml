@@ -24,7 +24,7 @@ jobs:
       - uses: actions/setup-java@v4
         with: { distribution: temurin, java-version: '17', cache: maven }
       - run: ./mvnw -B install -DskipTests -pl impl/testing -am
-      - run: ./mvnw -B verify --fail-at-end -pl linearizability-checker,impl/testing
+      - run: ./mvnw -B verify -Pfull --fail-at-end -pl linearizability-checker,impl/testing
       - uses: actions/upload-artifact@v4
         if: failure()
         with: { name: '${{ matrix.system }}', path: '**/target/surefire-reports', if-no-files-found: ignore }
