@@ -21,8 +21,7 @@ class SuiteTableTest {
         try (Stream<Path> files = Files.walk(SourceTree.ROOT.resolve("impl/system-tests/src/test/sh"), 2)) {
             assertThat(files.filter(file -> Files.isRegularFile(file) && Files.isExecutable(file)))
                     .map(file -> String.valueOf(file.getFileName()))
-                    .hasSameElementsAs(
-                            matches("(?m)^\\| `([a-z][\\w-]*)` \\|.*\\|.*\\|$", read("impl/system-tests/README.md")));
+                    .hasSameElementsAs(matches("(?m)^\\| `([a-z][\\w-]*)` \\|.*\\|.*\\|$", section("Suites")));
         }
     }
 
@@ -35,15 +34,19 @@ class SuiteTableTest {
                 .forEach(part -> scripts.put("`" + part.group(1) + "`", part.group(2)));
 
         assertThat(scripts).hasSizeGreaterThan(1).allSatisfy((job, script) -> {
-            List<String> cells =
-                    matches("(?m)^\\| " + job + " \\|.*\\|(.*)\\|$", read("docs/internals/development.md"));
+            List<String> cells = matches("(?m)^\\| " + job + " \\|.*\\|(.*)\\|$", section("Jobs"));
             assertThat(cells)
-                    .as("the row of %s in docs/internals/development.md", job)
+                    .as("the row of %s in impl/system-tests/README.md", job)
                     .hasSize(1);
             assertThat(matches("`([\\w-]+)`", cells.get(0)))
-                    .as("the suites of %s in docs/internals/development.md", job)
+                    .as("the suites of %s in impl/system-tests/README.md", job)
                     .containsExactlyInAnyOrderElementsOf(matches("system-tests/run ([\\w-]+)", script));
         });
+    }
+
+    private static String section(String heading) {
+        return matches("(?ms)^## " + heading + "$(.*?)^## ", read("impl/system-tests/README.md"))
+                .get(0);
     }
 
     private static List<String> matches(String pattern, String text) {
