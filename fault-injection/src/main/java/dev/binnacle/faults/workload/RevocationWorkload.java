@@ -186,7 +186,8 @@ final class RevocationWorkload implements Workload {
         }
 
         @Override
-        public void onError(Throwable error) { // The watch has reached its deadline, or has met a fault.
+        public void onError(Throwable error) {
+            judge("a watch", false, String.valueOf(error.getMessage()));
         }
 
         @Override

@@ -219,7 +219,7 @@ public final class AuthService {
             call.fail(EtcdErrors.PASSWORD_TOO_LONG);
             return;
         }
-        call.runOn(passwordHasher, () -> next.accept(passwordHasher.hash(password)));
+        passwordHasher.run(call, () -> next.accept(passwordHasher.hash(password)));
     }
 
     /** May be called on any thread. */

@@ -1,18 +1,15 @@
 package dev.binnacle.etcd.auth;
 
+import dev.binnacle.etcd.rpc.UnaryCall;
+import dev.binnacle.etcd.service.FairPool;
 import dev.binnacle.etcd.service.ServiceEnvironment;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 
-/**
- * Hashes and checks passwords with bcrypt. Because bcrypt is slow by design, callers run it on the thread pool of this
- * executor. A full queue rejects tasks with {@link java.util.concurrent.RejectedExecutionException}.
- */
-public final class PasswordHasher implements Executor, AutoCloseable {
+/** Hashes and checks passwords with bcrypt. That is slow by design, so connections take turns on a pool for it. */
+public final class PasswordHasher implements AutoCloseable {
     /** bcrypt ignores bytes beyond this length. */
     public static final int BYTES_MAX = 72;
 
@@ -24,18 +21,17 @@ public final class PasswordHasher implements Executor, AutoCloseable {
             Pattern.compile("\\$2[abxy]\\$(0[4-9]|[12][0-9]|3[01])\\$[./A-Za-z0-9]{53}");
     private static final int SALT_BYTES = 16;
     private static final int THREADS_MAX = 4;
-    private static final int QUEUED_MAX = 1_000;
 
     private final int cost;
     private final RandomGenerator random;
-    private final ExecutorService pool;
+    private final FairPool pool;
 
     /** @param cost binary logarithm of the number of rounds */
     public PasswordHasher(int cost, ServiceEnvironment environment) {
         this.cost = cost;
         this.random = environment.random();
         int threadCount = Math.min(Runtime.getRuntime().availableProcessors(), THREADS_MAX);
-        this.pool = environment.pools().create("etcd-password", threadCount, QUEUED_MAX);
+        this.pool = new FairPool(environment, "etcd-password", threadCount);
     }
 
     /** The source of salts, which is good enough for tokens, too. */
@@ -44,9 +40,8 @@ public final class PasswordHasher implements Executor, AutoCloseable {
     }
 
     /** Runs {@code task}, which hashes or checks a password, on the thread pool. */
-    @Override
-    public void execute(Runnable task) {
-        pool.execute(task);
+    void run(UnaryCall<?> call, Runnable task) {
+        pool.run(call, task);
     }
 
     /** The hash with its salt and cost in bcrypt's text format. */
@@ -74,6 +69,6 @@ public final class PasswordHasher implements Executor, AutoCloseable {
 
     @Override
     public void close() {
-        pool.shutdown();
+        pool.close();
     }
 }

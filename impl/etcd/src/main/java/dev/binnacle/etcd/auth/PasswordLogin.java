@@ -2,6 +2,7 @@ package dev.binnacle.etcd.auth;
 
 import dev.binnacle.etcd.api.AuthenticateRequest;
 import dev.binnacle.etcd.api.AuthenticateResponse;
+import dev.binnacle.etcd.refusal.Refusal;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.UnaryCall;
@@ -65,7 +66,7 @@ public final class PasswordLogin {
     }
 
     private void checkPassword(AuthUser user, AuthenticateRequest request, UnaryCall<?> call, Runnable next) {
-        call.runOn(passwordHasher, () -> {
+        passwordHasher.run(call, () -> {
             if (PasswordHasher.matches(user.password(), request.getPassword())) {
                 next.run();
             } else {
@@ -84,7 +85,7 @@ public final class PasswordLogin {
         try {
             signed = tokenProvider.issue(request.getName(), rules);
         } catch (IllegalStateException e) {
-            call.fail(Status.UNKNOWN.withDescription(e.getMessage()));
+            call.fail(Refusal.INTERNAL_ERROR.status(Status.Code.UNKNOWN, e.getMessage()));
             return;
         }
         if (signed.isPresent()) {

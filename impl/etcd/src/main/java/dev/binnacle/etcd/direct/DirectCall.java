@@ -1,6 +1,7 @@
 package dev.binnacle.etcd.direct;
 
 import com.google.protobuf.MessageLite;
+import dev.binnacle.etcd.refusal.Refusal;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -46,7 +47,7 @@ final class DirectCall<Q, R> extends ServerCall<Q, R> implements CallReset, Part
     void onDeadline() {
         if (!isClosed && !isCancelled) {
             isCancelled = true;
-            writer.fail(streamId, Status.DEADLINE_EXCEEDED.withDescription("context deadline exceeded"));
+            writer.fail(streamId, Refusal.TIMEOUT.status(Status.Code.DEADLINE_EXCEEDED, "context deadline exceeded"));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.binnacle.etcd.direct;
 
+import dev.binnacle.etcd.refusal.Refusal;
 import io.grpc.StreamTracer;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.netty.buffer.ByteBuf;
@@ -78,8 +79,7 @@ final class Http2PartWriter implements PartWriter {
 
     @Override
     public void reset() {
-        // After REFUSED_STREAM, which is UNAVAILABLE, a client resumes a watch, but it would also repeat a write.
-        Http2Error error = isUnary ? Http2Error.ENHANCE_YOUR_CALM : Http2Error.REFUSED_STREAM;
+        Http2Error error = (isUnary ? Refusal.RESPONSE_NOT_READ : Refusal.WATCH_NOT_READ).reset();
         Http2CallReset.reset(connection, context, streamId, error, endForGrpc);
     }
 }

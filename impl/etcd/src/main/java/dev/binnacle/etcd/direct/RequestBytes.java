@@ -4,6 +4,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.binnacle.etcd.refusal.Refusal;
 import io.grpc.KnownLength;
 import io.grpc.Status;
 import java.io.ByteArrayInputStream;
@@ -27,7 +28,10 @@ public final class RequestBytes extends ByteArrayInputStream implements KnownLen
             input.checkLastTagWas(0);
             return type.cast(message);
         } catch (InvalidProtocolBufferException e) {
-            throw Status.INTERNAL.withCause(e).asRuntimeException();
+            throw Refusal.INVALID_REQUEST
+                    .status(Status.Code.INTERNAL, null)
+                    .withCause(e)
+                    .asRuntimeException();
         }
     }
 }

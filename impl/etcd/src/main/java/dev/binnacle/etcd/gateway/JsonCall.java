@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import dev.binnacle.etcd.direct.PartWriter;
 import dev.binnacle.etcd.http.HttpExchange;
 import dev.binnacle.etcd.http.SharedPortNegotiator;
+import dev.binnacle.etcd.refusal.Refusal;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.store.StoreError;
 import io.grpc.Attributes;
@@ -80,7 +81,7 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> implements HttpExchange.Exch
                 requestedCount--;
             }
         } catch (IOException e) {
-            fail(Status.INVALID_ARGUMENT.withDescription(e.getMessage()));
+            fail(Refusal.INVALID_REQUEST.status(Status.Code.INVALID_ARGUMENT, e.getMessage()));
         } finally {
             isDelivering = false;
         }
@@ -103,7 +104,8 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> implements HttpExchange.Exch
         if (requestReader.add(text)) {
             deliver();
         } else {
-            fail(Status.RESOURCE_EXHAUSTED.withDescription("too many pending requests; read the responses first"));
+            fail(Refusal.TOO_MANY_REQUESTS.status(
+                    Status.Code.RESOURCE_EXHAUSTED, "too many pending requests; read the responses first"));
         }
     }
 

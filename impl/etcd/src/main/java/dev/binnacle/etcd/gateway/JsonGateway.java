@@ -10,6 +10,7 @@ import dev.binnacle.etcd.http.HttpExchange;
 import dev.binnacle.etcd.http.HttpRequest;
 import dev.binnacle.etcd.http.HttpResponse;
 import dev.binnacle.etcd.http.HttpService;
+import dev.binnacle.etcd.refusal.Refusal;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
@@ -105,9 +106,9 @@ public final class JsonGateway implements HttpService {
         boolean isWebSocket = exchange.upgrade();
         MethodDescriptor<?, ?> method = Routes.METHODS.get(path);
         if (method == null) {
-            reject(exchange, Status.NOT_FOUND.withDescription("Not Found"));
+            reject(exchange, Refusal.INVALID_REQUEST.status(Status.Code.NOT_FOUND, "Not Found"));
         } else if (!isWebSocket && !request.method().equals("POST")) {
-            reject(exchange, Status.UNIMPLEMENTED.withDescription("Method Not Allowed"));
+            reject(exchange, Refusal.INVALID_REQUEST.status(Status.Code.UNIMPLEMENTED, "Method Not Allowed"));
         } else {
             call(method, request, exchange, isWebSocket);
         }
@@ -122,8 +123,8 @@ public final class JsonGateway implements HttpService {
                 new JsonResponseWriter(exchange, !method.getType().serverSendsOneMessage(), executor);
         ServerMethodDefinition<?, ?> definition = methods.get(method.getFullMethodName());
         if (definition == null) {
-            responseWriter.close(
-                    Status.UNIMPLEMENTED.withDescription("Method not found: " + method.getFullMethodName()));
+            responseWriter.close(Refusal.INVALID_REQUEST.status(
+                    Status.Code.UNIMPLEMENTED, "Method not found: " + method.getFullMethodName()));
         } else {
             JsonRequestReader<?> requestReader = new JsonRequestReader<>(method, request.body(), isWebSocket);
             new JsonCall<>(

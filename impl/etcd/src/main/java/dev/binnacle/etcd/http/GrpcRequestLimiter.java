@@ -5,6 +5,7 @@ import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.MemoryAccount;
 import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.memory.Share;
+import dev.binnacle.etcd.refusal.Refusal;
 import io.grpc.Status;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.netty.buffer.ByteBuf;
@@ -18,25 +19,22 @@ import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts gRPC calls, and the parts of their messages until each is complete, and refuses a call for which there is no
  * memory. Owned by the event loop.
  */
 final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
-    /** So much is part of the connection, so that its few calls go on whatever other connections hold. */
-    static final int UNCOUNTED_BYTES = 8 << 10;
-
-    /** Measured for a stream with a deadline, without its headers. */
-    static final int CALL_BYTES = 2 << 10;
 
     private final GrpcHttp2ConnectionHandler handler;
     private final MemoryAccount memory;
     private final Http2Connection.PropertyKey state;
-    private final Http2Connection.PropertyKey size;
+    private final Http2Connection.PropertyKey call;
     private final ClientConnection connection;
-    private final Reservation openCalls;
-    private long callBytes;
+    private final OpenCalls openCalls;
+
+    private record OpenCall(@Nullable CharSequence path, Runnable release) {}
 
     GrpcRequestLimiter(
             GrpcHttp2ConnectionHandler handler,
@@ -47,9 +45,9 @@ final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
         this.connection = connection;
         this.handler = handler;
         this.memory = memory;
-        this.openCalls = memory.of(Share.CALLS).newReservation(connection);
+        this.openCalls = new OpenCalls(memory, connection);
         this.state = handler.connection().newKey();
-        this.size = handler.connection().newKey();
+        this.call = handler.connection().newKey();
         handler.connection().addListener(new Http2ConnectionAdapter() {
             @Override
             public void onStreamClosed(Http2Stream stream) {
@@ -57,26 +55,24 @@ final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
                 if (message != null) {
                     message.reservation.release();
                 }
-                Integer sizeBytes = stream.removeProperty(size);
-                if (sizeBytes != null) {
-                    callBytes -= sizeBytes;
-                    openCalls.release(sizeBytes);
+                OpenCall ended = stream.removeProperty(call);
+                if (ended != null) {
+                    ended.release.run();
                 }
             }
         });
     }
 
     private boolean tryCount(Http2Stream stream, Http2Headers headers) {
-        int sizeBytes = CALL_BYTES;
+        int sizeBytes = 0;
         for (Map.Entry<CharSequence, CharSequence> header : headers) {
             sizeBytes += header.getKey().length() + header.getValue().length();
         }
-        boolean fits = openCalls.tryAdd(Math.max(0, callBytes + sizeBytes - UNCOUNTED_BYTES) - openCalls.sizeBytes());
-        if (fits) {
-            callBytes += sizeBytes;
-            stream.setProperty(size, sizeBytes);
+        Runnable release = openCalls.tryOpen(headers.path(), sizeBytes);
+        if (release != null) {
+            stream.setProperty(call, new OpenCall(headers.path(), release));
         }
-        return fits;
+        return release != null;
     }
 
     /** Netty's decoder calls this overload for all headers. */
@@ -92,8 +88,8 @@ final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
             boolean endOfStream)
             throws Http2Exception {
         Http2Stream stream = handler.connection().stream(streamId);
-        if (stream.getProperty(size) == null && !tryCount(stream, headers)) {
-            refuse(context, stream);
+        if (stream.getProperty(call) == null && !tryCount(stream, headers)) {
+            refuse(context, stream, OpenCalls.refusalOf(headers.path()));
             return;
         }
         super.onHeadersRead(context, streamId, headers, dependency, weight, exclusive, padding, endOfStream);
@@ -122,21 +118,26 @@ final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
         handler.flush(context);
     }
 
+    private void refuse(ChannelHandlerContext context, Http2Stream stream) {
+        OpenCall open = stream.getProperty(call);
+        refuse(context, stream, OpenCalls.overloadOf(open == null ? null : open.path));
+    }
+
     /**
      * For gRPC, the client has cancelled the call. The reset after the status asks the client to send no more (RFC 9113
      * §8.1).
      */
     @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the connection
-    private void refuse(ChannelHandlerContext context, Http2Stream stream) {
+    private void refuse(ChannelHandlerContext context, Http2Stream stream, Status status) {
         try {
             super.onRstStreamRead(context, stream.id(), Http2Error.CANCEL.code());
         } catch (Http2Exception e) {
             handler.onError(context, false, e);
         }
-        Http2Error error = stream.isHeadersSent() ? Http2Error.ENHANCE_YOUR_CALM : Http2Error.NO_ERROR;
+        Refusal kind = status.getCode() == Status.Code.UNAVAILABLE ? Refusal.TRY_AGAIN : Refusal.TOO_MANY_REQUESTS;
+        Http2Error error = stream.isHeadersSent() ? kind.reset() : Http2Error.NO_ERROR;
         if (!stream.isHeadersSent()) {
-            Http2Headers refusal =
-                    DirectResponseWriter.failure(Status.UNKNOWN.withDescription(LimitedHttpService.TOO_MANY_REQUESTS));
+            Http2Headers refusal = DirectResponseWriter.failure(status);
             handler.encoder().writeHeaders(context, stream.id(), refusal, 0, true, context.newPromise());
         }
         PartialMessage discarded = stream.getProperty(state);

@@ -1,12 +1,12 @@
 package dev.binnacle.etcd.http;
 
 import dev.binnacle.etcd.direct.Http2CallReset;
+import dev.binnacle.etcd.refusal.Refusal;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
-import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.util.concurrent.Future;
 
@@ -59,7 +59,7 @@ record Http2ResponseWriter(
 
     @Override
     public void reset() {
-        Http2CallReset.reset(connection, context, streamId, Http2Error.ENHANCE_YOUR_CALM);
+        Http2CallReset.reset(connection, context, streamId, Refusal.RESPONSE_NOT_READ.reset());
     }
 
     @Override

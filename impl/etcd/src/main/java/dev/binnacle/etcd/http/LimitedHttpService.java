@@ -1,6 +1,7 @@
 package dev.binnacle.etcd.http;
 
 import dev.binnacle.etcd.memory.MemoryAccount;
+import dev.binnacle.etcd.refusal.Refusal;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -10,7 +11,7 @@ import java.nio.charset.StandardCharsets;
  * @param requestMemory shared with gRPC and the other ports
  */
 public record LimitedHttpService(HttpService service, int bodyBytesMax, MemoryAccount requestMemory) {
-    static final String TOO_MANY_REQUESTS = "etcdserver: too many requests";
+    static final String TOO_MANY_REQUESTS = String.valueOf(Refusal.OVERLOAD.getDescription());
     static final HttpResponse NO_MEMORY = HttpResponse.of(
             429,
             "application/json",

@@ -87,6 +87,10 @@ final class KeepAliveStream implements StreamingCall.RequestListener<LeaseKeepAl
             complete(() -> stream.close(status));
         }
 
+        void onEventLoop(Runnable task) {
+            stream.onEventLoop(task);
+        }
+
         private void complete(Runnable action) {
             stream.onEventLoop(() -> {
                 respond = action;

@@ -14,6 +14,7 @@ import dev.binnacle.etcd.api.LeaseTimeToLiveResponse;
 import dev.binnacle.etcd.api.ResponseHeader;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.InvalidRequestException;
+import dev.binnacle.etcd.rpc.LeaseApi;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.MethodFactory;
 import dev.binnacle.etcd.rpc.UnaryCall;
@@ -28,7 +29,6 @@ import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.Permission;
 import dev.binnacle.store.Result;
-import dev.binnacle.store.StoreError;
 import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.RequestValidator;
@@ -52,6 +52,9 @@ public final class LeaseService {
 
     /** The objects for one lease or key while a list is built. */
     private static final long LISTED_BYTES = 64;
+
+    /** No lease has this id, so its renewal only asks whether the leader accepts a login. */
+    private static final long NO_LEASE = 0;
 
     private final MemberApi member;
     private final RandomGenerator random;
@@ -132,12 +135,12 @@ public final class LeaseService {
      * As in etcd, root needs no permission for the keys of a lease, so the revision of its signed token does not
      * matter.
      */
-    private static Credentials.Requirement toAccess(Permission.Kind kind, View view, Supplier<Stream<byte[]>> keys) {
+    private static Credentials.Requirement toRead(View view, Supplier<Stream<byte[]>> keys) {
         AuthState rules = view.authState();
         return principal -> rules.checkRoot(principal).isEmpty()
                 ? Optional.empty()
                 : keys.get()
-                        .map(key -> rules.checkPermission(principal, new Permission(kind, KeyRange.single(key))))
+                        .map(key -> rules.checkPermission(principal, Permission.toRead(KeyRange.single(key))))
                         .flatMap(Optional::stream)
                         .findFirst();
     }
@@ -169,6 +172,23 @@ public final class LeaseService {
     }
 
     private void timeToLive(LeaseTimeToLiveRequest request, UnaryCall<LeaseTimeToLiveResponse> call) {
+        Runnable afterCatchingUp = () -> member.linearizableView(call.onView(view -> askForTimes(request, call)));
+        if (!member.view().authState().isEnabled()) {
+            askForTimes(request, call);
+        } else if (request.getKeys()) {
+            afterCatchingUp.run();
+        } else {
+            member.leases().leaseKeepAlive(NO_LEASE, call.credentials().login(), call.onResult(ttl -> {
+                if (ttl == LeaseApi.NOT_ACCEPTED) {
+                    afterCatchingUp.run();
+                } else {
+                    askForTimes(request, call);
+                }
+            }));
+        }
+    }
+
+    private void askForTimes(LeaseTimeToLiveRequest request, UnaryCall<LeaseTimeToLiveResponse> call) {
         long leaseId = request.getID();
         Consumer<LeaseTimes> next = times -> onTimes(leaseId, times, call);
         if (request.getKeys()) {
@@ -194,7 +214,7 @@ public final class LeaseService {
     }
 
     private void sendTimes(long leaseId, LeaseTimes times, View view, UnaryCall<LeaseTimeToLiveResponse> call) {
-        if (call.admitsIn(view, toAccess(Permission.Kind.READ, view, times.keys()::stream))) {
+        if (call.admitsIn(view, toRead(view, times.keys()::stream))) {
             LeaseTimeToLiveResponse.Builder response = LeaseTimeToLiveResponse.newBuilder()
                     .setHeader(responseMapper.header(view.revision()))
                     .setID(leaseId)
@@ -211,7 +231,7 @@ public final class LeaseService {
         list(call, size, member.leases()::leaseIds, (List<Long> ids) -> {
             View view = member.view();
             Supplier<Stream<byte[]>> keys = () -> view.leases().stream().flatMap(lease -> lease.keys().stream());
-            if (!call.admitsIn(view, toAccess(Permission.Kind.READ, view, keys))) {
+            if (!call.admitsIn(view, toRead(view, keys))) {
                 return;
             }
             LeaseLeasesResponse.Builder response =
@@ -221,17 +241,42 @@ public final class LeaseService {
         });
     }
 
+    /** This member knows whose token it is, and the leader judges that user. */
     private void renew(long leaseId, Credentials caller, KeepAliveStream.Renewal renewal) {
         View view = member.view();
-        Optional<StoreError> error =
-                caller.check(view, toAccess(Permission.Kind.WRITE, view, () -> keysOf(leaseId, view).stream()));
-        if (error.isPresent()) {
-            renewal.fail(EtcdErrors.of(error.get()));
+        ResponseCallback<Long> respond = responderOf(leaseId, view, renewal);
+        if (!view.authState().isEnabled()) {
+            member.leases().leaseKeepAlive(leaseId, respond);
             return;
         }
+        member.leases().leaseKeepAlive(leaseId, caller.login(), (ttl, failure) -> {
+            if (ttl != null && ttl == LeaseApi.NOT_ACCEPTED) {
+                renewAfterCatchingUp(leaseId, caller, renewal);
+            } else {
+                respond.accept(ttl, failure);
+            }
+        });
+    }
+
+    /** Finds the error for a caller whom the leader has not accepted, if there is one. */
+    private void renewAfterCatchingUp(long leaseId, Credentials caller, KeepAliveStream.Renewal renewal) {
+        member.linearizableView((view, failure) -> renewal.onEventLoop(() -> {
+            if (view == null) {
+                renewal.fail(EtcdErrors.of(failure == null ? RequestFailure.STOPPED : failure));
+                return;
+            }
+            caller.checkLogin(view, login -> login.mayRenew(view.keysOfLease(leaseId)))
+                    .map(EtcdErrors::of)
+                    .ifPresentOrElse(
+                            renewal::fail,
+                            () -> member.leases().leaseKeepAlive(leaseId, responderOf(leaseId, view, renewal)));
+        }));
+    }
+
+    private ResponseCallback<Long> responderOf(long leaseId, View view, KeepAliveStream.Renewal renewal) {
         // The revision before the renewal: at a later revision the lease may already have expired.
         ResponseHeader header = responseMapper.header(view.revision());
-        member.leases().leaseKeepAlive(leaseId, (ttl, failure) -> {
+        return (ttl, failure) -> {
             if (ttl == null) {
                 renewal.fail(EtcdErrors.of(failure == null ? RequestFailure.STOPPED : failure));
             } else {
@@ -241,6 +286,6 @@ public final class LeaseService {
                         .setTTL(ttl)
                         .build());
             }
-        });
+        };
     }
 }

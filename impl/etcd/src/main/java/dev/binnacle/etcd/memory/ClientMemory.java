@@ -98,13 +98,17 @@ public final class ClientMemory {
         return usedBytes.get() > sizeBytesMax() / 4;
     }
 
-    /** While calls wait, those that have memory get no more. */
-    boolean tryTake(long sizeBytes, long ownBytes) {
+    /**
+     * While calls wait, those that have memory get no more. A large response asks again for each part, so the second
+     * half of that share is for connections without a part. Otherwise paused readers would take all that is freed.
+     */
+    boolean tryTake(long sizeBytes, long ownBytes, ClientConnection connection) {
         long limit = sizeBytesMax();
+        long ownLimit = share == Share.PARTS && connection.heldBytes(share) > 0 ? limit / 2 : limit;
         long used;
         do {
             used = usedBytes.get();
-            boolean fits = used + sizeBytes <= limit || (share.holdsMessages() && used - ownBytes <= limit / 8);
+            boolean fits = used + sizeBytes <= ownLimit || (share.holdsMessages() && used - ownBytes <= limit / 8);
             if (!fits || (hasWaiters && ownBytes > 0)) {
                 return false;
             }

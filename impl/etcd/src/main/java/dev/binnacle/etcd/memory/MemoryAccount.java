@@ -14,7 +14,10 @@ public final class MemoryAccount {
     public MemoryAccount(
             long heapBytes, LongSupplier indexBytes, ScheduledExecutorService timer, LongSupplier clockNs) {
         for (Share share : Share.values()) {
-            LongSupplier sizeBytes = () -> share.sizeBytes(heapBytes, indexBytes.getAsLong());
+            LongSupplier sizeBytes = () -> share.sizeBytes(
+                    heapBytes,
+                    indexBytes.getAsLong()
+                            + Share.borrowedBytes(heapBytes, of(Share.WATCHES).usedBytes()));
             shares.put(share, new ClientMemory(share, sizeBytes, Share.reserveBytes(heapBytes), timer, clockNs));
         }
     }

@@ -63,7 +63,7 @@ public final class Reservation {
     }
 
     boolean tryTake(long sizeBytes) {
-        if (memory.tryTake(sizeBytes, ownBytes.get())) {
+        if (memory.tryTake(sizeBytes, ownBytes.get(), connection)) {
             ownBytes.addAndGet(sizeBytes);
         } else if (memory.tryTakeReserve(sizeBytes, connection)) {
             reserveBytes.addAndGet(sizeBytes);

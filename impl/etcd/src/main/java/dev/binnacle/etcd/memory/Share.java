@@ -6,11 +6,11 @@ import java.util.stream.Stream;
 /**
  * The table of the memory for clients, in sixty-fourths of the heap. Each share has one more as its reserve.
  *
- * <p>The index of the keys and the shares that yield to it have {@link #FLEXIBLE_UNITS} together. What these and the
- * watches leave of the heap is for the log, the connections and the JVM.
+ * <p>The index of the keys and the shares that yield to it have {@link #FLEXIBLE_UNITS} together, from which
+ * watches borrow the second half of their share. The rest is for the log, the connections and the JVM.
  */
 public enum Share {
-    /** Open gRPC calls with their headers, beyond the first few of each connection. */
+    /** Open gRPC calls that end by themselves, with their headers, beyond the first few of each connection. */
     CALLS(5),
     /** Requests that have arrived in part, and reads that wait for their turn. */
     REQUESTS(6),
@@ -20,8 +20,8 @@ public enum Share {
     RESPONSES(16),
     /** The same for the responses of watches. */
     EVENTS(6),
-    /** Watch streams and their watches. They stay as long as their clients want, so they cannot yield to the index. */
-    WATCHES(8),
+    /** Watches, and all calls that stay as long as their clients want. So they cannot yield to the index. */
+    WATCHES(16),
     /** The parts of large responses, outside the heap. */
     PARTS(8);
 
@@ -45,12 +45,21 @@ public enum Share {
         this.units = units;
     }
 
-    /** Without the reserve. */
-    public long sizeBytes(long heapBytes, long indexBytes) {
+    /**
+     * Without the reserve.
+     *
+     * @param takenBytes the index and {@link #borrowedBytes}
+     */
+    public long sizeBytes(long heapBytes, long takenBytes) {
         long unitBytes = heapBytes / UNITS_PER_HEAP;
-        double fraction = yieldsToIndex() ? 1 - indexBytes / (FLEXIBLE_UNITS * (double) unitBytes) : 1;
+        double fraction = yieldsToIndex() ? 1 - takenBytes / (FLEXIBLE_UNITS * (double) unitBytes) : 1;
         long sizeBytes = (long) (Math.max(FRACTION_MIN, fraction) * units * unitBytes);
         return this == WRITES ? Math.min(sizeBytes, WRITES_BYTES_MAX) : sizeBytes;
+    }
+
+    /** What watches of this size take from the shares that yield. */
+    static long borrowedBytes(long heapBytes, long watchBytes) {
+        return Math.max(0, watchBytes - WATCHES.sizeBytes(heapBytes, 0) / 2);
     }
 
     static long reserveBytes(long heapBytes) {

@@ -3,6 +3,7 @@ package dev.binnacle.etcd.monitoring;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import com.google.protobuf.UnknownFieldSet;
+import dev.binnacle.etcd.refusal.Refusal;
 import dev.binnacle.etcd.rpc.MethodFactory;
 import dev.binnacle.etcd.rpc.StreamingCall;
 import dev.binnacle.etcd.rpc.UnaryCall;
@@ -49,7 +50,7 @@ public final class HealthService {
         if (request.getService().isEmpty()) {
             call.send(response(ServingStatus.SERVING));
         } else {
-            call.fail(Status.NOT_FOUND.withDescription("unknown service"));
+            call.fail(Refusal.INVALID_REQUEST.status(Status.Code.NOT_FOUND, "unknown service"));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.binnacle.etcd.rpc;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.binnacle.etcd.refusal.Refusal;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.StoreError;
 import dev.binnacle.store.command.RequestValidator.RequestError;
@@ -8,6 +9,7 @@ import dev.binnacle.store.watch.WatchResponse.InvalidWatch;
 import dev.binnacle.store.watch.WatchResponse.RefusalReason;
 import dev.binnacle.store.watch.WatchResponse.RejectedByCaller;
 import io.grpc.Status;
+import io.grpc.Status.Code;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Locale;
@@ -16,93 +18,83 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The status code and text of every error of the API. Clients identify errors by their text, so the texts equal etcd's
- * byte for byte.
+ * The errors of the API, each from its entry of {@link Refusal}. Clients identify errors by their text, so the
+ * texts equal etcd's byte for byte.
  */
 public final class EtcdErrors {
-    public static final Status INVALID_SORT = status(Status.INVALID_ARGUMENT, "etcdserver: invalid sort option");
-    public static final Status KEY_NOT_FOUND = status(Status.INVALID_ARGUMENT, "etcdserver: key not found");
+    public static final Status INVALID_SORT = invalid(Code.INVALID_ARGUMENT, "etcdserver: invalid sort option");
+    public static final Status KEY_NOT_FOUND = invalid(Code.INVALID_ARGUMENT, "etcdserver: key not found");
     public static final Status INVALID_CLIENT_API_VERSION =
-            status(Status.INVALID_ARGUMENT, "etcdserver: invalid client api version");
+            invalid(Code.INVALID_ARGUMENT, "etcdserver: invalid client api version");
     public static final Status INVALID_MEMBER_URLS =
-            status(Status.INVALID_ARGUMENT, "etcdserver: given member URLs are invalid");
-    static final Status REQUEST_TOO_LARGE = status(Status.INVALID_ARGUMENT, "etcdserver: request is too large");
-    public static final Status NO_SPACE =
-            status(Status.RESOURCE_EXHAUSTED, "etcdserver: mvcc: database space exceeded");
-    static final Status CORRUPT = status(Status.DATA_LOSS, "etcdserver: corrupt cluster");
-    public static final Status NO_LEADER = status(Status.UNAVAILABLE, "etcdserver: no leader");
-    public static final Status NOT_LEADER = status(Status.FAILED_PRECONDITION, "etcdserver: not leader");
-    /** Not an error of etcd. Its clients reopen a stream that ends with this code, on any member. */
-    static final Status DISK_HANGS = status(Status.UNAVAILABLE, "etcdserver: the disk of this member does not respond");
+            invalid(Code.INVALID_ARGUMENT, "etcdserver: given member URLs are invalid");
+    static final Status REQUEST_TOO_LARGE =
+            Refusal.REQUEST_TOO_LARGE.status(Code.INVALID_ARGUMENT, "etcdserver: request is too large");
+    public static final Status NO_SPACE = Refusal.NO_SPACE.status();
+    static final Status CORRUPT = Refusal.CORRUPT.status();
+    public static final Status NO_LEADER = Refusal.NO_LEADER.status();
+    public static final Status NOT_LEADER = invalid(Code.FAILED_PRECONDITION, "etcdserver: not leader");
 
-    public static final Status STOPPED = status(Status.UNAVAILABLE, "etcdserver: server stopped");
-    /** etcd sends UNKNOWN, because it does not map this error to its intended code, RESOURCE_EXHAUSTED. */
-    public static final Status TOO_MANY_REQUESTS = status(Status.UNKNOWN, "etcdserver: too many requests");
+    static final Status DISK_HANGS = Refusal.DISK_HANGS.status();
+
+    public static final Status STOPPED = Refusal.STOPPED.status();
+
+    public static final Status TOO_MANY_REQUESTS = Refusal.OVERLOAD;
 
     public static final Status PERMISSION_NOT_GIVEN =
-            status(Status.INVALID_ARGUMENT, "etcdserver: permission not given");
+            invalid(Code.INVALID_ARGUMENT, "etcdserver: permission not given");
     /** bcrypt uses only the first 72 bytes of a password. */
-    public static final Status PASSWORD_TOO_LONG = status(Status.UNKNOWN, "bcrypt: password length exceeds 72 bytes");
+    public static final Status PASSWORD_TOO_LONG = invalid(Code.UNKNOWN, "bcrypt: password length exceeds 72 bytes");
     /** etcd has no status code for this error. */
     public static final Status NO_PASSWORD_USER =
-            status(Status.UNKNOWN, "auth: authentication failed, password was given for no password user");
+            invalid(Code.UNKNOWN, "auth: authentication failed, password was given for no password user");
 
-    static final Status NOT_SUPPORTED_FOR_LEARNER =
-            status(Status.FAILED_PRECONDITION, "etcdserver: rpc not supported for learner");
+    static final Status NOT_SUPPORTED_FOR_LEARNER = Refusal.LEARNER.status();
     public static final Status RANGE_STREAM_SORT_UNSUPPORTED =
-            status(Status.UNIMPLEMENTED, "RangeStream does not support custom sort orders");
+            invalid(Code.UNIMPLEMENTED, "RangeStream does not support custom sort orders");
     public static final Status RANGE_STREAM_FILTER_UNSUPPORTED =
-            status(Status.UNIMPLEMENTED, "RangeStream does not support revision filters");
+            invalid(Code.UNIMPLEMENTED, "RangeStream does not support revision filters");
 
     public static final Status INVALID_DOWNGRADE_FORMAT =
-            status(Status.INVALID_ARGUMENT, "etcdserver: wrong downgrade target version format");
+            invalid(Code.INVALID_ARGUMENT, "etcdserver: wrong downgrade target version format");
     public static final Status INVALID_DOWNGRADE_TARGET =
-            status(Status.INVALID_ARGUMENT, "etcdserver: invalid downgrade target version");
+            invalid(Code.INVALID_ARGUMENT, "etcdserver: invalid downgrade target version");
     public static final Status NO_CLUSTER_VERSION =
-            status(Status.FAILED_PRECONDITION, "etcdserver: cluster version not found during downgrade");
+            invalid(Code.FAILED_PRECONDITION, "etcdserver: cluster version not found during downgrade");
     public static final Status DOWNGRADE_IN_PROGRESS =
-            status(Status.FAILED_PRECONDITION, "etcdserver: cluster has a downgrade job in progress");
-    public static final Status UNKNOWN_METHOD = status(Status.UNKNOWN, "etcdserver: unknown method");
+            invalid(Code.FAILED_PRECONDITION, "etcdserver: cluster has a downgrade job in progress");
+    public static final Status UNKNOWN_METHOD = invalid(Code.UNKNOWN, "etcdserver: unknown method");
 
-    /** etcd has no such error. Its clients watch again from their next revision when the code is UNAVAILABLE. */
-    public static final Status WATCH_CLIENT_DOES_NOT_READ = status(
-            Status.UNAVAILABLE,
-            "etcdserver: the client does not read its watch responses, and others need the memory; watch again from"
-                    + " the next revision");
+    public static final Status WATCH_CLIENT_DOES_NOT_READ = Refusal.WATCH_NOT_READ.status();
 
-    public static final Status TOO_MANY_WATCHES = status(
-            Status.RESOURCE_EXHAUSTED,
-            "etcdserver: too many watches; cancel unused ones, or give the member a larger heap");
+    public static final Status TOO_MANY_WATCHES = Refusal.TOO_MANY_WATCHES.status();
 
-    public static final Status LOCK_SESSION_EXPIRED = status(Status.UNKNOWN, "mutex: session is expired");
-    public static final Status ELECTION_NOT_LEADER = status(Status.UNKNOWN, "election: not leader");
-    public static final Status ELECTION_NO_LEADER = status(Status.UNKNOWN, "election: no leader");
-    public static final Status LEADER_KEY_MISSING = status(Status.UNKNOWN, "\"leader\" field must be provided");
+    public static final Status LOCK_SESSION_EXPIRED = invalid(Code.UNKNOWN, "mutex: session is expired");
+    public static final Status ELECTION_NOT_LEADER = invalid(Code.UNKNOWN, "election: not leader");
+    public static final Status ELECTION_NO_LEADER = invalid(Code.UNKNOWN, "election: no leader");
+    public static final Status LEADER_KEY_MISSING = invalid(Code.UNKNOWN, "\"leader\" field must be provided");
 
-    private static final Status MEMBER_NOT_FOUND = status(Status.NOT_FOUND, "etcdserver: member not found");
+    private static final Status MEMBER_NOT_FOUND = invalid(Code.NOT_FOUND, "etcdserver: member not found");
     private static final Status MEMBER_ID_EXISTS =
-            status(Status.FAILED_PRECONDITION, "etcdserver: member ID already exist");
+            invalid(Code.FAILED_PRECONDITION, "etcdserver: member ID already exist");
     private static final Status PEER_URL_EXISTS =
-            status(Status.FAILED_PRECONDITION, "etcdserver: Peer URLs already exists");
+            invalid(Code.FAILED_PRECONDITION, "etcdserver: Peer URLs already exists");
     private static final Status MEMBER_NOT_LEARNER =
-            status(Status.FAILED_PRECONDITION, "etcdserver: can only promote a learner member");
+            invalid(Code.FAILED_PRECONDITION, "etcdserver: can only promote a learner member");
     private static final Status TOO_MANY_LEARNERS =
-            status(Status.FAILED_PRECONDITION, "etcdserver: too many learner members in cluster");
+            invalid(Code.FAILED_PRECONDITION, "etcdserver: too many learner members in cluster");
 
-    public static final Status RESPONSE_MEMORY_FULL = status(
-            Status.RESOURCE_EXHAUSTED,
-            "etcdserver: the request was executed, but the member has no memory for its response"
-                    + " until clients have read earlier ones");
-    public static final Status RESPONSE_ABOVE_GRPC_LIMIT = status(
-            Status.RESOURCE_EXHAUSTED,
+    public static final Status RESPONSE_MEMORY_FULL = Refusal.RESPONSE_NOT_READ.status();
+    public static final Status RESPONSE_ABOVE_GRPC_LIMIT = Refusal.RESPONSE_TOO_LARGE.status(
+            Code.RESOURCE_EXHAUSTED,
             "etcdserver: the request was executed, but its response exceeds the 2 GiB of a gRPC message;"
                     + " read the keys in pages or with RangeStream, and watch with fragments");
-    static final Status INTERNAL_ERROR = status(Status.INTERNAL, "etcdserver: internal error");
+    static final Status INTERNAL_ERROR = Refusal.INTERNAL_ERROR.status(Code.INTERNAL, "etcdserver: internal error");
     public static final Status MISSING_MESSAGE =
-            status(Status.INTERNAL, "the call needs one request message, but received none");
+            invalid(Code.INTERNAL, "the call needs one request message, but received none");
 
     static final Status SECOND_MESSAGE =
-            status(Status.INTERNAL, "the call needs one request message, but received a second one");
+            invalid(Code.INTERNAL, "the call needs one request message, but received a second one");
 
     // Indexed by ordinal.
     private static final Status[] BY_STORE_ERROR = table(StoreError.values(), EtcdErrors::ofStoreError);
@@ -125,8 +117,8 @@ public final class EtcdErrors {
 
     /** The text of Go's gRPC library, which etcd uses. */
     static Status messageTooLarge(int sizeBytes, int sizeBytesMax) {
-        return status(
-                Status.RESOURCE_EXHAUSTED,
+        return Refusal.REQUEST_TOO_LARGE.status(
+                Code.RESOURCE_EXHAUSTED,
                 "grpc: received message larger than max (" + sizeBytes + " vs. " + sizeBytesMax + ")");
     }
 
@@ -135,11 +127,11 @@ public final class EtcdErrors {
         IOException ioException =
                 cause instanceof InvalidProtocolBufferException invalid ? invalid.unwrapIOException() : null;
         if (ioException != null && !(ioException instanceof InvalidProtocolBufferException)) {
-            return status(Status.INTERNAL, "grpc: failed to decompress the message: " + ioException.getMessage());
+            return invalid(Code.INTERNAL, "grpc: failed to decompress the message: " + ioException.getMessage());
         }
         boolean isText = cause != null && String.valueOf(cause.getMessage()).contains("UTF-8");
-        return status(
-                Status.INTERNAL,
+        return invalid(
+                Code.INTERNAL,
                 (isUnary ? "grpc: error unmarshalling request: " : "grpc: failed to unmarshal the received message: ")
                         + (isText
                                 ? "string field contains invalid UTF-8"
@@ -152,7 +144,7 @@ public final class EtcdErrors {
     }
 
     /** Formats PERMISSION_DENIED as {@code PermissionDenied}. */
-    private static String goCodeName(Status.Code code) {
+    private static String goCodeName(Code code) {
         return Arrays.stream(code.name().split("_"))
                 .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
                 .collect(Collectors.joining());
@@ -173,48 +165,51 @@ public final class EtcdErrors {
     private static Status ofStoreError(StoreError error) {
         return switch (error) {
             case KEY_NOT_FOUND -> KEY_NOT_FOUND;
-            case COMPACTED -> status(Status.OUT_OF_RANGE, "etcdserver: mvcc: required revision has been compacted");
+            case COMPACTED -> invalid(Code.OUT_OF_RANGE, "etcdserver: mvcc: required revision has been compacted");
             case RESPONSE_TOO_LARGE ->
-                status(
-                        Status.RESOURCE_EXHAUSTED,
+                Refusal.RESPONSE_TOO_LARGE.status(
+                        Code.RESOURCE_EXHAUSTED,
                         "etcdserver: the request was executed, but its response is too large for the member's heap;"
                                 + " request fewer keys at once, or give the member more memory");
             case FUTURE_REVISION ->
-                status(Status.OUT_OF_RANGE, "etcdserver: mvcc: required revision is a future revision");
-            case LEASE_NOT_FOUND -> status(Status.NOT_FOUND, "etcdserver: requested lease not found");
-            case LEASE_EXISTS -> status(Status.FAILED_PRECONDITION, "etcdserver: lease already exists");
+                invalid(Code.OUT_OF_RANGE, "etcdserver: mvcc: required revision is a future revision");
+            case LEASE_NOT_FOUND -> invalid(Code.NOT_FOUND, "etcdserver: requested lease not found");
+            case LEASE_EXISTS -> invalid(Code.FAILED_PRECONDITION, "etcdserver: lease already exists");
             case NO_SPACE -> NO_SPACE;
             case CORRUPT -> CORRUPT;
-            case ROOT_USER_MISSING -> status(Status.FAILED_PRECONDITION, "etcdserver: root user does not exist");
+            case ROOT_USER_MISSING -> invalid(Code.FAILED_PRECONDITION, "etcdserver: root user does not exist");
             case ROOT_ROLE_MISSING ->
-                status(Status.FAILED_PRECONDITION, "etcdserver: root user does not have root role");
-            case USER_EXISTS -> status(Status.FAILED_PRECONDITION, "etcdserver: user name already exists");
-            case USER_EMPTY -> status(Status.INVALID_ARGUMENT, "etcdserver: user name is empty");
-            case USER_NOT_FOUND -> status(Status.FAILED_PRECONDITION, "etcdserver: user name not found");
-            case ROLE_EXISTS -> status(Status.FAILED_PRECONDITION, "etcdserver: role name already exists");
-            case ROLE_EMPTY -> status(Status.INVALID_ARGUMENT, "etcdserver: role name is empty");
-            case ROLE_NOT_FOUND -> status(Status.FAILED_PRECONDITION, "etcdserver: role name not found");
-            case ROLE_NOT_GRANTED -> status(Status.FAILED_PRECONDITION, "etcdserver: role is not granted to the user");
+                invalid(Code.FAILED_PRECONDITION, "etcdserver: root user does not have root role");
+            case USER_EXISTS -> invalid(Code.FAILED_PRECONDITION, "etcdserver: user name already exists");
+            case USER_EMPTY -> Refusal.LOGIN_REQUIRED.status(Code.INVALID_ARGUMENT, "etcdserver: user name is empty");
+            case USER_NOT_FOUND -> invalid(Code.FAILED_PRECONDITION, "etcdserver: user name not found");
+            case ROLE_EXISTS -> invalid(Code.FAILED_PRECONDITION, "etcdserver: role name already exists");
+            case ROLE_EMPTY -> invalid(Code.INVALID_ARGUMENT, "etcdserver: role name is empty");
+            case ROLE_NOT_FOUND -> invalid(Code.FAILED_PRECONDITION, "etcdserver: role name not found");
+            case ROLE_NOT_GRANTED -> invalid(Code.FAILED_PRECONDITION, "etcdserver: role is not granted to the user");
             case PERMISSION_NOT_GRANTED ->
-                status(Status.FAILED_PRECONDITION, "etcdserver: permission is not granted to the role");
-            case PERMISSION_DENIED -> status(Status.PERMISSION_DENIED, "etcdserver: permission denied");
+                invalid(Code.FAILED_PRECONDITION, "etcdserver: permission is not granted to the role");
+            case PERMISSION_DENIED -> Refusal.PERMISSION_DENIED.status();
             case AUTH_FAILED ->
-                status(Status.INVALID_ARGUMENT, "etcdserver: authentication failed, invalid user ID or password");
-            case INVALID_AUTH_TOKEN -> status(Status.UNAUTHENTICATED, "etcdserver: invalid auth token");
-            case AUTH_NOT_ENABLED -> status(Status.FAILED_PRECONDITION, "etcdserver: authentication is not enabled");
-            case AUTH_OLD_REVISION -> status(Status.INVALID_ARGUMENT, "etcdserver: revision of auth store is old");
-            case INVALID_AUTH_MANAGEMENT -> status(Status.INVALID_ARGUMENT, "etcdserver: invalid auth management");
+                Refusal.LOGIN_REQUIRED.status(
+                        Code.INVALID_ARGUMENT, "etcdserver: authentication failed, invalid user ID or password");
+            case INVALID_AUTH_TOKEN ->
+                Refusal.LOGIN_REQUIRED.status(Code.UNAUTHENTICATED, "etcdserver: invalid auth token");
+            case AUTH_NOT_ENABLED -> invalid(Code.FAILED_PRECONDITION, "etcdserver: authentication is not enabled");
+            case AUTH_OLD_REVISION ->
+                Refusal.LOGIN_REQUIRED.status(Code.INVALID_ARGUMENT, "etcdserver: revision of auth store is old");
+            case INVALID_AUTH_MANAGEMENT -> invalid(Code.INVALID_ARGUMENT, "etcdserver: invalid auth management");
         };
     }
 
     private static Status ofRequestError(RequestError error) {
         return switch (error) {
-            case EMPTY_KEY -> status(Status.INVALID_ARGUMENT, "etcdserver: key is not provided");
-            case VALUE_PROVIDED -> status(Status.INVALID_ARGUMENT, "etcdserver: value is provided");
-            case LEASE_PROVIDED -> status(Status.INVALID_ARGUMENT, "etcdserver: lease is provided");
-            case TOO_MANY_OPS -> status(Status.INVALID_ARGUMENT, "etcdserver: too many operations in txn request");
-            case DUPLICATE_KEY -> status(Status.INVALID_ARGUMENT, "etcdserver: duplicate key given in txn request");
-            case LEASE_TTL_TOO_LARGE -> status(Status.OUT_OF_RANGE, "etcdserver: too large lease TTL");
+            case EMPTY_KEY -> invalid(Code.INVALID_ARGUMENT, "etcdserver: key is not provided");
+            case VALUE_PROVIDED -> invalid(Code.INVALID_ARGUMENT, "etcdserver: value is provided");
+            case LEASE_PROVIDED -> invalid(Code.INVALID_ARGUMENT, "etcdserver: lease is provided");
+            case TOO_MANY_OPS -> invalid(Code.INVALID_ARGUMENT, "etcdserver: too many operations in txn request");
+            case DUPLICATE_KEY -> invalid(Code.INVALID_ARGUMENT, "etcdserver: duplicate key given in txn request");
+            case LEASE_TTL_TOO_LARGE -> invalid(Code.OUT_OF_RANGE, "etcdserver: too large lease TTL");
         };
     }
 
@@ -222,37 +217,39 @@ public final class EtcdErrors {
         return switch (failure) {
             case NO_LEADER -> NO_LEADER;
             case NOT_LEADER -> NOT_LEADER;
-            case LEADER_CHANGED -> status(Status.UNAVAILABLE, "etcdserver: leader changed");
-            case TIMEOUT -> status(Status.UNAVAILABLE, "etcdserver: request timed out");
-            case TIMEOUT_WITHOUT_LEADER -> status(Status.DEADLINE_EXCEEDED, "context deadline exceeded");
+            case LEADER_CHANGED -> Refusal.TIMEOUT.status(Code.UNAVAILABLE, "etcdserver: leader changed");
+            case TIMEOUT -> Refusal.TIMEOUT.status(Code.UNAVAILABLE, "etcdserver: request timed out");
+            case TIMEOUT_WITHOUT_LEADER -> Refusal.TIMEOUT.status(Code.DEADLINE_EXCEEDED, "context deadline exceeded");
             case TIMEOUT_LEADER_LOST ->
-                status(Status.UNAVAILABLE, "etcdserver: request timed out, possibly due to previous leader failure");
+                Refusal.TIMEOUT.status(
+                        Code.UNAVAILABLE, "etcdserver: request timed out, possibly due to previous leader failure");
             case TIMEOUT_CONNECTION_LOST ->
-                status(Status.UNAVAILABLE, "etcdserver: request timed out, possibly due to connection lost");
+                Refusal.TIMEOUT.status(
+                        Code.UNAVAILABLE, "etcdserver: request timed out, possibly due to connection lost");
             case TIMEOUT_WAIT_APPLIED ->
-                status(
-                        Status.UNAVAILABLE,
-                        "etcdserver: request timed out, waiting for the applied index took too long");
+                Refusal.TIMEOUT.status(
+                        Code.UNAVAILABLE, "etcdserver: request timed out, waiting for the applied index took too long");
             case TOO_MANY_REQUESTS -> TOO_MANY_REQUESTS;
             case REQUEST_TOO_LARGE -> REQUEST_TOO_LARGE;
             case STOPPED -> STOPPED;
-            case BAD_LEADER_TRANSFEREE -> status(Status.FAILED_PRECONDITION, "etcdserver: bad leader transferee");
-            case NOT_ENOUGH_STARTED_MEMBERS -> // UNKNOWN for the same reason as TOO_MANY_REQUESTS
-                status(Status.UNKNOWN, "etcdserver: re-configuration failed due to not enough started members");
-            case UNHEALTHY_CLUSTER -> status(Status.UNAVAILABLE, "etcdserver: unhealthy cluster");
+            case BAD_LEADER_TRANSFEREE -> invalid(Code.FAILED_PRECONDITION, "etcdserver: bad leader transferee");
+            case NOT_ENOUGH_STARTED_MEMBERS -> // etcd does not map this error to a code
+                invalid(Code.UNKNOWN, "etcdserver: re-configuration failed due to not enough started members");
+            case UNHEALTHY_CLUSTER -> Refusal.TIMEOUT.status(Code.UNAVAILABLE, "etcdserver: unhealthy cluster");
             case MEMBER_NOT_FOUND -> MEMBER_NOT_FOUND;
             case MEMBER_ID_EXISTS -> MEMBER_ID_EXISTS;
             case PEER_URL_EXISTS -> PEER_URL_EXISTS;
             case MEMBER_NOT_LEARNER -> MEMBER_NOT_LEARNER;
             case LEARNER_NOT_READY ->
-                status(
-                        Status.FAILED_PRECONDITION,
+                invalid(
+                        Code.FAILED_PRECONDITION,
                         "etcdserver: can only promote a learner member which is in sync with leader");
             case TOO_MANY_LEARNERS -> TOO_MANY_LEARNERS;
             case NO_SPACE -> NO_SPACE;
             case CORRUPT -> CORRUPT;
             case COPY_FAILED ->
-                status(Status.INTERNAL, "etcdserver: cannot copy the database; see the log of the member");
+                Refusal.INTERNAL_ERROR.status(
+                        Code.INTERNAL, "etcdserver: cannot copy the database; see the log of the member");
         };
     }
 
@@ -260,7 +257,7 @@ public final class EtcdErrors {
         return Arrays.stream(values).map(status).toArray(Status[]::new);
     }
 
-    private static Status status(Status code, String text) {
-        return code.withDescription(text);
+    private static Status invalid(Code code, String text) {
+        return Refusal.INVALID_REQUEST.status(code, text);
     }
 }

@@ -28,6 +28,7 @@ record MethodAccess(Right right, Moment moment) {
     enum Moment {
         /**
          * The handler judges the caller again in the view that it reads, or the store does when it applies the command.
+         * The leader does so for the requests about leases that it answers.
          */
         OF_ANSWER,
         /**
@@ -56,6 +57,8 @@ record MethodAccess(Right right, Moment moment) {
                 KVGrpc.getPutMethod(),
                 KVGrpc.getDeleteRangeMethod(),
                 KVGrpc.getTxnMethod(),
+                LeaseGrpc.getLeaseKeepAliveMethod(),
+                LeaseGrpc.getLeaseTimeToLiveMethod(),
                 LockGrpc.getUnlockMethod(),
                 ElectionGrpc.getProclaimMethod(),
                 ElectionGrpc.getLeaderMethod(),
@@ -69,8 +72,6 @@ record MethodAccess(Right right, Moment moment) {
                 Moment.CURRENT,
                 LeaseGrpc.getLeaseGrantMethod(),
                 LeaseGrpc.getLeaseRevokeMethod(),
-                LeaseGrpc.getLeaseKeepAliveMethod(),
-                LeaseGrpc.getLeaseTimeToLiveMethod(),
                 LockGrpc.getLockMethod(),
                 ElectionGrpc.getCampaignMethod(),
                 MaintenanceGrpc.getAlarmMethod());

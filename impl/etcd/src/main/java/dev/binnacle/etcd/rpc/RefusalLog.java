@@ -6,9 +6,7 @@ import io.grpc.Status;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,18 +32,22 @@ final class RefusalLog {
     void record(ServerCall<?, ?> call, Status status, long nowNs) {
         String remedy = status.isOk() ? "" : remedyFor(status);
         if (!remedy.isEmpty()) {
-            if (Stream.of(EtcdErrors.TOO_MANY_REQUESTS, EtcdErrors.RESPONSE_MEMORY_FULL)
-                    .anyMatch(overload -> Objects.equals(overload.getDescription(), status.getDescription()))) {
+            if (isOverload(status) || status.equals(EtcdErrors.RESPONSE_MEMORY_FULL)) {
                 overloads.increment();
             }
             write(call, status, remedy, nowNs);
         }
     }
 
+    private static boolean isOverload(Status status) {
+        return String.valueOf(status.getDescription())
+                .startsWith(String.valueOf(EtcdErrors.TOO_MANY_REQUESTS.getDescription()));
+    }
+
     /** Empty if no limit is the cause. */
     private static String remedyFor(Status status) {
         String text = String.valueOf(status.getDescription());
-        if (text.equals(EtcdErrors.TOO_MANY_REQUESTS.getDescription())) {
+        if (isOverload(status)) {
             return "clients send more than the cluster completes; binnacle diagnose shows whether a disk or a link is"
                     + " slow";
         }

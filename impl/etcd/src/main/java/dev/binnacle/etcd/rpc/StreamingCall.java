@@ -5,11 +5,11 @@ import dev.binnacle.etcd.http.SharedPortNegotiator;
 import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.Reservation;
+import dev.binnacle.etcd.refusal.Refusal;
 import dev.binnacle.etcd.token.Credentials;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
-import io.netty.handler.codec.http2.Http2Error;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -51,7 +51,7 @@ public final class StreamingCall<R> {
         this.headers = headers;
         this.partWriters = WholeMessageWriter.sourceFor(serverCall);
         this.reset = Objects.requireNonNull(serverCall.getAttributes().get(SharedPortNegotiator.CALL_RESET))
-                .ofStartingCall(Http2Error.REFUSED_STREAM); // UNAVAILABLE for the client
+                .ofStartingCall(Refusal.WATCH_NOT_READ.reset());
     }
 
     /** Counts responses of this stream in {@code memory}. Only while the stream is opened. */
@@ -184,9 +184,10 @@ public final class StreamingCall<R> {
         }
     }
 
-    public void close(Status status) {
+    public void close(Status cause) {
+        Status status = Refusal.forMethod(serverCall.getMethodDescriptor().getFullMethodName(), cause);
         if (markClosed(status.getCode())) {
-            metrics.logIfRefused(serverCall, status, System.nanoTime());
+            metrics.logIfRefused(serverCall, cause, System.nanoTime());
             serverCall.close(status, new Metadata());
         }
     }

@@ -5,6 +5,7 @@ import dev.binnacle.etcd.direct.PartWriter;
 import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.Reservation;
+import dev.binnacle.etcd.refusal.Refusal;
 import dev.binnacle.etcd.token.Credentials;
 import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.Result;
@@ -258,7 +259,8 @@ public final class UnaryCall<R> {
         return isClosed;
     }
 
-    public void fail(Status status) {
+    public void fail(Status cause) {
+        Status status = Refusal.forMethod(serverCall.getMethodDescriptor().getFullMethodName(), cause);
         onEventLoop(() -> close(null, status));
     }
 

@@ -4,10 +4,10 @@ import dev.binnacle.etcd.direct.CallReset;
 import dev.binnacle.etcd.http.SharedPortNegotiator;
 import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.Reservation;
+import dev.binnacle.etcd.refusal.Refusal;
 import dev.binnacle.store.Result;
 import io.grpc.Attributes;
 import io.grpc.ServerCall;
-import io.netty.handler.codec.http2.Http2Error;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -35,8 +35,7 @@ public final class UnreadResponses {
         CallReset resets = call instanceof CallReset own
                 ? own
                 : Objects.requireNonNull(attributes.get(SharedPortNegotiator.CALL_RESET));
-        // RESOURCE_EXHAUSTED for the client. After REFUSED_STREAM it would repeat a write.
-        Runnable reset = resets.ofStartingCall(Http2Error.ENHANCE_YOUR_CALM);
+        Runnable reset = resets.ofStartingCall(Refusal.RESPONSE_NOT_READ.reset());
         this.factor = attributes.get(SharedPortNegotiator.IS_JSON) == null ? 1 : JSON_FACTOR;
         this.reservation = memory.newReservation(
                 Objects.requireNonNull(attributes.get(SharedPortNegotiator.CONNECTION)), eventLoop, () -> {

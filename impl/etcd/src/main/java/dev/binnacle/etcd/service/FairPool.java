@@ -8,7 +8,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 
 /** Threads that take the tasks of connections in turn. Thread-safe. */
-final class FairPool {
+public final class FairPool {
     private static final int WAITING_COUNT_MAX = 10_000;
 
     private final ExecutorService threads;
@@ -17,7 +17,7 @@ final class FairPool {
 
     private record Task(long number, Object owner, Runnable work) {}
 
-    FairPool(ServiceEnvironment environment, String name, int threadCount) {
+    public FairPool(ServiceEnvironment environment, String name, int threadCount) {
         this.threads = environment.pools().create(name, threadCount, WAITING_COUNT_MAX);
     }
 
@@ -27,7 +27,7 @@ final class FairPool {
 
     private synchronized void add(Object owner, Runnable work) {
         if (!waiting.hasRoom(owner, WAITING_COUNT_MAX)) {
-            throw new RejectedExecutionException("too many reads wait");
+            throw new RejectedExecutionException("too many tasks wait");
         }
         threads.execute(() -> next().run());
         waiting.add(owner, new Task(taskCount++, owner, work));
@@ -39,11 +39,11 @@ final class FairPool {
         return task.work;
     }
 
-    void run(UnaryCall<?> call, Runnable read) {
+    public void run(UnaryCall<?> call, Runnable task) {
         if (isClosed()) {
             call.fail(EtcdErrors.STOPPED);
         } else {
-            call.runOn(of(call.connection()), read);
+            call.runOn(of(call.connection()), task);
         }
     }
 
@@ -51,7 +51,7 @@ final class FairPool {
         return threads.isShutdown();
     }
 
-    void close() {
+    public void close() {
         threads.shutdown();
     }
 }

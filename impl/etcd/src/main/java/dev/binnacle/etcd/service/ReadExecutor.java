@@ -1,6 +1,7 @@
 package dev.binnacle.etcd.service;
 
 import dev.binnacle.etcd.memory.ClientConnection;
+import dev.binnacle.etcd.refusal.Refusal;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.UnaryCall;
 import dev.binnacle.etcd.rpc.UnreadResponses;
@@ -137,7 +138,7 @@ public final class ReadExecutor implements AutoCloseable, Executor {
                 hash.accept(
                         view.metered(new ReadMeter(Long.MAX_VALUE, call.memory().reservation())));
             } catch (ReadMeter.Ended e) {
-                call.fail(Status.CANCELLED);
+                call.fail(Refusal.TIMEOUT.status(Status.Code.CANCELLED, "context canceled"));
             }
         });
     }

@@ -9,6 +9,8 @@ import dev.binnacle.store.auth.Login;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.View;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +74,18 @@ public final class Credentials {
 
     public Optional<StoreError> checkRead(View view, KeyRange keys) {
         return check(view, principal -> view.authState().checkPermission(principal, Permission.toRead(keys)));
+    }
+
+    /**
+     * Judges a watch or a renewal. These outlast changes of other users, so the revision of a signed token does not
+     * matter.
+     */
+    public Optional<StoreError> checkLogin(View view, Function<Login, Predicate<AuthState>> condition) {
+        return check(
+                view,
+                principal -> condition.apply(login()).test(view.authState())
+                        ? Optional.empty()
+                        : Optional.of(StoreError.PERMISSION_DENIED));
     }
 
     /**

@@ -1,11 +1,14 @@
 package dev.binnacle.etcd.watch;
 
+import dev.binnacle.etcd.api.WatchCreateRequest;
 import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.store.watch.WatchResponse;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class OpenWatches {
     /** Measured sizes, without the keys. */
-    static final int WATCH_BYTES = 512;
+    static final int WATCH_BYTES = 384;
+
+    private static final int START_REVISION_BYTES = 40;
+    private static final int FRAGMENTS_BYTES = 64;
 
     static final int STREAM_BYTES = 4 << 10;
 
@@ -22,8 +28,12 @@ final class OpenWatches {
 
     private final Reservation memory;
     private final WatchMetrics metrics;
-    private final Queue<OpenWatch> requested = new ArrayDeque<>(); // responses keep the order of the requests
-    private final Map<Long, OpenWatch> byId = new HashMap<>();
+    private final Queue<OpenWatch> requested = new ArrayDeque<>(1); // responses keep the order of the requests
+
+    /** Beyond {@link #WATCH_BYTES}, because a small number takes no object. */
+    private final Map<Long, Integer> extraBytes = new HashMap<>();
+
+    private final Set<Long> withFragments = new HashSet<>();
 
     private record OpenWatch(boolean wantsFragments, int sizeBytes) {}
 
@@ -39,8 +49,14 @@ final class OpenWatches {
     }
 
     /** Must be called for each create request. Returns false if it is to be rejected for lack of memory. */
-    boolean tryRequest(boolean wantsFragments, int keyBytes) {
-        OpenWatch watch = new OpenWatch(wantsFragments, WATCH_BYTES + keyBytes);
+    boolean tryRequest(WatchCreateRequest request) {
+        OpenWatch watch = new OpenWatch(
+                request.getFragment(),
+                WATCH_BYTES
+                        + request.getKey().size()
+                        + request.getRangeEnd().size()
+                        + (request.getStartRevision() > 0 ? START_REVISION_BYTES : 0)
+                        + (request.getFragment() ? FRAGMENTS_BYTES : 0));
         boolean fits = !memory.isAbandoned() && memory.tryAdd(watch.sizeBytes);
         requested.add(fits ? watch : REJECTED);
         return fits;
@@ -48,26 +64,36 @@ final class OpenWatches {
 
     void onResponse(WatchResponse response) {
         if (response instanceof WatchResponse.Created) {
-            byId.put(response.watchId(), requested.remove());
+            OpenWatch created = requested.remove();
+            extraBytes.put(response.watchId(), created.sizeBytes - WATCH_BYTES);
+            if (created.wantsFragments) {
+                withFragments.add(response.watchId());
+            }
             metrics.watchOpened();
         } else if (response instanceof WatchResponse.Refused) {
             memory.release(requested.remove().sizeBytes);
         } else if (response instanceof WatchResponse.Canceled) {
-            OpenWatch canceled = byId.remove(response.watchId());
-            if (canceled != null) {
-                memory.release(canceled.sizeBytes);
+            Integer sizeBytes = extraBytes.remove(response.watchId());
+            if (sizeBytes != null) {
+                withFragments.remove(response.watchId());
+                memory.release((long) WATCH_BYTES + sizeBytes);
                 metrics.watchClosed();
             }
         }
     }
 
     boolean wantsFragments(long watchId) {
-        return byId.getOrDefault(watchId, REJECTED).wantsFragments;
+        return withFragments.contains(watchId);
+    }
+
+    boolean isEmpty() {
+        return requested.isEmpty() && extraBytes.isEmpty();
     }
 
     void close() {
         memory.close();
-        byId.keySet().forEach(id -> metrics.watchClosed());
-        byId.clear();
+        extraBytes.keySet().forEach(id -> metrics.watchClosed());
+        extraBytes.clear();
+        withFragments.clear();
     }
 }

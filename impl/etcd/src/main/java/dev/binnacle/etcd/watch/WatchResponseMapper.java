@@ -7,7 +7,6 @@ import dev.binnacle.etcd.parts.LargeMessage;
 import dev.binnacle.etcd.parts.StoredElements;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.service.ResponseMapper;
-import dev.binnacle.store.StoreError;
 import dev.binnacle.store.watch.WatchResponse.Canceled;
 import dev.binnacle.store.watch.WatchResponse.Created;
 import dev.binnacle.store.watch.WatchResponse.Events;
@@ -60,8 +59,6 @@ public final class WatchResponseMapper {
                         "cancelled a watch: the positions of its events in revision {} take more than a quarter of the heap (raise -Xmx in BINNACLE_JAVA_OPTS)",
                         canceled.revision());
                 message.setCancelReason(OVERSIZED);
-            } else if (canceled.isForbidden()) {
-                message.setCancelReason(EtcdErrors.cancelReason(EtcdErrors.of(StoreError.PERMISSION_DENIED)));
             }
         }
         receiver.accept(message.build());

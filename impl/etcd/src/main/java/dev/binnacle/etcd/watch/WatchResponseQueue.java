@@ -4,11 +4,13 @@ import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.parts.StoredElements;
+import dev.binnacle.etcd.refusal.Refusal;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.StreamingCall;
 import dev.binnacle.store.watch.WatchResponse.Events;
 import dev.binnacle.store.watch.WatchResponse.LargeEvents;
 import dev.binnacle.store.watch.WatchSink;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -32,6 +34,9 @@ final class WatchResponseQueue implements WatchSink {
     /** A larger response is accepted if it is the only one. */
     private static final long STREAM_BYTES_MAX = 1 << 20;
 
+    /** A compaction does not wait for a client that has taken nothing for this long. */
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
     private final int responsesMax;
     private final StreamingCall<WatchResponse> stream;
     private final WatchSender sender;
@@ -53,6 +58,7 @@ final class WatchResponseQueue implements WatchSink {
     // Owned by the event loop.
     private final OpenWatches watches;
     private boolean isBehind;
+    private boolean isHalfClosed;
     private boolean isSendingLarge;
     private long sentBytes; // that the client has not received yet
 
@@ -161,6 +167,11 @@ final class WatchResponseQueue implements WatchSink {
         return !isFull(); // as in offer
     }
 
+    @Override
+    public boolean isReading() {
+        return !memory.hasWaitedForClient(PAUSE);
+    }
+
     private boolean isFull() {
         return size.get() >= responsesMax || awaitsMemory || memory.sizeBytes() - grantedBytes.get() > bytesMax() / 2;
     }
@@ -194,9 +205,18 @@ final class WatchResponseQueue implements WatchSink {
             releaseSent();
         }
         isBehind = !isReady() && !queue.isEmpty();
+        if (isHalfClosed && watches.isEmpty()) {
+            stream.close(Refusal.WATCH_STREAM_UNUSED.status());
+        }
         if (!isFull() && hasRefused.compareAndSet(true, false)) {
             onSpace.run();
         }
+    }
+
+    /** The client sends no more requests. The stream lasts for as long as it has watches. */
+    void onHalfClose() {
+        isHalfClosed = true;
+        drain();
     }
 
     private boolean isReady() {

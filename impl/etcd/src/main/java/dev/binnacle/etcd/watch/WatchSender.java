@@ -5,8 +5,10 @@ import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.parts.LargeMessage;
 import dev.binnacle.etcd.parts.LargeResponses;
 import dev.binnacle.etcd.parts.StoredElements;
+import dev.binnacle.etcd.refusal.Refusal;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.StreamingCall;
+import dev.binnacle.store.watch.WatchResponse.Canceled;
 import dev.binnacle.store.watch.WatchResponse.LargeEvents;
 import java.util.Iterator;
 
@@ -24,7 +26,11 @@ public final class WatchSender {
             StreamingCall<WatchResponse> stream,
             dev.binnacle.store.watch.WatchResponse response,
             boolean usesFragments) {
-        mapper.send(response, usesFragments, stream::send);
+        if (response instanceof Canceled canceled && canceled.isForbidden()) {
+            stream.close(Refusal.RIGHTS_CHANGED.status());
+        } else {
+            mapper.send(response, usesFragments, stream::send);
+        }
     }
 
     /** @param onEnd runs when the response is sent, or its stream has ended */

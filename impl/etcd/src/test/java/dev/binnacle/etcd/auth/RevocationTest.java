@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Calls that last while users and roles change. Ann may read and write the keys that begin with "a". */
 class RevocationTest {
     private static final AuthCommand REVOKE = new AuthCommand.RevokeRole("ann", "staff");
+    private static final String RIGHTS_CHANGED = "UNAVAILABLE: etcdserver: permission denied since";
     private static final ByteString NAME = ByteString.copyFromUtf8("a");
 
     private final TokenProvider tokens = TokenProvider.jwt(SigningKey.ofSecret(new byte[32]), Duration.ofDays(1));
@@ -58,9 +59,7 @@ class RevocationTest {
     private static Stream<String> itemsOf(SteppedCall<WatchRequest, WatchResponse> watch) {
         return watch.responses().stream()
                 .skip(1)
-                .map(response -> response.getCanceled()
-                        ? response.getCancelReason().replaceFirst(".*: ", "")
-                        : response.getEvents(0).getKv().getValue().toStringUtf8());
+                .map(response -> response.getEvents(0).getKv().getValue().toStringUtf8());
     }
 
     static Stream<AuthCommand> revocations() {
@@ -82,8 +81,11 @@ class RevocationTest {
         server.apply(revocation);
         server.put("a", "after");
 
-        assertThat(itemsOf(watch)).containsExactly("before", "permission denied");
-        assertThat(watch.outcome()).isEqualTo("open");
+        assertThat(itemsOf(watch)).containsExactly("before");
+        assertThat(watch.outcome()).startsWith(RIGHTS_CHANGED);
+        assertThat(watch().responses())
+                .singleElement()
+                .matches(response -> response.getCreated() && response.getCanceled());
     }
 
     @Test
@@ -93,7 +95,8 @@ class RevocationTest {
         logIn("ann");
         server.put("a", "after");
 
-        assertThat(itemsOf(watch)).containsExactly("permission denied");
+        assertThat(itemsOf(watch)).isEmpty();
+        assertThat(watch.outcome()).startsWith(RIGHTS_CHANGED);
     }
 
     @Test
@@ -170,5 +173,20 @@ class RevocationTest {
         assertThat(watch().responses())
                 .singleElement()
                 .matches(response -> response.getCreated() && !response.getCanceled());
+    }
+
+    @Test
+    void a_signed_token_opens_watches_and_renews_leases_after_changes_of_others() {
+        logIn("ann");
+        server.apply(new Command.LeaseGrant(7, 60));
+        server.put("a", "", 7);
+
+        server.apply(new AuthCommand.AddRole("other"));
+
+        var renewal = server.call(
+                LeaseGrpc.getLeaseKeepAliveMethod(),
+                LeaseKeepAliveRequest.newBuilder().setID(7).build());
+        assertThat(renewal.response().getTTL()).isEqualTo(60);
+        assertThat(watch().responses()).singleElement().matches(response -> !response.getCanceled());
     }
 }

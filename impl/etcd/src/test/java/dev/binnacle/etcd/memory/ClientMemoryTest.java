@@ -93,11 +93,12 @@ class ClientMemoryTest {
         for (int percent = 0; percent <= 125; percent++) {
             long indexBytes = Share.indexBytesMax(heapBytes) * percent / 100;
             long sharesBytes = Stream.of(Share.values())
-                    .filter(share -> share != Share.PARTS)
+                    .filter(share -> share != Share.PARTS && share != Share.WATCHES)
                     .mapToLong(share -> share.sizeBytes(heapBytes, indexBytes) + Share.reserveBytes(heapBytes))
                     .sum();
 
-            assertThat(indexBytes + sharesBytes).isLessThan(heapBytes * 15 / 16);
+            long unborrowedBytes = Share.WATCHES.sizeBytes(heapBytes, 0) / 2 + Share.reserveBytes(heapBytes);
+            assertThat(indexBytes + sharesBytes + unborrowedBytes).isLessThan(heapBytes * 15 / 16);
         }
     }
 }

@@ -130,7 +130,7 @@ class PartSenderTest {
 
     @Test
     void a_response_waits_for_memory_until_the_clients_that_do_not_read_are_ended() {
-        List<Client> stalled = List.of(new Client(5, PART_BYTES), new Client(5, PART_BYTES));
+        List<Client> stalled = List.of(new Client(5, PART_BYTES), new Client(5, PART_BYTES), new Client(5, PART_BYTES));
         Client waiting = new Client(1, PART_BYTES);
 
         advanceMs(9_000);

@@ -55,7 +55,7 @@ class OpenWatchesTest {
 
     @Test
     void keys_count_towards_the_limit() {
-        assertThat(fill(server.watch(), "k".repeat(20_000))).isEqualTo(2);
+        assertThat(fill(server.watch(), "k".repeat(25_000))).isEqualTo(2);
     }
 
     @Test

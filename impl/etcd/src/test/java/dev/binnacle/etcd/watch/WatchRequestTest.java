@@ -15,6 +15,7 @@ import dev.binnacle.etcd.fixture.SteppedPool;
 import dev.binnacle.etcd.fixture.SteppedServer;
 import dev.binnacle.etcd.fixture.TestServer;
 import dev.binnacle.etcd.memory.Share;
+import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.Permission;
 import dev.binnacle.store.mvcc.StoreConfig;
 import org.junit.jupiter.api.Test;
@@ -73,14 +74,14 @@ class WatchRequestTest {
         SteppedCall<WatchRequest, WatchResponse> client = open();
         client.receiveAll();
 
-        assertThat(client.outcome()).isEqualTo(SteppedServer.TOO_MANY_REQUESTS);
+        assertThat(client.outcome()).isEqualTo("UNAVAILABLE: etcdserver: too many requests; try again");
         assertThat(server.member.openWatchStreams).hasValue(0);
     }
 
     @ParameterizedTest
-    @CsvSource({"1000, false", "1001, true"})
+    @CsvSource({"1008, false", "1009, true"})
     void both_ends_of_a_range_count_towards_the_memory(int endBytes, boolean isRefused) {
-        long neededBytes = OpenWatches.STREAM_BYTES + OpenWatches.WATCH_BYTES + 41_000;
+        long neededBytes = OpenWatches.STREAM_BYTES + OpenWatches.WATCH_BYTES + 41_008;
         var limits = TestServer.limitsWith(Share.WATCHES, neededBytes);
         var client = new SteppedServer(limits, StoreConfig.DEFAULT).open(WatchGrpc.getWatchMethod());
 
@@ -162,5 +163,54 @@ class WatchRequestTest {
 
         assertThat(client.responses().get(0).getCancelReason()).endsWith("invalid auth token");
         assertThat(client.outcome()).isEqualTo("open");
+    }
+
+    private static WatchRequest cancel(long watchId) {
+        return WatchRequest.newBuilder()
+                .setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(watchId))
+                .build();
+    }
+
+    @Test
+    void requests_that_arrive_during_a_wait_for_the_leader_share_the_next_one_and_keep_their_order() {
+        server.logInWith(Permission.Kind.READ, "a", "");
+        server.requests.isPaused = true;
+        SteppedCall<WatchRequest, WatchResponse> client = open();
+        for (int i = 0; i < 200; i++) {
+            client.send(create("a", "", 0));
+        }
+        client.send(cancel(199));
+
+        server.step(server.requests);
+        assertThat(client.responses()).hasSize(1);
+        server.step(server.requests);
+
+        assertThat(client.responses()).hasSize(201).last().matches(WatchResponse::getCanceled);
+    }
+
+    @Test
+    void a_token_that_cannot_be_judged_yet_ends_the_stream_so_that_the_client_asks_again() {
+        server.logInWith(Permission.Kind.READ, "a", "");
+        server.token = "later.999";
+        server.member.injectedFailure = RequestFailure.TIMEOUT_WITHOUT_LEADER;
+        SteppedCall<WatchRequest, WatchResponse> client = open();
+
+        client.send(create("a", "", 0));
+
+        assertThat(client.responses()).isEmpty();
+        assertThat(client.outcome()).startsWith("UNAVAILABLE");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, OK", "1, open"})
+    void a_half_closed_stream_lasts_for_as_long_as_it_has_a_watch(long cancelledId, String outcome) {
+        SteppedCall<WatchRequest, WatchResponse> client = open();
+        client.send(create("a", "", 0));
+        client.send(cancel(cancelledId));
+
+        client.halfClose();
+
+        assertThat(client.outcome()).isEqualTo(outcome);
+        assertThat(server.reservedBytes() == 0).isEqualTo(outcome.equals("OK"));
     }
 }

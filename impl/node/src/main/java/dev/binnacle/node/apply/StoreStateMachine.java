@@ -148,7 +148,7 @@ public final class StoreStateMachine implements StateMachine<StoreResponse> {
         if (!hasLaggingWatches) {
             return 0;
         }
-        hasLaggingWatches = hub.catchUp(view, CATCH_UP_RECORDS_MAX);
+        hasLaggingWatches = hub.catchUp(view, keySpace.keptRevision(), CATCH_UP_RECORDS_MAX);
         return 1;
     }
 

@@ -44,6 +44,14 @@ public final class RevisionCompactor implements StoreObserver {
 
     private static final Duration TURN_CHECK_INTERVAL = Duration.ofMillis(10);
 
+    /** How long a compaction leaves its records to watches that are still reading them. */
+    private static final Duration WAIT_MAX = Duration.ofSeconds(30);
+
+    /** The same while a client waits for their removal. etcdctl gives up after five seconds. */
+    private static final Duration PHYSICAL_WAIT_MAX = Duration.ofSeconds(3);
+
+    private static final Duration WAIT_INTERVAL = Duration.ofMillis(20);
+
     private final StoreAgent store;
     private final int recordsPerSlice;
     private final Duration pause;
@@ -54,6 +62,8 @@ public final class RevisionCompactor implements StoreObserver {
     private Supplier<UpkeepPace> pace = () -> UpkeepPace.FULL;
     private long startNs; // of the compaction that is running
     private boolean isRunning;
+    private boolean isWaiting;
+    private long waitStartNs;
     private long operationsSinceSlice;
     private boolean isSliceScheduled;
 
@@ -126,6 +136,10 @@ public final class RevisionCompactor implements StoreObserver {
             return;
         }
         long nowNs = clock.nowNs();
+        if (waitsForWatches(nowNs)) {
+            scheduleSlice(WAIT_INTERVAL);
+            return;
+        }
         KeySpace keySpace = store.keySpace();
         long finishedBefore = keySpace.finishedCompactRevision();
         long removedBefore = keySpace.removedRecordCount();
@@ -151,6 +165,22 @@ public final class RevisionCompactor implements StoreObserver {
         waiters.removeIf(
                 waiter -> waiter.revision <= keySpace.finishedCompactRevision(),
                 waiter -> waiter.callback.succeed(true));
+    }
+
+    private boolean waitsForWatches(long nowNs) {
+        waitStartNs = isWaiting ? waitStartNs : nowNs;
+        Duration limit = waiters.isEmpty() ? WAIT_MAX : PHYSICAL_WAIT_MAX;
+        boolean isNeeded = store.hub().needsHistoryOf(store.keySpace());
+        if (isNeeded && !isWaiting) {
+            LOG.info("a compaction waits for watches that are still reading its revisions");
+        }
+        isWaiting = isNeeded && nowNs - waitStartNs < limit.toNanos();
+        if (isNeeded && !isWaiting) {
+            LOG.warn(
+                    "a compaction has waited {} s for watches, and cancels those that are still behind it",
+                    limit.toSeconds());
+        }
+        return isWaiting;
     }
 
     /** Goes on beyond {@code endNs} until it has kept up with the writes. Returns whether work is left. */

@@ -1,5 +1,7 @@
 package dev.binnacle.node.leases;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.binnacle.etcd.rpc.LeaseApi;
 import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.feature.NodeContext;
@@ -8,6 +10,8 @@ import dev.binnacle.replication.peer.PeerRpcCodec;
 import dev.binnacle.replication.peer.PeerRpcCodec.IdAndFlag;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.statemachine.request.ResponseCallback;
+import dev.binnacle.store.auth.Login;
+import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.request.LeaseTimes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -27,10 +31,35 @@ public final class Leases implements LeaseApi {
     static final PeerRequest<IdAndFlag, LeaseTimes> TIME_TO_LIVE = new PeerRequest<>(
             2, PeerRpcCodec.ID_AND_FLAG, new PeerRequest.Codec<>(Leases::encode, Leases::decodeLeaseTimes));
 
+    /** As {@link #RENEW}, followed by the user and the id of its password, each with its length (4). */
+    static final PeerRequest<UserRenewal, Long> RENEW_AS_USER = new PeerRequest<>(
+            20, new PeerRequest.Codec<>(UserRenewal::encode, UserRenewal::decode), PeerRpcCodec.LONG, NOT_ACCEPTED);
+
     private final NodeContext node;
     private final StoreAgent store;
     private final LeaderLeases leases;
     private final List<ResponseCallback<List<Long>>> waitingLists = new ArrayList<>(); // owned by the store thread
+
+    record UserRenewal(long leaseId, Login login) {
+        private byte[] encode() {
+            byte[] user = login.user().getBytes(UTF_8);
+            byte[] passwordId = login.passwordId().getBytes(UTF_8);
+            return ByteBuffer.allocate(Long.BYTES + 2 * Integer.BYTES + user.length + passwordId.length)
+                    .putLong(leaseId)
+                    .putInt(user.length)
+                    .put(user)
+                    .putInt(passwordId.length)
+                    .put(passwordId)
+                    .array();
+        }
+
+        private static UserRenewal decode(byte[] body) {
+            ByteBuffer buffer = ByteBuffer.wrap(body);
+            long leaseId = buffer.getLong();
+            String user = new String(PeerRpcCodec.readBytes(buffer), UTF_8);
+            return new UserRenewal(leaseId, new Login(user, new String(PeerRpcCodec.readBytes(buffer), UTF_8)));
+        }
+    }
 
     public Leases(NodeContext node) {
         this.node = node;
@@ -41,6 +70,7 @@ public final class Leases implements LeaseApi {
         store.timers().every(LeaderLeases.SCAN_INTERVAL, leases::scan);
         node.state().addListener((before, now) -> store.execute(agent -> leases.roleChanged(now)));
         node.peers().serve(RENEW, this::renewAsLeader);
+        node.peers().serve(RENEW_AS_USER, this::renewForUser);
         node.peers().serve(TIME_TO_LIVE, this::timeToLiveAsLeader);
         node.metrics()
                 .counter("etcd_debugging_lease_renewed_total", "Leases renewed by this leader.", leases::renewalCount);
@@ -54,6 +84,21 @@ public final class Leases implements LeaseApi {
     @Override
     public void leaseKeepAlive(long leaseId, ResponseCallback<Long> callback) {
         node.replica().askLeader(RENEW, leaseId, this::renewAsLeader, callback);
+    }
+
+    @Override
+    public void leaseKeepAlive(long leaseId, Login login, ResponseCallback<Long> callback) {
+        node.replica().askLeader(RENEW_AS_USER, new UserRenewal(leaseId, login), this::renewForUser, callback);
+    }
+
+    private void renewForUser(UserRenewal renewal, ResponseCallback<Long> callback) {
+        runAsLeader(
+                () -> callback.succeed(isAllowed(renewal) ? leases.renew(renewal.leaseId) : NOT_ACCEPTED), callback);
+    }
+
+    private boolean isAllowed(UserRenewal renewal) {
+        View view = store.view();
+        return renewal.login.mayRenew(view.keysOfLease(renewal.leaseId)).test(view.authState());
     }
 
     private void renewAsLeader(long leaseId, ResponseCallback<Long> callback) {

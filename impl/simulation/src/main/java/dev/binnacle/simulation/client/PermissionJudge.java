@@ -15,6 +15,7 @@ import java.util.function.Predicate;
  * <li>PermissionsHold: a call is served only if some of these rules allow it, and a watch gets no event that was
  *     written after rules that forbid it.
  * <li>PermissionsSuffice: a call is refused, and a watch is cancelled, only if some of these rules forbid it.
+ *   <li>CancellationUnderstood: a member cancels a single watch only at its creation, or with a compact revision.
  * </ul>
  */
 final class PermissionJudge {
@@ -110,6 +111,10 @@ final class PermissionJudge {
 
     void onWatchResponse(WatchResponse response) {
         if (response.getCanceled()) {
+            require(
+                    "CancellationUnderstood",
+                    response.getCreated() || response.getCompactRevision() != 0,
+                    "cancels, in a form that clients ignore,");
             onEnd(Status.UNKNOWN.withDescription(response.getCancelReason()));
         } else if (response.getCreated()) {
             createdIndex = state.appliedIndex();

@@ -9,14 +9,13 @@ import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.simulation.machine.Caller;
 import dev.binnacle.simulation.machine.Machine;
+import io.grpc.Status;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** One watch stream. It checks every response against the watches that it has created. */
 final class WatchStreamCheck {
@@ -25,14 +24,14 @@ final class WatchStreamCheck {
     private final ClientSession session;
     private final ClusterModel model;
     private final Caller caller;
-    private final OpenCall<WatchRequest, WatchResponse> call;
+    private OpenCall<WatchRequest, WatchResponse> call;
     private final Map<Long, ModelWatch> watches = new TreeMap<>();
 
     /** Responses to requests, which the method that has sent the request takes. */
     private final Deque<WatchResponse> answers = new ArrayDeque<>();
 
-    /** The watches whose caller has lacked the permission at some time. A snapshot can skip that time. */
-    private final Set<Long> onceForbidden = new TreeSet<>();
+    /** Whether the caller has lacked the permission for a watch at some time. A snapshot can skip that time. */
+    private boolean wasForbidden;
 
     private boolean isReading = true;
     private boolean mayLag;
@@ -166,11 +165,7 @@ final class WatchStreamCheck {
     // ---- responses
 
     void noteForbidden() {
-        watches.forEach((id, watch) -> {
-            if (isForbidden(watch)) {
-                onceForbidden.add(id);
-            }
-        });
+        wasForbidden |= watches.values().stream().anyMatch(this::isForbidden);
     }
 
     private boolean isForbidden(ModelWatch watch) {
@@ -182,8 +177,8 @@ final class WatchStreamCheck {
     void check() {
         mayLag |= !isLive();
         if (isLive()) {
-            if (!onceForbidden.isEmpty()) {
-                session.pass(50); // until their cancellations have arrived
+            if (wasForbidden) {
+                session.pass(50); // until the stream has ended
             }
             session.await(
                     "the watches on m" + machine().number() + " get their events, or end if they are forbidden",
@@ -191,7 +186,7 @@ final class WatchStreamCheck {
                     () -> hasAnswer()
                             || watches.values().stream()
                                     .noneMatch(watch -> watch.awaitsEvents() || isForbidden(watch)));
-            onceForbidden.clear();
+            wasForbidden = false;
         }
         session.require(
                 !hasAnswer(), () -> "no response without a request: " + ClientSession.textOf(answers.element()));
@@ -199,22 +194,35 @@ final class WatchStreamCheck {
 
     /** Takes the responses up to the next answer. */
     private boolean hasAnswer() {
-        session.require(call.status().isEmpty(), () -> "a watch stream stays open, but it has " + call.status());
+
         while (answers.isEmpty() && !call.responses().isEmpty()) {
             onResponse(session.withCheckedHeader(machine(), call.responses().remove()));
         }
+        if (answers.isEmpty()) {
+            call.status().ifPresent(this::onEnd);
+        }
         return !answers.isEmpty();
+    }
+
+    /** Only a lost right ends a stream. The client goes on with a new one. */
+    private void onEnd(Status status) {
+        session.require(
+                wasForbidden
+                        && status.getCode() == Status.Code.UNAVAILABLE
+                        && String.valueOf(status.getDescription()).contains("permission denied"),
+                () -> "a watch stream stays open, but it has " + status);
+        watches.clear();
+        if (isLive()) {
+            call = session.open(new ClientSession.Endpoint(machine(), caller), WatchGrpc.getWatchMethod());
+            nextId = 0;
+        }
     }
 
     private void onResponse(WatchResponse response) {
         long revision = response.getHeader().getRevision();
         ModelWatch watch = watches.get(response.getWatchId());
         session.require(revision <= model.keySpace().revision(), () -> "no watch is at revision " + revision);
-        if (response.getCancelReason().endsWith("permission denied") && onceForbidden.remove(response.getWatchId())) {
-            watches.remove(response.getWatchId());
-        } else if (watch == null
-                || response.getCreated()
-                || (response.getCanceled() && response.getCompactRevision() == 0)) {
+        if (watch == null || response.getCreated() || (response.getCanceled() && response.getCompactRevision() == 0)) {
             if (response.getWatchId() == NO_WATCH && !response.getCreated()) {
                 watches.values().forEach(each -> each.onProgress(revision, true));
             }

@@ -121,4 +121,13 @@ record AuthSnapshot(boolean isEnabled, long revision, Map<String, Account> accou
         }
         return user.isRoot() ? Optional.empty() : Optional.of(StoreError.PERMISSION_DENIED);
     }
+
+    @Override
+    public boolean mayWriteAll(String user, SortedKeys keys) {
+        Account account = accounts.get(user);
+        if (!isEnabled || (account != null && account.user.isRoot())) {
+            return true;
+        }
+        return (account == null ? KeyRangeSet.of(List.of()) : account.writable).containsAll(keys);
+    }
 }

@@ -42,6 +42,9 @@ public interface AuthState {
     /** The error if the principal lacks the permission, otherwise empty. READWRITE requires both permissions. */
     Optional<StoreError> checkPermission(Principal principal, Permission needed);
 
+    /** Whether the user may write each of these keys. The work does not grow with their number. */
+    boolean mayWriteAll(String user, SortedKeys keys);
+
     /** The error if the principal is anonymous, otherwise empty. */
     Optional<StoreError> checkAuthenticated(Principal principal);
 

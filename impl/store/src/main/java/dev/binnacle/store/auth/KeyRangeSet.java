@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A set of keys as ascending intervals that neither overlap nor touch: adjacent ranges are merged. */
 final class KeyRangeSet {
@@ -38,21 +39,39 @@ final class KeyRangeSet {
 
     /** Whether the set contains every key of the range; for an empty range, whether it contains its start. */
     boolean contains(KeyRange range) {
+        byte[] end = endOfIntervalWith(range.key());
+        return end != null && compareEnds(end, endOf(range)) >= 0;
+    }
+
+    /** Looks at one key for each interval, however many keys that has. */
+    boolean containsAll(SortedKeys keys) {
+        byte[] key = keys.ceiling(KeyRange.all().key());
+        while (key != null) {
+            byte[] end = endOfIntervalWith(key);
+            if (end == null) {
+                return false;
+            }
+            key = end.length == 0 ? null : keys.ceiling(end);
+        }
+        return true;
+    }
+
+    private byte @Nullable [] endOfIntervalWith(byte[] key) {
         int low = 0;
         int high = merged.size();
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (Arrays.compareUnsigned(merged.get(middle).start, range.key()) <= 0) {
+            if (Arrays.compareUnsigned(merged.get(middle).start, key) <= 0) {
                 low = middle + 1;
             } else {
                 high = middle;
             }
         }
         if (low == 0) {
-            return false;
+            return null;
         }
         byte[] end = merged.get(low - 1).end;
-        return compareEnds(end, range.key()) > 0 && compareEnds(end, endOf(range)) >= 0;
+        return compareEnds(end, key) > 0 ? end : null;
     }
 
     /** The exclusive end of the range. */

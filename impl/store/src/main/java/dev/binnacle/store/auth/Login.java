@@ -25,4 +25,9 @@ public record Login(String user, String passwordId) {
                         && rules.checkPermission(new Principal(user, rules.revision()), Permission.toRead(keys))
                                 .isEmpty());
     }
+
+    /** The condition on which a lease with these keys may be renewed. */
+    public Predicate<AuthState> mayRenew(SortedKeys keys) {
+        return rules -> !rules.isEnabled() || (!user.isEmpty() && !hasEndedIn(rules) && rules.mayWriteAll(user, keys));
+    }
 }

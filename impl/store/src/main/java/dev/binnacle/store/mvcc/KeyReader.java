@@ -22,9 +22,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads keys as of one revision: the index determines which keys exist, the backend contains their values. No change in
  * the tree is newer than {@code revision}.
+ *
+ * @param readsKeptHistory see {@link View#withHistoryFrom}
  */
 record KeyReader(
-        KeyTree<KeyHistory> tree, StorageBackend backend, long revision, long compactRevision, IntConsumer meter) {
+        KeyTree<KeyHistory> tree,
+        StorageBackend backend,
+        long revision,
+        long compactRevision,
+        IntConsumer meter,
+        boolean readsKeptHistory) {
     static final byte[] SCHEDULED_COMPACT = EtcdRecordCodec.text("scheduledCompactRev");
     static final byte[] FINISHED_COMPACT = EtcdRecordCodec.text("finishedCompactRev");
     static final long NEVER_COMPACTED = -1;
@@ -40,7 +47,7 @@ record KeyReader(
     private static final int BYTES_PER_WORK = 256;
 
     KeyReader(KeyTree<KeyHistory> tree, StorageBackend backend, long revision, long compactRevision) {
-        this(tree, backend, revision, compactRevision, work -> {});
+        this(tree, backend, revision, compactRevision, work -> {}, false);
     }
 
     void countRead(MvccKeyValue record) {
@@ -134,7 +141,7 @@ record KeyReader(
 
     /** Whether history at {@code at} is compacted, also by a compaction that is newer than this reader. */
     boolean isCompacted(long at) {
-        return at < scheduledCompactRevision(backend);
+        return at < (readsKeptHistory ? compactRevision : scheduledCompactRevision(backend));
     }
 
     private List<MvccKeyValue> readAll(RecordList keys, long at, ResponseBudget budget) {

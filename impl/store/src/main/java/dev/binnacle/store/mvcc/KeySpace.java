@@ -46,6 +46,7 @@ public final class KeySpace {
     private long appliedIndex;
     private long appliedTerm;
     private long finishedCompactRevision = KeyReader.NEVER_COMPACTED;
+    private long keptRevision;
     private @Nullable RevisionCompaction compaction;
     private @Nullable RevisionCompaction nextCompaction;
     private long removedRecordCount;
@@ -75,6 +76,7 @@ public final class KeySpace {
         long scheduled = KeyReader.scheduledCompactRevision(backend);
         finishedCompactRevision = finished == null ? KeyReader.NEVER_COMPACTED : EtcdRecordCodec.mainRevision(finished);
         state.compactRevision = Math.max(finishedCompactRevision, scheduled);
+        keptRevision = state.compactRevision;
         state.revision = Math.max(state.revision, state.compactRevision);
         if (scheduled > finishedCompactRevision) {
             compaction = new RevisionCompaction(state, scheduled, finishedCompactRevision, false);
@@ -152,6 +154,7 @@ public final class KeySpace {
         if (current == null) {
             return false;
         }
+        keptRevision = current.revision();
         long removedBefore = current.removedCount();
         boolean hasMore = current.removeSuperseded(recordsMax);
         removedRecordCount += current.removedCount() - removedBefore;
@@ -171,6 +174,16 @@ public final class KeySpace {
     /** Records that compactions have removed since this object was created. */
     public long removedRecordCount() {
         return removedRecordCount;
+    }
+
+    /** The oldest revision of which no compaction has removed anything yet, -1 before the first removal. */
+    public long keptRevision() {
+        return keptRevision;
+    }
+
+    /** What {@link #keptRevision} will be after the next {@link #compactStep}. */
+    public long nextKeptRevision() {
+        return compaction == null ? keptRevision : compaction.revision();
     }
 
     /** Revision of the last finished compaction, -1 before the first. */

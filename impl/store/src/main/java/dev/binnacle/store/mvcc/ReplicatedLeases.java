@@ -129,6 +129,16 @@ final class ReplicatedLeases {
         return lease == null ? null : info(lease);
     }
 
+    /** The lowest key of the lease that is not below {@code from}, or null. */
+    byte @Nullable [] ceilingKey(long leaseId, byte[] from) {
+        Lease lease = find(leaseId);
+        List<byte[]> found = new ArrayList<>(1);
+        if (lease != null) {
+            lease.keys.visitFrom(from, (key, marker) -> !found.add(key));
+        }
+        return found.isEmpty() ? null : found.get(0);
+    }
+
     /** All leases, ascending by id. */
     List<LeaseInfo> infos() {
         List<LeaseInfo> infos = new ArrayList<>(leases.countedSize());

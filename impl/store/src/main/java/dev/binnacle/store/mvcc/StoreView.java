@@ -9,6 +9,7 @@ import dev.binnacle.store.StoreError;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.auth.PermissionCheck;
+import dev.binnacle.store.auth.SortedKeys;
 import dev.binnacle.store.cluster.ClusterMembership;
 import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.command.TxnOp;
@@ -86,8 +87,18 @@ record StoreView(
     }
 
     @Override
+    public View withHistoryFrom(long keptRevision) {
+        if (keptRevision >= compactRevision()) {
+            return this;
+        }
+        KeyReader kept = new KeyReader(keys.tree(), keys.backend(), revision(), keptRevision, keys.meter(), true);
+        return new StoreView(kept, replicatedLeases, cluster, compactionHashes, appliedIndex, heapBytes, limits);
+    }
+
+    @Override
     public View metered(IntConsumer meter) {
-        KeyReader metered = new KeyReader(keys.tree(), keys.backend(), revision(), compactRevision(), meter);
+        KeyReader metered = new KeyReader(
+                keys.tree(), keys.backend(), revision(), compactRevision(), meter, keys.readsKeptHistory());
         return new StoreView(metered, replicatedLeases, cluster, compactionHashes, appliedIndex, heapBytes, limits);
     }
 
@@ -227,5 +238,10 @@ record StoreView(
 
     private StoreResponse refused(StoreError error) {
         return new StoreResponse(revision(), new Result.Refused(error));
+    }
+
+    @Override
+    public SortedKeys keysOfLease(long leaseId) {
+        return from -> replicatedLeases.ceilingKey(leaseId, from);
     }
 }

@@ -7,6 +7,7 @@ import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreError;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.auth.AuthState;
+import dev.binnacle.store.auth.SortedKeys;
 import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.storage.StorageBackend;
@@ -38,6 +39,12 @@ public interface View {
 
     /** The same view, but a result of more than {@link #partSizeBytes} has {@link dev.binnacle.store.StoredKeys}. */
     View inParts();
+
+    /**
+     * The same view, with the compacted revisions whose removal has not begun. Only for the applying thread, and only
+     * until {@link KeySpace#keptRevision} changes.
+     */
+    View withHistoryFrom(long keptRevision);
 
     /**
      * The first events of the revisions {@code from} through {@code through}, which are still to be collected.
@@ -97,6 +104,9 @@ public interface View {
     /** The lease with this id, or null. */
     @Nullable
     LeaseInfo lease(long leaseId);
+
+    /** An unknown lease has no keys. */
+    SortedKeys keysOfLease(long leaseId);
 
     AuthState authState();
 

@@ -29,7 +29,7 @@ final class StreamState implements WatchHub.Stream {
     private final WatchHub hub;
     private final WatchSink sink;
     private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
-    private final Deque<WatchResponse> pendingResponses = new ArrayDeque<>();
+    private final Deque<WatchResponse> pendingResponses = new ArrayDeque<>(1);
 
     /** The watchers that have asked for a start revision, the latest last. */
     private final NavigableSet<Watcher> byStart =
@@ -62,27 +62,35 @@ final class StreamState implements WatchHub.Stream {
         return isClosed ? !watchers.isEmpty() : !isSinkFull && !unsynced.isEmpty();
     }
 
+    /** Whether a client that reads still lacks the events of this revision or of an earlier one. */
+    boolean awaits(long revision) {
+        return !isClosed
+                && !unsynced.isEmpty()
+                && (!isSinkFull || sink.isReading())
+                && unsynced.anyMatch(watcher -> watcher.nextRevision <= revision);
+    }
+
     @Override
     public void request(WatchRequest request, View view) {
         if (isClosed) {
             return;
         }
-        request.accept(new RequestHandler(hub.headerRevision(view), view.authState()));
+        request.accept(new RequestHandler(view));
     }
 
     /** One method per type of request. */
     private final class RequestHandler implements WatchRequest.Handler {
         private final long revision;
-        private final AuthState rules;
+        private final View view;
 
-        RequestHandler(long revision, AuthState rules) {
-            this.rules = rules;
-            this.revision = revision;
+        RequestHandler(View view) {
+            this.view = view;
+            this.revision = hub.headerRevision(view);
         }
 
         @Override
         public void onCreate(WatchRequest.Create create) {
-            create(create, revision, rules);
+            create(create, revision, view);
         }
 
         @Override
@@ -204,7 +212,7 @@ final class StreamState implements WatchHub.Stream {
         return !watcher.isUnsynced() && hub.publishedRevision() >= watcher.startRevision;
     }
 
-    private void create(WatchRequest.Create create, long revision, AuthState rules) {
+    private void create(WatchRequest.Create create, long revision, View view) {
         KeyRange keys = create.keys().key().length > 0
                 ? create.keys()
                 : new KeyRange(LOWEST_KEY, create.keys().end());
@@ -220,7 +228,12 @@ final class StreamState implements WatchHub.Stream {
         watchers.put(watcher.watchId, watcher);
         respond(new WatchResponse.Created(watcher.watchId, revision));
         hub.place(watcher, create.startRevision() == 0 ? revision + 1 : create.startRevision());
-        cancelIfForbidden(watcher, rules);
+        if (watcher.nextRevision < view.compactRevision()) {
+            cancelCompacted(
+                    watcher, view.compactRevision()); // kept history is only for the watchers that it was kept for
+        } else {
+            cancelIfForbidden(watcher, view.authState());
+        }
     }
 
     private WatchResponse.@Nullable InvalidWatch errorOf(WatchRequest.Create create, KeyRange keys) {

@@ -100,7 +100,7 @@ final class WatchHistory {
     long serve(Watcher watcher, View view, int recordsMax) {
         long from = watcher.nextRevision;
         if (from < view.compactRevision()) {
-            watcher.stream.cancelCompacted(watcher, view.compactRevision());
+            watcher.stream.cancelCompacted(watcher, hub.compactRevision());
             return 1;
         }
         if (positions != null && positions.serves(watcher)) {

@@ -7,6 +7,7 @@ import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.Turns;
 import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.command.RangeQuery;
+import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoredEvents;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.watch.WatchResponse.WatchedEvent;
@@ -55,6 +56,7 @@ public final class WatchHub {
     private long heldBytes; // by the revision that is being published
     private long publishingWork;
     private long published;
+    private long compactRevision;
 
     /**
      * @param view the newest state
@@ -174,6 +176,13 @@ public final class WatchHub {
      * @return whether more can be done with this view
      */
     public boolean catchUp(View view, int recordsMax) {
+        return catchUp(view, view.compactRevision(), recordsMax);
+    }
+
+    /** As above. Watchers that a compaction has overtaken go on with the history that is still kept. */
+    public boolean catchUp(View newest, long keptRevision, int recordsMax) {
+        View view = newest.withHistoryFrom(keptRevision);
+        compactRevision = newest.compactRevision();
         publishingWork = 0;
         if (view.revision() < published) {
             return false;
@@ -195,6 +204,17 @@ public final class WatchHub {
             history.clear();
         }
         return !turns.isEmpty();
+    }
+
+    /**
+     * Whether the next step of a compaction would take events from a client that reads. The member works in slices and
+     * turns, and its own delay must not cancel a watch.
+     */
+    public boolean needsHistoryOf(KeySpace store) {
+        long revision = store.nextKeptRevision();
+        return revision > store.keptRevision()
+                && unsyncedCount > 0
+                && streams.stream().anyMatch(stream -> stream.awaits(revision));
     }
 
     /** Watchers that have not received all published events. */
@@ -245,6 +265,11 @@ public final class WatchHub {
 
         /** Ends the stream: its sink is not used any more. */
         void close();
+    }
+
+    /** From here a client can watch again. */
+    long compactRevision() {
+        return compactRevision;
     }
 
     /** The last published revision. */

@@ -15,6 +15,11 @@ public interface WatchSink {
         return true;
     }
 
+    /** Whether a sink without room will soon have some, because its client is not the cause of the delay. */
+    default boolean isReading() {
+        return false;
+    }
+
     /** The sinks of one connection share its turns while they catch up. */
     default Object connection() {
         return this;

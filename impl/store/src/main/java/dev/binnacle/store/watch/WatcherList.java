@@ -2,6 +2,7 @@ package dev.binnacle.store.watch;
 
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,5 +49,14 @@ sealed class WatcherList permits WatcherGroup {
             visitor.accept(watcher);
             watcher = next;
         }
+    }
+
+    boolean anyMatch(Predicate<Watcher> condition) {
+        for (Watcher watcher = first; watcher != null; watcher = watcher.next == first ? null : watcher.next) {
+            if (condition.test(watcher)) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -92,8 +92,8 @@ class WatchHubTest {
         assertThat(responses.subList(0, 3))
                 .containsExactly(
                         new WatchResponse.Created(0, 4),
-                        new WatchResponse.Created(1, 4),
-                        new WatchResponse.Canceled(0, 0, 3));
+                        new WatchResponse.Canceled(0, 0, 3),
+                        new WatchResponse.Created(1, 4));
         assertThat(responses.get(3))
                 .isInstanceOfSatisfying(
                         WatchResponse.Events.class,

@@ -1,0 +1,197 @@
+package dev.binnacle.etcd.watch;
+
+import dev.binnacle.etcd.api.WatchCreateRequest;
+import dev.binnacle.etcd.api.WatchCreateRequest.FilterType;
+import dev.binnacle.etcd.api.WatchRequest;
+import dev.binnacle.etcd.api.WatchResponse;
+import dev.binnacle.etcd.memory.UsualRequest;
+import dev.binnacle.etcd.refusal.Refusal;
+import dev.binnacle.etcd.rpc.EtcdErrors;
+import dev.binnacle.etcd.rpc.MemberApi;
+import dev.binnacle.etcd.rpc.MemberApi.WatchStreamHandle;
+import dev.binnacle.etcd.rpc.StreamingCall;
+import dev.binnacle.etcd.service.RequestMapper;
+import dev.binnacle.etcd.service.ResponseMapper;
+import dev.binnacle.etcd.token.Credentials;
+import dev.binnacle.store.KeyRange;
+import dev.binnacle.store.auth.Login;
+import dev.binnacle.store.watch.WatchRequest.Cancel;
+import dev.binnacle.store.watch.WatchRequest.Create;
+import dev.binnacle.store.watch.WatchRequest.Options;
+import dev.binnacle.store.watch.WatchRequest.Progress;
+import dev.binnacle.store.watch.WatchRequest.RejectedCreate;
+import io.grpc.Status;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes the requests of one stream to the store, in their order. With authentication, a new watch first waits for the
+ * current users and roles, and all requests that arrive meanwhile share the next such wait. Owned by the event loop.
+ */
+final class WatchRequestListener implements StreamingCall.RequestListener<WatchRequest> {
+    private static final int WAITING_COUNT_MAX = 512;
+    private static final RejectedCreate NO_MEMORY =
+            new RejectedCreate(EtcdErrors.cancelReason(EtcdErrors.TOO_MANY_WATCHES));
+
+    private final MemberApi member;
+    private final StreamingCall<WatchResponse> stream;
+    private final WatchStreamHandle storeStream;
+    private final WatchResponseQueue responseQueue;
+    private final OpenWatches watches;
+
+    /** The new watches that are still to be judged. Their memory is reserved. */
+    private final Queue<Create> waiting = new ArrayDeque<>(1);
+
+    /** A request without reserved memory that follows them. No further one is read until it is passed on. */
+    private dev.binnacle.store.watch.@Nullable WatchRequest following;
+
+    private @Nullable Login sharedLogin;
+    private boolean isReadDue;
+    private long requestCount;
+
+    WatchRequestListener(
+            MemberApi member,
+            StreamingCall<WatchResponse> stream,
+            WatchStreamHandle storeStream,
+            WatchResponseQueue responseQueue,
+            OpenWatches watches) {
+        this.member = member;
+        this.stream = stream;
+        this.storeStream = storeStream;
+        this.responseQueue = responseQueue;
+        this.watches = watches;
+    }
+
+    @Override
+    public void onMessage(WatchRequest request) {
+        switch (request.getRequestUnionCase()) {
+            case CREATE_REQUEST -> onCreate(request.getCreateRequest());
+            case CANCEL_REQUEST ->
+                following = new Cancel(request.getCancelRequest().getWatchId());
+            case PROGRESS_REQUEST -> following = new Progress();
+            case REQUESTUNION_NOT_SET -> {
+                // A request type of a newer client; as in etcd, it gets no response.
+            }
+        }
+        isReadDue = true;
+        advance();
+    }
+
+    private void onCreate(WatchCreateRequest request) {
+        if (!watches.tryRequest(request)) {
+            following = NO_MEMORY;
+            return;
+        }
+        KeyRange keys = RequestMapper.keys(request.getKey(), request.getRangeEnd());
+        waiting.add(new Create(request.getWatchId(), keys, request.getStartRevision(), options(request)));
+        if (waiting.size() == 1) {
+            judgeWaiting();
+        }
+    }
+
+    private static Options options(WatchCreateRequest request) {
+        return new Options(
+                request.getPrevKv(),
+                request.getProgressNotify(),
+                request.getFiltersList().contains(FilterType.NOPUT),
+                request.getFiltersList().contains(FilterType.NODELETE));
+    }
+
+    private void judgeWaiting() {
+        int count = waiting.size();
+        stream.authenticate((caller, error) -> {
+            if (error != null && Refusal.passesByItself(error)) {
+                stream.close(error); // a client would not ask again for a watch that was refused
+            }
+            if (stream.isClosed()) {
+                return;
+            }
+            for (int i = 0; i < count; i++) {
+                create(waiting.remove(), caller, error);
+            }
+            if (!waiting.isEmpty()) {
+                judgeWaiting();
+            }
+            advance();
+        });
+    }
+
+    /** A rejected watch also goes to the store, which responds in the order of the requests. The stream stays open. */
+    private void create(Create request, Credentials caller, @Nullable Status error) {
+        KeyRange keys = request.keys();
+        KeyRange readKeys =
+                keys.key().length > 0 ? keys : new KeyRange(KeyRange.all().key(), keys.end());
+        Status reason = error == null
+                ? caller.checkLogin(member.view(), login -> login.mayRead(readKeys))
+                        .map(EtcdErrors::of)
+                        .orElse(null)
+                : error;
+        Login login = loginOf(caller);
+        UsualRequest usual = stream.connection().usualWatch();
+        if (usual.countRequest()) {
+            usual.addSample(login.user(), ResponseMapper.bytes(keys.key()));
+        }
+        storeStream.request(
+                reason == null || request.startRevision() < 0
+                        ? new Create(
+                                request.watchId(),
+                                keys,
+                                request.startRevision(),
+                                request.options(),
+                                login.mayRead(readKeys))
+                        : new RejectedCreate(EtcdErrors.cancelReason(reason)));
+    }
+
+    /** The watches of a stream share one object, which saves memory. */
+    private Login loginOf(Credentials caller) {
+        Login login = caller.login();
+        if (sharedLogin == null || !sharedLogin.equals(login)) {
+            sharedLogin = login;
+        }
+        return sharedLogin;
+    }
+
+    /** Reads no request whose response would not fit into the queue. */
+    private void advance() {
+        if (following != null && waiting.isEmpty()) {
+            storeStream.request(following);
+            following = null;
+        }
+        if (!responseQueue.hasRefused()) {
+            readIfDue();
+        }
+    }
+
+    private void readIfDue() {
+        if (!isReadDue || following != null || waiting.size() >= Math.min(WAITING_COUNT_MAX, member.queuedCountMax())) {
+            return;
+        }
+        isReadDue = false;
+        if (++requestCount % WatchService.REQUESTS_PER_TURN == 0 || member.isStoreOverloaded()) {
+            storeStream.whenReady(() -> stream.onEventLoop(stream::requestNext));
+        } else {
+            stream.requestNext();
+        }
+    }
+
+    void onSpace() {
+        storeStream.onSinkReady();
+        readIfDue();
+    }
+
+    @Override
+    public void onHalfClose() {
+        responseQueue.onHalfClose();
+    }
+
+    @Override
+    public void onReady() {
+        responseQueue.drain();
+    }
+
+    @Override
+    public void onEnd() {
+        responseQueue.onEnd();
+    }
+}
