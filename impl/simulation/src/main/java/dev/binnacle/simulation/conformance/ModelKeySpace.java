@@ -126,15 +126,8 @@ final class ModelKeySpace {
         return response.setMore(selected.size() > limit).build();
     }
 
-    /** Without values, etcd answers from its index, which has no leases, unless it must sort by value. */
     private static KeyValue projected(KeyValue key, RangeRequest request) {
-        boolean hasLease = request.getSortTarget() == RangeRequest.SortTarget.VALUE;
-        return request.getKeysOnly()
-                ? key.toBuilder()
-                        .clearValue()
-                        .setLease(hasLease ? key.getLease() : 0)
-                        .build()
-                : key;
+        return request.getKeysOnly() ? key.toBuilder().clearValue().build() : key;
     }
 
     private static boolean isWithin(long value, long min, long max) {

@@ -26,8 +26,9 @@ import io.grpc.MethodDescriptor;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiConsumer;
 
-/** How a real server may differ from the model: what the API leaves open, and four bugs of etcd 3.7.1. */
+/** How a real server may differ from the model: what the API leaves open, and five bugs of etcd 3.7.1. */
 final class EtcdDeviations {
     /** Go keeps the order of equal elements only in a list of at most this size. */
     private static final int STABLE_SORT_COUNT_MAX = 12;
@@ -44,6 +45,25 @@ final class EtcdDeviations {
     /** etcd then takes the hash that this compaction has stored for that of the newest revision, which 0 requests. */
     static boolean isWrongAfterCompactionToZero(Message request) {
         return request instanceof HashKVRequest hash && hash.getRevision() == 0;
+    }
+
+    /** The model's response as etcd 3.7 gives it: a read of only keys has no leases, unless it sorts by value. */
+    static Message withLeasesHidden(Message request, Message response) {
+        Message.Builder copy = response.toBuilder();
+        if (copy instanceof TxnResponse.Builder txn) {
+            forEachRange((TxnRequest) request, txn, EtcdDeviations::hideLeases);
+        } else if (copy instanceof RangeResponse.Builder range) {
+            hideLeases((RangeRequest) request, range);
+        } else if (copy instanceof RangeStreamResponse.Builder part) {
+            hideLeases((RangeRequest) request, part.getRangeResponseBuilder());
+        }
+        return copy.build();
+    }
+
+    private static void hideLeases(RangeRequest range, RangeResponse.Builder response) {
+        if (range.getKeysOnly() && range.getSortTarget() != RangeRequest.SortTarget.VALUE) {
+            response.getKvsBuilderList().forEach(KeyValue.Builder::clearLease);
+        }
     }
 
     private static boolean lacksSortOrder(RangeRequest range) {
@@ -130,20 +150,23 @@ final class EtcdDeviations {
         }
         Message.Builder copy = response.toBuilder();
         if (copy instanceof TxnResponse.Builder txn) {
-            hideTies((TxnRequest) request, txn);
+            forEachRange((TxnRequest) request, txn, EtcdDeviations::hideTies);
         } else if (copy instanceof RangeResponse.Builder range) {
             hideTies((RangeRequest) request, range);
         }
         return copy.build();
     }
 
-    private static void hideTies(TxnRequest txn, TxnResponse.Builder response) {
+    private static void forEachRange(
+            TxnRequest txn, TxnResponse.Builder response, BiConsumer<RangeRequest, RangeResponse.Builder> change) {
         for (int i = 0; i < response.getResponsesCount(); i++) {
             RequestOp step = response.getSucceeded() ? txn.getSuccess(i) : txn.getFailure(i);
             if (step.hasRequestTxn()) {
-                hideTies(step.getRequestTxn(), response.getResponsesBuilder(i).getResponseTxnBuilder());
+                forEachRange(
+                        step.getRequestTxn(), response.getResponsesBuilder(i).getResponseTxnBuilder(), change);
             } else if (step.hasRequestRange()) {
-                hideTies(step.getRequestRange(), response.getResponsesBuilder(i).getResponseRangeBuilder());
+                change.accept(
+                        step.getRequestRange(), response.getResponsesBuilder(i).getResponseRangeBuilder());
             }
         }
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.binnacle.etcd.api.CompactionRequest;
 import dev.binnacle.etcd.api.CompactionResponse;
+import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.WatchCancelRequest;
 import dev.binnacle.etcd.api.WatchCreateRequest;
 import dev.binnacle.etcd.api.WatchGrpc;
@@ -39,12 +40,15 @@ import java.util.stream.Stream;
 final class RealServer implements AutoCloseable {
     private static final int TIMEOUT_SECONDS = 20;
 
+    private final String etcdRelease;
     private final ManagedChannel channel;
     private final Map<Integer, RealCall> watchStreams = new HashMap<>();
     private long comparedCount;
     private boolean wasCompactedToZero;
 
-    RealServer(int port) {
+    /** @param etcdRelease such as 3.7.1; empty for Binnacle */
+    RealServer(int port, String etcdRelease) {
+        this.etcdRelease = etcdRelease;
         channel = NettyChannelBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
                 .usePlaintext()
                 .directExecutor()
@@ -59,6 +63,7 @@ final class RealServer implements AutoCloseable {
     void expect(MethodDescriptor<?, ?> method, List<Message> requests, List<Message> responses, Status status) {
         Message request = requests.get(0);
         if (EtcdDeviations.isKnownToBeWrong(method, request)
+                || (etcdRelease.startsWith("3.6.") && method.equals(KVGrpc.getRangeStreamMethod()))
                 || (wasCompactedToZero && EtcdDeviations.isWrongAfterCompactionToZero(request))) {
             return;
         }
@@ -75,7 +80,12 @@ final class RealServer implements AutoCloseable {
         for (; next instanceof Message response; next = call.take(request)) {
             actual.add(response);
         }
-        requireEqual(outcomeOf(request, responses, status), outcomeOf(request, actual, (Status) next), requests);
+        List<Message> expected = etcdRelease.startsWith("3.7.")
+                ? responses.stream()
+                        .map(each -> EtcdDeviations.withLeasesHidden(request, each))
+                        .toList()
+                : responses;
+        requireEqual(outcomeOf(request, expected, status), outcomeOf(request, actual, (Status) next), requests);
     }
 
     private static List<Object> outcomeOf(Message request, List<Message> responses, Status status) {

@@ -1,10 +1,10 @@
 package dev.binnacle.store.mvcc;
 
-import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.command.RangeQuery.Projection;
 import dev.binnacle.store.command.RangeQuery.RevisionBounds;
 import dev.binnacle.store.command.RangeQuery.Sort;
+import dev.binnacle.store.storage.RecordHead;
 
 /** Selects the records of a range from the index: it applies the filters, the order and the limit. */
 final class RangeSelection implements KeyTree.Visitor<KeyHistory> {
@@ -55,7 +55,17 @@ final class RangeSelection implements KeyTree.Visitor<KeyHistory> {
             keepFirst(RowOrder.byRank(ranks));
         }
         isTooLarge = rows.size() >= rowCountMax;
-        rows.addPut(key, change);
+        if (rows.isKeysOnly()) {
+            // The index has only the lease of the newest change.
+            long lease = index == history.size() - 1
+                    ? history.lease()
+                    : keys.read(change.main(), change.sub(), at).lease();
+            rows.addRecord(
+                    change.sub(),
+                    new RecordHead(key, change.createRevision(), change.main(), change.version(), 0, lease));
+        } else {
+            rows.addPut(change);
+        }
         if (!isInKeyOrder) {
             ranks.add(query.sort().isDescending() ? -rankOf(change) : rankOf(change));
         }
@@ -98,11 +108,8 @@ final class RangeSelection implements KeyTree.Visitor<KeyHistory> {
         return rows.select(order, (int) Math.min(limit, order.length));
     }
 
-    /** etcd shows the lease of a key without its value if it has read the record for a sort. */
     private byte[] valueOf(int row) {
-        MvccKeyValue record = keys.read(rows.mainAt(row), rows.subAt(row), at);
-        rows.setLease(row, record.lease());
-        return record.value();
+        return keys.read(rows.mainAt(row), rows.subAt(row), at).value();
     }
 
     boolean isTooLarge() {

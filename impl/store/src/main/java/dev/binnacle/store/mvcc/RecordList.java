@@ -44,14 +44,9 @@ final class RecordList implements StoredKeys {
                 : null;
     }
 
-    /** Adds a put. Without values it has no lease, which the index lacks for older changes. etcd omits it, too. */
-    void addPut(byte[] key, KeyHistory.Change change) {
-        if (keysOnly == null) {
-            addRow(change.main(), change.sub(), change.sizeBytes());
-        } else {
-            addRecord(
-                    change.sub(), new RecordHead(key, change.createRevision(), change.main(), change.version(), 0, 0));
-        }
+    /** For a list with values. */
+    void addPut(KeyHistory.Change change) {
+        addRow(change.main(), change.sub(), change.sizeBytes());
     }
 
     void addRecord(int sub, RecordHead head) {
@@ -87,13 +82,6 @@ final class RecordList implements StoredKeys {
             }
         }
         return selected;
-    }
-
-    /** For a list without values that shows the leases. */
-    void setLease(int row, long lease) {
-        if (keysOnly != null) {
-            keysOnly.leases.set(row, lease);
-        }
     }
 
     boolean isKeysOnly() {

@@ -3,6 +3,7 @@ package dev.binnacle.store.mvcc;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.CompactedException;
+import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.Principal;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreError;
@@ -114,6 +115,14 @@ record StoreView(
         } catch (CompactedException e) {
             return refused(StoreError.COMPACTED);
         }
+    }
+
+    @Override
+    public @Nullable MvccKeyValue indexedAt(byte[] key, long revision) {
+        KeyHistory.Change put = keys.putAt(key, revision);
+        return put == null
+                ? null
+                : new MvccKeyValue(key, put.createRevision(), put.main(), put.version(), new byte[0], 0);
     }
 
     @Override

@@ -101,7 +101,7 @@ public final class StoredEvents {
                 if (change.isDelete()) {
                     changes.addRecord(change.sub(), new RecordHead(next.key, 0, main, 0, 0, 0));
                 } else {
-                    changes.addPut(next.key, change);
+                    changes.addPut(change);
                 }
                 addPrevious(next.key, change.createRevision());
             }
@@ -147,7 +147,7 @@ public final class StoredEvents {
             if (before == null) {
                 previous.addAbsent();
             } else {
-                previous.addPut(key, before);
+                previous.addPut(before);
             }
         }
     }

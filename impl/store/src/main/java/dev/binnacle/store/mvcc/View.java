@@ -2,6 +2,7 @@ package dev.binnacle.store.mvcc;
 
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.Alarm;
+import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.Principal;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreError;
@@ -64,6 +65,14 @@ public interface View {
 
     /** Reads a range; the result is a {@link Result.Range} or {@link Result.Refused}. */
     StoreResponse range(RangeQuery query);
+
+    /**
+     * What the index knows of a key at a revision: neither its value nor its lease. It reads no record.
+     *
+     * @return null if the key did not exist then, or if that revision is compacted
+     */
+    @Nullable
+    MvccKeyValue indexedAt(byte[] key, long revision);
 
     /**
      * Executes a transaction that contains only reads; the result is a {@link Result.Txn} or {@link Result.Refused}.

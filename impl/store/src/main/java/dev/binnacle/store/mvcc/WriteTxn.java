@@ -153,7 +153,7 @@ final class WriteTxn {
             return null;
         }
         RecordList previous = new RecordList(state.backend, false);
-        previous.addPut(key, change);
+        previous.addPut(change);
         return budget.tryDefer(previous) ? previous : null;
     }
 

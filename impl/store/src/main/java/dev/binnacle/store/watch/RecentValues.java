@@ -56,21 +56,27 @@ final class RecentValues {
     /** The state of the key before the event; null if the key did not exist or that revision is compacted. */
     @Nullable
     MvccKeyValue previousOf(Event event, View view) {
-        MvccKeyValue indexed = readPrevious(event, view, RangeQuery.Projection.KEYS_ONLY);
+        MvccKeyValue indexed = indexedPrevious(event, view);
         MvccKeyValue recent = indexed == null ? null : take(indexed);
-        return indexed == null || recent != null ? recent : readPrevious(event, view, RangeQuery.Projection.FULL);
+        return indexed == null || recent != null ? recent : readPrevious(event, view);
     }
 
-    static @Nullable MvccKeyValue readPrevious(Event event, View view, RangeQuery.Projection projection) {
+    /** The same without value and lease. */
+    static @Nullable MvccKeyValue indexedPrevious(Event event, View view) {
+        return event.isCreate()
+                ? null
+                : view.indexedAt(event.kv().key(), event.kv().modRevision() - 1);
+    }
+
+    private static @Nullable MvccKeyValue readPrevious(Event event, View view) {
         RangeQuery query = new RangeQuery(
                 KeyRange.single(event.kv().key()),
                 event.kv().modRevision() - 1,
                 0,
                 RangeQuery.Sort.BY_KEY,
                 RangeQuery.RevisionBounds.NONE,
-                projection);
-        return !event.isCreate()
-                        && view.range(query).result() instanceof Result.Range range
+                RangeQuery.Projection.FULL);
+        return view.range(query).result() instanceof Result.Range range
                         && !range.kvs().isEmpty()
                 ? range.kvs().get(0)
                 : null;

@@ -6,7 +6,6 @@ import dev.binnacle.store.Invariant;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.Turns;
 import dev.binnacle.store.auth.AuthState;
-import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoredEvents;
 import dev.binnacle.store.mvcc.View;
@@ -107,9 +106,7 @@ public final class WatchHub {
             if (events.size() == 1 && !event.isDelete() && (withPrevious != null || unsyncedWithPreviousCount > 0)) {
                 recentValues.offer(
                         event.kv(),
-                        withPrevious != null
-                                ? withPrevious.previous()
-                                : RecentValues.readPrevious(event, view, RangeQuery.Projection.KEYS_ONLY));
+                        withPrevious != null ? withPrevious.previous() : RecentValues.indexedPrevious(event, view));
             }
         }
         groupsOfRevision.forEach(this::deliver);

@@ -276,15 +276,13 @@ public final class ModelStore {
             kept = kept.subList(0, (int) query.limit());
         }
         if (query.projection() == RangeQuery.Projection.KEYS_ONLY) {
-            boolean keepsLease = query.sort().target() == RangeQuery.Sort.Target.VALUE;
-            kept = kept.stream().map(kv -> keyOnly(kv, keepsLease)).toList();
+            kept = kept.stream().map(ModelStore::keyOnly).toList();
         }
         return new Result.Range(kept, hasMore, all.size());
     }
 
-    private static MvccKeyValue keyOnly(MvccKeyValue kv, boolean keepsLease) {
-        long lease = keepsLease ? kv.lease() : 0;
-        return new MvccKeyValue(kv.key(), kv.createRevision(), kv.modRevision(), kv.version(), EMPTY, lease);
+    private static MvccKeyValue keyOnly(MvccKeyValue kv) {
+        return new MvccKeyValue(kv.key(), kv.createRevision(), kv.modRevision(), kv.version(), EMPTY, kv.lease());
     }
 
     private static Comparator<MvccKeyValue> comparator(RangeQuery.Sort.Target target) {
