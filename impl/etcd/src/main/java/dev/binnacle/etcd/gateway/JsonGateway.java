@@ -133,12 +133,15 @@ public final class JsonGateway implements HttpService {
                             exchange,
                             responseWriter,
                             request.client().address())
-                    .start(metadata(request));
+                    .start(metadata(request, isWebSocket));
         }
     }
 
-    private static Metadata metadata(HttpRequest request) {
+    private static Metadata metadata(HttpRequest request, boolean isWebSocket) {
         Metadata metadata = new Metadata();
+        if (isWebSocket) {
+            TokenCookie.of(request).ifPresent(token -> metadata.put(AUTHORIZATION_KEY, token));
+        }
         for (Metadata.Key<String> key : FORWARDED_KEYS) {
             String value = request.headers().get(METADATA_PREFIX + key.name());
             if (!value.isEmpty()) {
