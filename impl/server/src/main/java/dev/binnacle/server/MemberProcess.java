@@ -19,6 +19,7 @@ import dev.binnacle.replication.config.Release;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.system.SystemClock;
 import dev.binnacle.server.jvm.HeapGrowthLimit;
+import dev.binnacle.server.jvm.StopSignals;
 import dev.binnacle.tls.HostNames;
 import dev.binnacle.tls.NativeCiphers;
 import java.io.PrintStream;
@@ -100,6 +101,7 @@ public final class MemberProcess {
         // Beside the opening of the log. If one of these fails, its first real use reports that.
         CompletableFuture<?> initialized = CompletableFuture.runAsync(
                         () -> {
+                            StopSignals.install();
                             RocksBackend.loadLibrary();
                             EtcdServer.warmUp();
                             readCryptoPolicy();
@@ -139,7 +141,7 @@ public final class MemberProcess {
         // Until then a signal ends the process at once: opening a large store cannot be interrupted.
         var unused = started.thenRun(() ->
                 Runtime.getRuntime().addShutdownHook(new Thread(() -> stopOnSignal(member, giveFilesToOwner), "stop")));
-        // After a signal, System.exit waits for the hook, and the process ends with the exit code of the signal.
+        // After a signal, System.exit waits for the hook, and the process ends by that signal.
         return member.termination().toCompletableFuture().join().exitCode();
     }
 
@@ -161,9 +163,6 @@ public final class MemberProcess {
             member.stop();
             termination.join();
             lastStep.run();
-            if (ProcessHandle.current().pid() == 1) {
-                Runtime.getRuntime().halt(ExitCodes.SUCCESS);
-            }
         }
     }
 

@@ -16,7 +16,7 @@ import picocli.CommandLine.ParameterException;
  *
  * <p>The exit codes are those of etcd: 0 after help, version or removal from the cluster; 1 if the flags are
  * incompatible or the member cannot start; 2 for an unknown or malformed flag, and if the member stopped because its
- * disk failed; 3 if the heap is full; 143 after SIGTERM and 130 after SIGINT (0 for both as process 1).
+ * disk failed; 3 if the heap is full; after SIGTERM or SIGINT it ends by that signal (with 0 as process 1).
  */
 @Command(
         name = "server",
