@@ -7,7 +7,8 @@ import java.util.Optional;
 
 /**
  * The cookie {@code token}, with which a websocket may log in, as in etcd. A browser adds it to the websockets of any
- * page, and CORS does not apply to them. So it does not count for a page of another origin, whatever {@code --cors} says.
+ * page, and CORS does not apply to them. So it does not count for a page of another origin, whatever {@code --cors}
+ * says.
  */
 final class TokenCookie {
     private TokenCookie() {}

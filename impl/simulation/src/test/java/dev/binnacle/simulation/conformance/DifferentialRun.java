@@ -2,7 +2,10 @@ package dev.binnacle.simulation.conformance;
 
 import java.util.List;
 
-/** Usage: {@code DifferentialRun STEPS SEED PORT[=ETCD_RELEASE]...}, with new servers on 127.0.0.1. Exits with 1 at a difference. */
+/**
+ * Usage: {@code DifferentialRun STEPS SEED PORT[=ETCD_RELEASE]...}, with new servers on 127.0.0.1. Exits with 1 at a
+ * difference.
+ */
 public final class DifferentialRun {
     private DifferentialRun() {}
 
