@@ -44,6 +44,16 @@ final class Http2PartWriter implements PartWriter {
 
     @Override
     public void write(ByteBuf part, boolean isLast, Consumer<Boolean> onWritten) {
+        if (isUnary) {
+            writeNow(part, isLast, onWritten);
+            return;
+        }
+        // An earlier message may still be in gRPC's own queue. If it was sent during a flush of that queue, the task
+        // that writes it can be behind the present one, and would put it into the middle of this message.
+        context.executor().execute(() -> writeNow(part, isLast, onWritten));
+    }
+
+    private void writeNow(ByteBuf part, boolean isLast, Consumer<Boolean> onWritten) {
         if (!isOpen()) {
             part.release();
             onWritten.accept(false);
