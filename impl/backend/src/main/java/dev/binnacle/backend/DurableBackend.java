@@ -1,11 +1,13 @@
 package dev.binnacle.backend;
 
+import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.storage.AppliedState;
 import dev.binnacle.statemachine.storage.BackendException;
 import dev.binnacle.statemachine.storage.CopyStream;
 import dev.binnacle.statemachine.storage.DurableState;
 import dev.binnacle.statemachine.storage.ReceivedSnapshot;
 import dev.binnacle.store.cluster.ClusterMembership;
+import dev.binnacle.store.mvcc.RestoredRevision;
 import dev.binnacle.store.storage.StorageBackend;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
@@ -44,6 +46,13 @@ public interface DurableBackend extends StorageBackend, DurableState {
     @Override
     default boolean hasContents() {
         return RestoredHistory.hasContents(this);
+    }
+
+    @Override
+    default boolean needsUnusedTerm() {
+        return RestoredRevision.isProvisional(this)
+                || (applied().members().stream().noneMatch(ClusterMember::hasStarted)
+                        && RestoredRevision.isAboveAllWrites(this));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.binnacle.backend;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.mvcc.KeySpace;
+import dev.binnacle.store.mvcc.RestoredRevision;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.storage.StorageBackend;
@@ -55,6 +56,9 @@ public final class RestoredHistory {
             return true;
         });
         TABLES.forEach(table -> backend.forEach(table, (key, value) -> digest.update(key)));
+        if (RestoredRevision.isProvisional(backend)) {
+            add(digest, 1); // a release that cannot raise the revision computes another history, and is refused
+        }
         return ByteBuffer.wrap(digest.digest()).getLong() | 1;
     }
 

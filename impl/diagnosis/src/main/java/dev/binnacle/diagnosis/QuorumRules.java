@@ -100,7 +100,8 @@ record QuorumRules(ObservedCluster cluster, LinkRules links, MemberRules members
         return finding.because(evidence)
                 .advising(
                         advice + "from " + survivor.get().name()
-                                + ", which has the newest log: stop all members, keep a copy of each data dir, and start only that member, once with --force-new-cluster.",
+                                + ", which has the newest log: start all members with --initial-cluster-state=auto and --initial-restore=member:"
+                                + survivor.get().name() + "@TIME, where TIME is the present time.",
                         "");
     }
 

@@ -16,17 +16,21 @@ final class ClusterVersionProposer implements StoreObserver {
     private final ConsensusState state;
     private final Consumer<Command> proposer;
     private final RootPassword rootPassword;
+    private final ProvisionalRevision revision;
     private long appliedTerm;
     private boolean isSet;
 
-    private ClusterVersionProposer(ConsensusState state, Consumer<Command> proposer, RootPassword rootPassword) {
+    private ClusterVersionProposer(
+            ConsensusState state, Consumer<Command> proposer, RootPassword rootPassword, ProvisionalRevision revision) {
+        this.revision = revision;
         this.rootPassword = rootPassword;
         this.state = state;
         this.proposer = proposer;
     }
 
-    static void register(NodeContext node, RootPassword rootPassword) {
-        ClusterVersionProposer version = new ClusterVersionProposer(node.state(), node::proposeAsRoot, rootPassword);
+    static void register(NodeContext node, RootPassword rootPassword, ProvisionalRevision revision) {
+        ClusterVersionProposer version =
+                new ClusterVersionProposer(node.state(), node::proposeAsRoot, rootPassword, revision);
         node.store().addObserver(version);
         node.store().timers().repeat(RETRY, () -> version.propose(node.store().view()));
     }
@@ -44,11 +48,17 @@ final class ClusterVersionProposer implements StoreObserver {
     private boolean propose(View view) {
         isSet |= view.clusterVersion().compareTo(EtcdVersion.CLUSTER) >= 0;
         if (!isSet && state.isLeader() && !view.members().isEmpty()) {
-            proposer.accept(
-                    rootPassword.isDue(view)
-                            ? rootPassword.nextCommand(view.authState())
-                            : new Command.SetClusterVersion(EtcdVersion.CLUSTER));
+            proposer.accept(nextCommand(view));
         }
         return !isSet;
+    }
+
+    private Command nextCommand(View view) {
+        if (revision.isDue()) {
+            return revision.command(view);
+        }
+        return rootPassword.isDue(view)
+                ? rootPassword.nextCommand(view.authState())
+                : new Command.SetClusterVersion(EtcdVersion.CLUSTER);
     }
 }

@@ -34,6 +34,7 @@ final class StoreService implements Service {
     private final @Nullable MemberBackup backup;
     private final LocalMember localMember;
     private final RootPassword rootPassword;
+    private final ProvisionalRevision revision;
 
     /** @param journal null without a continuous backup */
     StoreService(
@@ -54,7 +55,8 @@ final class StoreService implements Service {
         this.corruptionChecks = new CorruptionChecks(context);
         this.backup = journal == null ? null : new MemberBackup(context, journal, replica.dataDir());
         this.rootPassword = new RootPassword(context, environment.random());
-        ClusterVersionProposer.register(context, rootPassword);
+        this.revision = new ProvisionalRevision(context);
+        ClusterVersionProposer.register(context, rootPassword, revision);
         environment.addMonitors(context);
         NodeMetrics.register(context, replica.membership());
         StoreMetrics metrics = new StoreMetrics(context.metrics(), context.store());
@@ -105,7 +107,7 @@ final class StoreService implements Service {
 
     @Override
     public boolean mayServeBeforeReady() {
-        return !rootPassword.isDue(context.store().view());
+        return !revision.isDue() && !rootPassword.isDue(context.store().view());
     }
 
     @Override

@@ -32,6 +32,7 @@ import picocli.CommandLine.Parameters;
             "Writes the data of a stopped member into a snapshot, as 'etcdctl snapshot save' does with a running one.",
             "Both 'etcdutl snapshot restore' and 'binnacle restore' read it.",
             "The data dir, of Binnacle or of etcd, stays as it is. A scratch folder beside FILE is used meanwhile.",
+            "It also reads a running member of Binnacle whose log stands still, such as one without a majority.",
             "With --to-etcd, it turns the data dir itself into one of etcd.",
             ""
         },

@@ -97,7 +97,8 @@ public final class RestoreCommand extends DataDirCommand {
     @Option(
             names = "--mark-compacted",
             description =
-                    "Mark all revisions of the snapshot as compacted, so that watches that start there are cancelled.")
+                    "Mark all revisions of the snapshot as compacted, so that watches that start there are cancelled."
+                            + " Without --bump-revision, the cluster takes a revision from the clock that no client has seen.")
     private boolean marksCompacted;
 
     public RestoreCommand() {
@@ -118,6 +119,10 @@ public final class RestoreCommand extends DataDirCommand {
             Output output =
                     contents -> file == null ? toDataDir(contents, config, bump) : toSnapshot(contents, file, bump);
             Copied restored = restore(output, flags);
+            if (bump.revisionCount() > 0 && !bump.followsClock()) {
+                err().println("note: a second restore with this --bump-revision would use the same revisions again;"
+                        + " --mark-compacted alone never does");
+            }
             out().printf(
                             "restored %,d records up to revision %d into %s%n",
                             restored.recordCount(),
@@ -147,11 +152,7 @@ public final class RestoreCommand extends DataDirCommand {
         if (!revisionBump.matches("[0-9]{1,18}")) {
             throw new StartException("--bump-revision takes a number of revisions, not '" + revisionBump + "'");
         }
-        long revisionCount = Long.parseLong(revisionBump);
-        if (marksCompacted && revisionCount == 0) {
-            throw new StartException("--mark-compacted needs --bump-revision: the newest revision cannot be compacted");
-        }
-        return revisionCount;
+        return Long.parseLong(revisionBump);
     }
 
     /** Restores as the command does without options, but leaves the log and the output of this process alone. */
@@ -174,7 +175,10 @@ public final class RestoreCommand extends DataDirCommand {
             throws IOException, StartException {
         SnapshotFile.requireAbsent(file);
         return new ScratchDatabase(file.toAbsolutePath().resolveSibling("")).withBackend(backend -> {
-            Copied copied = SnapshotRestore.copy(contents, backend, bump);
+            Copied copied = bump.followsClock()
+                    ? SnapshotRestore.atTime(contents, System.currentTimeMillis(), 0)
+                            .copyTo(backend)
+                    : SnapshotRestore.copy(contents, backend, bump);
             KeySpace keySpace = KeySpace.open(backend, StoreConfig.DEFAULT);
             keySpace.markApplied(Math.max(copied.appliedIndex(), 1), 1);
             boolean hasMore = true;

@@ -18,6 +18,7 @@ import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.datadir.restore.InitialRestore;
+import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.replication.system.SystemClock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -310,5 +311,58 @@ class BackupCommandTest {
             assertThatThrownBy(() -> founding(backup(), "file://" + backup() + moment))
                     .hasMessageContaining("must end with @ and a point");
         }
+    }
+
+    /** Adds a timeline with one empty base and a writer of its own to the backup in {@code shared}. */
+    private Path addTimeline(int number, boolean hasOwnFlags, long timeMs) throws Exception {
+        Path shared = Files.createDirectories(directory.resolve("shared"));
+        BackupKey key = BackupKey.read(directory.resolve("key").toString());
+        long ownId = InitialState.ofNewCluster(
+                        ConfigLoader.load(Map.of(), Map.of()).config().replica())
+                .identity()
+                .clusterId();
+        try (BackupTarget target = BackupUrl.parse(shared.toString()).open()) {
+            Timeline timeline =
+                    new Timeline("00000" + number + "-00000000", hasOwnFlags ? ownId : 1, false, timeMs, key.id());
+            timeline.write(target);
+            TimelineFolder folder = new TimelineFolder(target, timeline, key);
+            folder.writeEmpty(TimelineFolder.nameOfWriter(number));
+            new EffectWriter(folder, 1, 1, new EffectCodec(), new Random(1))
+                    .finish(new BackupFile.Base(new Point(1, 1, timeMs), 0, 0));
+        }
+        return shared;
+    }
+
+    @Test
+    void the_advice_passes_over_the_later_timeline_of_another_cluster_and_works_once() throws Exception {
+        addTimeline(1, true, 1_000);
+        Path shared = addTimeline(2, false, 9_000_000);
+
+        String value = founding(shared, "").obstacle().orElseThrow().replaceFirst(".*--initial-restore=", "");
+
+        assertThat(value).contains("@000001-");
+        assertThat(founding(shared, value).obstacle()).isEmpty();
+        addTimeline(3, true, 10_000_000);
+        assertThat(founding(shared, value).obstacle().orElseThrow()).containsPattern("--initial-restore=\\S+@000003-");
+    }
+
+    @Test
+    void the_advice_chooses_nothing_if_a_drill_with_the_same_flags_may_have_written_last() throws Exception {
+        addTimeline(1, true, 1_000);
+        Path shared = addTimeline(2, true, 9_000);
+
+        assertThat(founding(shared, "").obstacle().orElseThrow())
+                .contains("@000001-", "@000002-")
+                .doesNotContain("--initial-restore=");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "member:default, the present time",
+        "member:default@1970-01-01T00:00:00Z, the present time",
+        "member:other@2026-03-04T09:15:00Z, does not list"
+    })
+    void a_survivor_needs_a_listed_name_and_a_time(String value, String message) {
+        assertThatThrownBy(() -> founding(backup(), value)).hasMessageContaining(message);
     }
 }

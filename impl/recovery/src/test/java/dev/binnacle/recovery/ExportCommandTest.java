@@ -166,4 +166,15 @@ class ExportCommandTest {
         assertThat(output).contains(file + " exists");
         assertThat(file).hasContent("precious");
     }
+
+    @Test
+    void a_running_member_whose_log_stands_still_is_exported() throws Exception {
+        try (StoppedMember running = StoppedMember.open(movedWithOneLaterWrite().config())) {
+            assertThat(run("export", directory.resolve("back.db").toString(), "--data-dir=" + directory))
+                    .as(output)
+                    .isZero();
+
+            assertThat(output).contains("exported revision " + running.view().revision());
+        }
+    }
 }

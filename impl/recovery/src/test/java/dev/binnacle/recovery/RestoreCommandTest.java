@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.backend.BackendConfig;
 import dev.binnacle.backend.RocksBackend;
+import dev.binnacle.backup.format.TableChange;
+import dev.binnacle.backup.read.StateBuilder;
 import dev.binnacle.cli.Main;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.storage.CopyStream;
@@ -14,7 +16,9 @@ import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.auth.AuthStore;
 import dev.binnacle.store.command.AuthCommand;
+import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.KeySpace;
+import dev.binnacle.store.mvcc.RestoredRevision;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.storage.StorageBackend.Table;
@@ -94,6 +98,7 @@ class RestoreCommandTest {
             assertThat(view.members()).extracting(ClusterMember::name).containsExactly("default");
             assertThat(view.appliedIndex()).isEqualTo(500);
             assertThat(backend.appliedTerm()).isEqualTo(4);
+            assertThat(backend.needsUnusedTerm()).isFalse();
         }
     }
 
@@ -129,6 +134,7 @@ class RestoreCommandTest {
             View view = KeySpace.open(backend, StoreConfig.DEFAULT).view();
             assertThat(view.revision()).isEqualTo(1011);
             assertThat(view.compactRevision()).isEqualTo(1011);
+            assertThat(backend.needsUnusedTerm()).isTrue();
         }
     }
 
@@ -192,7 +198,24 @@ class RestoreCommandTest {
         assertThat(output).contains("flag provided but not defined: --no-such-flag");
         assertThat(restore("--bump-revision=many")).isEqualTo(1);
         assertThat(output).contains("--bump-revision takes a number");
-        assertThat(restore("--mark-compacted")).isEqualTo(1);
-        assertThat(output).contains("--mark-compacted needs --bump-revision");
+    }
+
+    @Test
+    void a_revision_from_the_clock_is_kept_without_a_record_and_is_raised_once_to_a_later_time() throws Exception {
+        long earlier = RestoredRevision.after(11, 1_800_000_000_000L);
+        backUp(backend -> new StateBuilder(backend).onTableChange(TableChange.ofCompaction(0, 0, earlier)));
+
+        assertThat(restore("--mark-compacted")).as(output).isZero();
+
+        try (RocksBackend backend = RocksBackend.open(dataDir.resolve("member/kv"), CONFIG)) {
+            KeySpace keySpace = KeySpace.open(backend, StoreConfig.DEFAULT);
+            assertThat(keySpace.view().revision()).isEqualTo(earlier + 1);
+            keySpace.apply(501, 5, new Command.RaiseRevision(earlier + 1_000));
+            keySpace.apply(502, 5, new Command.RaiseRevision(earlier + 2_000));
+        }
+        try (RocksBackend backend = RocksBackend.open(dataDir.resolve("member/kv"), CONFIG)) {
+            View view = KeySpace.open(backend, StoreConfig.DEFAULT).view();
+            assertThat(view.revision()).isEqualTo(view.compactRevision()).isEqualTo(earlier + 1_000);
+        }
     }
 }

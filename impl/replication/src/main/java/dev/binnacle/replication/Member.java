@@ -7,6 +7,7 @@ import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.healing.ReplacementRequest;
 import dev.binnacle.replication.membership.Bootstrap;
+import dev.binnacle.replication.membership.SurvivorRestore;
 import dev.binnacle.replication.peer.PeerClient;
 import dev.binnacle.replication.runtime.Worker;
 import dev.binnacle.replication.storage.DataDirRecord;
@@ -19,6 +20,7 @@ import dev.binnacle.replication.storage.StorageOpener;
 import dev.binnacle.statemachine.storage.BackendException;
 import dev.binnacle.statemachine.storage.DurableState;
 import dev.binnacle.statemachine.storage.ReopeningNeededException;
+import dev.binnacle.statemachine.storage.RestoreClock;
 import dev.binnacle.wal.format.WalException;
 import java.io.IOException;
 import java.net.URI;
@@ -174,12 +176,43 @@ public final class Member<D extends DurableState> {
     }
 
     private void open() throws IOException, StartException {
+        SurvivorRestore restore = environment.initialData().fromSurvivor().orElse(null);
+        if (restore != null) {
+            restore.resume();
+        }
         Optional<MemberStorage<D>> storage = opener.open();
-        if (storage.isPresent()) {
+        if (storage.isPresent()
+                && restore != null
+                && restore.isOutdated(storage.get().recovered().hardState().term())) {
+            setOutdatedDataAside(storage.get(), restore);
+        } else if (storage.isPresent()) {
+            if (restore != null) {
+                LOG.info("--initial-restore has no effect: by its term, this data was restored after that time");
+            }
             run(storage.get());
         } else {
             then(environment.network().discoverMembers(), this::findCluster);
         }
+    }
+
+    private void setOutdatedDataAside(MemberStorage<D> storage, SurvivorRestore restore)
+            throws IOException, StartException {
+        try {
+            if (restore.survivorName().equals(config.cluster().memberName())) {
+                var unused = storage.backend().contentHash(); // finds damage before the others give way
+            }
+        } finally {
+            storage.close();
+        }
+        bootstrap(
+                config,
+                search -> search.awaitTurn(restore, environment.initialData().source()),
+                turn -> {
+                    if (turn.isPresent()) {
+                        restore.setAside();
+                    }
+                    attempt(this::open);
+                });
     }
 
     private void findCluster(ReplicaConfig found) throws IOException, StartException {
@@ -238,7 +271,10 @@ public final class Member<D extends DurableState> {
         });
     }
 
-    private void run(MemberStorage<D> storage) {
+    private void run(MemberStorage<D> opened) {
+        MemberStorage<D> storage = opened.backend().needsUnusedTerm()
+                ? opened.withTermAtLeast(RestoreClock.termAt(environment.clock().wallTimeMs()))
+                : opened;
         runningId = storage.dataDir().id();
 
         MemberRun started = MemberRun.assemble(config, environment, application, storage);

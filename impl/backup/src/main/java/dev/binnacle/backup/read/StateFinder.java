@@ -66,6 +66,34 @@ public final class StateFinder {
         return new Found(replay, List.copyOf(finder.warnings));
     }
 
+    /** As {@link #find}, for the newest state of these timelines. */
+    public static Found findNewest(Catalog catalog, List<TimelineFolder> timelines, long nowMs) throws IOException {
+        StateFinder finder = new StateFinder(catalog, nowMs, ReadOptions.ON_THIS_THREAD);
+        Replay replay = finder.find(new Moment.Newest(), timelines);
+        return new Found(replay, List.copyOf(finder.warnings));
+    }
+
+    /**
+     * Whether the cluster that has written last went on after all others are known to have ended. An idle cluster
+     * writes nothing between its heartbeats. Each timeline must have a base.
+     */
+    public static boolean haveClearOrder(Catalog catalog, List<TimelineFolder> timelines, long nowMs)
+            throws IOException {
+        List<Span> spans = new StateFinder(catalog, nowMs, ReadOptions.ON_THIS_THREAD).spansOf(timelines);
+        Span latest = Collections.max(spans, Comparator.comparingLong(Span::endMs));
+        for (Span other : spans) {
+            boolean hasEnded = other.overlaps(latest)
+                    ? latest.endMs - other.endMs >= OUTLIVED_MS
+                    : other.silentUntilMs() < latest.endMs;
+            if (!hasEnded
+                    && !other.equals(latest)
+                    && Collections.disjoint(other.folder.writers(), latest.folder.writers())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** The timeline that was written last, of those that have a base. */
     public static Optional<TimelineFolder> newestTimeline(Catalog catalog, long nowMs) throws IOException {
         StateFinder finder = new StateFinder(catalog, nowMs, ReadOptions.ON_THIS_THREAD);

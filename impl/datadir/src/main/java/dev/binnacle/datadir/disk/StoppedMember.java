@@ -18,6 +18,7 @@ import dev.binnacle.statemachine.file.DirectoryLock;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.storage.BackendException;
 import dev.binnacle.statemachine.storage.CopyStream;
+import dev.binnacle.statemachine.storage.LogPosition;
 import dev.binnacle.store.command.CommandCodec;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
@@ -31,17 +32,22 @@ import dev.binnacle.wal.log.RecoveredLog;
 import dev.binnacle.wal.log.WalConfig;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The data of a member that does not run, with all entries that are known to be committed. Opening it applies those
  * entries that the database does not have yet, as a start of the member does.
  */
 public final class StoppedMember implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(StoppedMember.class);
+
     private final RecoveredLog log;
     private final DurableBackend backend;
     private final Label label;
@@ -85,15 +91,12 @@ public final class StoppedMember implements AutoCloseable {
 
     private static <T> T read(MemberConfig config, DataDir dataDir, Path scratch, Reading<T> reading)
             throws IOException, StartException {
-        WalIdentity identity = ChronicleLog.identityOf(dataDir.log()).orElseThrow(() -> noData(config));
-        Closeable lock = DirectoryLock.tryShared(dataDir.log())
-                .orElseThrow(() -> new StartException("a member is already running on " + dataDir.root()
-                        + "; use 'etcdctl snapshot save', or stop the member first"));
+        Closeable lock = DirectoryLock.tryShared(dataDir.log()).orElse(null);
+        if (lock == null) {
+            return readRunning(config, dataDir, scratch, reading);
+        }
         try (lock) {
-            FoundLog found = ChronicleLog.read(WalConfig.of(dataDir.log(), identity));
-            if (found.content().lastIndex() == 0) {
-                throw noData(config);
-            }
+            FoundLog found = readLog(config, dataDir);
             ClosedDatabase database = new ClosedDatabase(dataDir.database());
             WholeState.require(found, database.check().inLog(), dataDir.paths());
             try (DurableBackend copy = database.openCopyIn(scratch.resolve("kv"), StoreFiles.backendConfig(config))) {
@@ -101,6 +104,54 @@ public final class StoppedMember implements AutoCloseable {
                 member.applyCommitted();
                 return reading.apply(member);
             }
+        }
+    }
+
+    private static FoundLog readLog(MemberConfig config, DataDir dataDir) throws IOException, StartException {
+        WalIdentity identity = ChronicleLog.identityOf(dataDir.log()).orElseThrow(() -> noData(config));
+        FoundLog found = ChronicleLog.read(WalConfig.of(dataDir.log(), identity));
+        if (found.content().lastIndex() == 0) {
+            throw noData(config);
+        }
+        return found;
+    }
+
+    /** Nobody can log in to a member without a majority. But its log stands still, so its files can be read. */
+    private static <T> T readRunning(MemberConfig config, DataDir dataDir, Path scratch, Reading<T> reading)
+            throws IOException, StartException {
+        String refusal = "a member is already running on " + dataDir.root()
+                + ", and changes its files; use 'etcdctl snapshot save', or stop the member first";
+        try (StoppedMember member = copyWithWholeLog(config, dataDir, scratch.resolve("kv"))) {
+            RecoveredLog now = readLog(config, dataDir).content();
+            if (now.lastIndex() != member.log.lastIndex()
+                    || !now.hasEntry(member.backend.appliedIndex(), member.backend.appliedTerm())) {
+                throw new StartException(refusal);
+            }
+            LOG.warn(
+                    "the member still runs; the snapshot has all writes in its log, also unconfirmed ones, and no later one");
+            return reading.apply(member);
+        } catch (NoSuchFileException | WalException | BackendException | DataLostException e) {
+            throw new StartException(refusal, e);
+        }
+    }
+
+    /**
+     * Opens a working copy of the database in {@code target}, with every entry of the log. A survivor cannot know which
+     * of its last entries a majority has acknowledged. The copy needs the data dir, which stays as it is.
+     */
+    public static StoppedMember copyWithWholeLog(MemberConfig config, DataDir dataDir, Path target)
+            throws IOException, StartException {
+        FoundLog found = readLog(config, dataDir);
+        DurableBackend copy =
+                new ClosedDatabase(dataDir.database()).openCopyIn(target, StoreFiles.backendConfig(config));
+        try {
+            WholeState.require(found, new LogPosition(copy.appliedIndex(), copy.appliedTerm()), dataDir.paths());
+            StoppedMember member = new StoppedMember(found.content(), copy, Label.NONE, () -> {});
+            member.applyThrough(found.content().lastIndex());
+            return member;
+        } catch (RuntimeException e) {
+            copy.close();
+            throw e;
         }
     }
 
@@ -145,6 +196,10 @@ public final class StoppedMember implements AutoCloseable {
     }
 
     private void applyCommitted() {
+        applyThrough(log.hardState().commitIndex());
+    }
+
+    private void applyThrough(long commitIndex) {
         backend.clear(StorageBackend.Table.BACKUP_JOURNAL);
         if (!log.hasEntry(backend.appliedIndex(), backend.appliedTerm())) {
             return; // the database is a snapshot that has replaced this log
@@ -152,7 +207,7 @@ public final class StoppedMember implements AutoCloseable {
         for (Entry entry : log.entries()) {
             // The entries may change the voters, so this is decided for each of them.
             boolean isNext = entry.index() == keySpace.appliedIndex() + 1;
-            if (isNext && (entry.index() <= log.hardState().commitIndex() || isOnlyVoter())) {
+            if (isNext && (entry.index() <= commitIndex || isOnlyVoter())) {
                 apply(entry);
             }
         }

@@ -62,7 +62,7 @@ public final class EtcdDatabase implements AutoCloseable {
     }
 
     /** Of the newest compaction that was begun; 0 if there was none. */
-    long compactRevision() {
+    public long compactRevision() {
         byte[] revision = meta.getOrDefault("scheduledCompactRev", meta.get("finishedCompactRev"));
         return revision == null ? 0 : EtcdRecordCodec.mainRevision(revision);
     }

@@ -2,19 +2,21 @@ package dev.binnacle.datadir.restore;
 
 import dev.binnacle.backup.format.BackupKey;
 import dev.binnacle.backup.format.Timeline;
+import dev.binnacle.backup.format.TimelineFolder;
 import dev.binnacle.backup.location.BackupTarget;
 import dev.binnacle.backup.location.BackupUrl;
 import dev.binnacle.backup.read.Catalog;
 import dev.binnacle.backup.read.Moment;
 import dev.binnacle.backup.read.ReadOptions;
-import dev.binnacle.backup.read.Run;
 import dev.binnacle.backup.read.StateFinder;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.RestoreSource;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.membership.InitialData;
+import dev.binnacle.replication.membership.SurvivorRestore;
 import dev.binnacle.replication.runtime.Clock;
 import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.statemachine.members.ClusterMember;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -32,9 +34,6 @@ import org.slf4j.LoggerFactory;
 public final class InitialRestore implements InitialData {
     private static final Logger LOG = LoggerFactory.getLogger(InitialRestore.class);
 
-    /** Clients outlive the cluster. They must never see a revision again, and their watches must end. */
-    private static final SnapshotRestore.RevisionBump BUMP = new SnapshotRestore.RevisionBump(1_000_000_000, true);
-
     private final MemberConfig config;
 
     private final Clock clock;
@@ -51,7 +50,31 @@ public final class InitialRestore implements InitialData {
     }
 
     @Override
+    public Optional<SurvivorRestore> fromSurvivor() {
+        return outdatedFiles().map(files -> files);
+    }
+
+    private Optional<OutdatedFiles> outdatedFiles() {
+        return config.cluster()
+                .restore()
+                .flatMap(source -> source.decidedAt().map(time -> new OutdatedFiles(config, source.location(), time)));
+    }
+
+    @Override
     public Optional<String> obstacle() throws IOException {
+        OutdatedFiles outdated = outdatedFiles().orElse(null);
+        if (outdated == null) {
+            return obstacleOfBackup();
+        }
+        return outdated.awaitsRestore()
+                ? Optional.empty()
+                : obstacleOfBackup()
+                        .or(
+                                () -> Optional.of(
+                                        "--initial-restore asks for the data of this member, which has none. Mount its volume, or change that flag"));
+    }
+
+    private Optional<String> obstacleOfBackup() throws IOException {
         if (config.backup().isEmpty()) {
             return Optional.empty();
         }
@@ -77,38 +100,69 @@ public final class InitialRestore implements InitialData {
             return false;
         }
         try (BackupTarget target = BackupUrl.parse(source.location()).open()) {
-            Timeline restored =
-                    find(target, source.moment().get()).replay().run().folder().timeline();
+            Timeline restored = find(catalogOf(target), source.moment().get())
+                    .replay()
+                    .run()
+                    .folder()
+                    .timeline();
             return timelines.contains(restored.name())
-                    && restored.number() == Timeline.numberOf(timelines.get(timelines.size() - 1));
+                    && (restored.number() == Timeline.numberOf(timelines.get(timelines.size() - 1))
+                            || areLaterOnesOfOtherClusters(restored, timelines, target));
+        }
+    }
+
+    /** A restore with these flags would have begun a timeline with their id. */
+    private boolean areLaterOnesOfOtherClusters(Timeline restored, List<String> timelines, BackupTarget target)
+            throws IOException {
+        long clusterId = clusterIdOfFlags();
+        if (restored.clusterId() != clusterId) {
+            return false;
+        }
+        List<String> ofOthers = catalogOf(target).timelines().stream()
+                .map(TimelineFolder::timeline)
+                .filter(timeline -> timeline.isDescribed() && timeline.clusterId() != clusterId)
+                .map(Timeline::name)
+                .toList();
+        return timelines.stream()
+                .filter(name -> Timeline.numberOf(name) > restored.number())
+                .allMatch(ofOthers::contains);
+    }
+
+    private long clusterIdOfFlags() throws IOException {
+        try {
+            return InitialState.ofNewCluster(config.replica()).identity().clusterId();
+        } catch (StartException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 
     private String offerRestore(BackupTarget target) {
         try {
-            Run run = find(target, new Moment.Newest()).replay().run();
-            return "restore its last state, " + run.last().describe() + ", with --initial-restore=" + target.url() + "@"
-                    + Moment.AtPoint.of(run.folder(), run.last()).token();
+            return new RestoreAdvice(catalogOf(target), clusterIdOfFlags(), clock.wallTimeMs()).text();
         } catch (IOException e) {
             return "name a state of it with --initial-restore (" + e.getMessage() + ")";
         }
     }
 
-    private StateFinder.Found find(BackupTarget target, Moment moment) throws IOException {
+    private StateFinder.Found find(Catalog catalog, Moment moment) throws IOException {
+        return StateFinder.find(catalog, moment, "", clock.wallTimeMs(), ReadOptions.ON_THIS_THREAD);
+    }
+
+    private Catalog catalogOf(BackupTarget target) throws IOException {
         BackupKey key = BackupKey.read(config.backup()
                 .map(MemberConfig.BackupSettings::keyFile)
                 .orElseGet(() -> config.cluster().restore().orElseThrow().keyFile()));
-        return StateFinder.find(Catalog.read(target, key), moment, "", clock.wallTimeMs(), ReadOptions.ON_THIS_THREAD);
+        return Catalog.read(target, key);
     }
 
     @Override
     public void restore(List<ClusterMember> members, DataDirRecord record) throws IOException {
         RestoreSource source = config.cluster().restore().orElseThrow();
-        SnapshotRestore.Output output = contents -> SnapshotRestore.toDataDir(contents, config, members, record, BUMP);
+        SnapshotRestore.Output output = contents ->
+                SnapshotRestore.toDataDir(contents, config, members, record, SnapshotRestore.RevisionBump.NONE);
         try {
-            SnapshotRestore.Copied copied = source.moment().isPresent()
-                    ? replay(source, output)
-                    : output.write(new SnapshotFile(Path.of(source.location()), false));
+            SnapshotRestore.Copied copied =
+                    source.moment().isPresent() ? replay(source, output) : output.write(contentsOfFiles(source));
             LOG.info(
                     "restored {} records of {}; the revision is now {}",
                     copied.recordCount(),
@@ -121,12 +175,32 @@ public final class InitialRestore implements InitialData {
         }
     }
 
+    private SnapshotRestore.Contents contentsOfFiles(RestoreSource source) {
+        OutdatedFiles outdated = outdatedFiles().orElse(null);
+        if (outdated == null) {
+            return SnapshotRestore.atTime(new SnapshotFile(Path.of(source.location()), false), clock.wallTimeMs(), 0);
+        }
+        // If the clock has stepped back, the restored data must still not count as outdated.
+        return SnapshotRestore.atTime(
+                outdated, Math.max(clock.wallTimeMs(), outdated.decidedAt().toEpochMilli()), 0);
+    }
+
     private SnapshotRestore.Copied replay(RestoreSource source, SnapshotRestore.Output output)
             throws IOException, StartException {
         try (BackupTarget target = BackupUrl.parse(source.location()).open()) {
-            StateFinder.Found found = find(target, source.moment().orElseThrow());
+            Catalog catalog = catalogOf(target);
+            StateFinder.Found found = find(catalog, source.moment().orElseThrow());
             found.warnings().forEach(LOG::warn);
-            return new BackupContents(found.replay()).writeTo(output, LOG::warn);
+            long usedRevision = catalog.timelines().stream()
+                    .flatMap(folder -> catalog.runsOf(folder).stream())
+                    .mapToLong(run -> run.last().revision())
+                    .max()
+                    .orElse(0);
+            return new BackupContents(found.replay())
+                    .writeTo(
+                            contents ->
+                                    output.write(SnapshotRestore.atTime(contents, clock.wallTimeMs(), usedRevision)),
+                            LOG::warn);
         }
     }
 }

@@ -44,8 +44,10 @@ public record SnapshotFile(Path file, boolean skipsHashCheck) implements Snapsho
         try (EtcdDatabase snapshot = new EtcdDatabase(open())) {
             snapshot.requireKnownFormat();
             EtcdDatabase.CopiedRecords copied = snapshot.copyTo(database);
+            // After an earlier restore, no record need have the current revision.
+            long revision = Math.max(copied.lastRevision(), snapshot.compactRevision());
             return new SnapshotRestore.Copied(
-                    copied.count(), copied.lastRevision(), snapshot.appliedIndex(), snapshot.appliedTerm());
+                    copied.count(), revision, snapshot.appliedIndex(), snapshot.appliedTerm());
         }
     }
 

@@ -14,8 +14,10 @@ import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.statemachine.file.DurableFiles;
 import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.storage.RestoreClock;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.mvcc.KeySpace;
+import dev.binnacle.store.mvcc.RestoredRevision;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.storage.StorageBackend;
 import java.io.IOException;
@@ -23,6 +25,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Fills a new database from a snapshot or a backup: keys with their history, leases, alarms, users and roles. The
@@ -32,6 +36,7 @@ import java.util.List;
  * it, and a member that was started without the restored data receives a snapshot from them.
  */
 public final class SnapshotRestore {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotRestore.class);
     private static final byte[] NO_BYTES = {};
 
     private SnapshotRestore() {}
@@ -52,6 +57,11 @@ public final class SnapshotRestore {
      */
     public record RevisionBump(long revisionCount, boolean marksCompacted) {
         public static final RevisionBump NONE = new RevisionBump(0, false);
+
+        /** Without a number, the clock decides; see {@link RestoredRevision}. */
+        public boolean followsClock() {
+            return marksCompacted && revisionCount == 0;
+        }
     }
 
     /** Where the contents go. After a failure, nothing of them is left there. */
@@ -98,7 +108,7 @@ public final class SnapshotRestore {
             Contents contents, Path directory, BackendConfig config, List<ClusterMember> members, RevisionBump bump)
             throws IOException {
         try (RocksBackend backend = RocksBackend.open(directory, config)) {
-            Copied copied = copy(contents, backend, bump);
+            Copied copied = bump.followsClock() ? copyProvisionally(contents, backend) : copy(contents, backend, bump);
             KeySpace keySpace = KeySpace.open(backend, StoreConfig.DEFAULT);
             keySpace.bootstrap(members);
             keySpace.markApplied(Math.max(copied.appliedIndex, members.size() + 1L), Math.max(copied.appliedTerm, 1));
@@ -107,8 +117,40 @@ public final class SnapshotRestore {
         }
     }
 
-    public static Copied copy(Contents contents, StorageBackend backend, RevisionBump bump) throws IOException {
+    private static Copied copyProvisionally(Contents contents, StorageBackend backend) throws IOException {
         Copied copied = contents.copyTo(backend);
+        RestoredRevision.markProvisional(backend);
+        return compactAt(copied.revision + 1, copied, backend);
+    }
+
+    /**
+     * For a restore that is made only once, and so can take the final revision and term from its own clock.
+     *
+     * @param usedRevision the highest one that the backup knows, or 0
+     */
+    public static Contents atTime(Contents contents, long wallTimeMs, long usedRevision) {
+        return backend -> {
+            Copied copied = contents.copyTo(backend);
+            long used = Math.max(copied.revision, usedRevision);
+            if (RestoredRevision.isAheadOfClock(used, wallTimeMs)) {
+                LOG.warn("the revisions are ahead of the clock, so clients may have seen the next ones; restart them");
+            }
+            Copied raised = compactAt(RestoredRevision.after(used, wallTimeMs), copied, backend);
+            long term = Math.max(raised.appliedTerm, RestoreClock.termAt(wallTimeMs));
+            return new Copied(raised.recordCount, raised.revision, raised.appliedIndex, term);
+        };
+    }
+
+    private static Copied compactAt(long revision, Copied copied, StorageBackend backend) {
+        return raise(copied, backend, new RevisionBump(revision - copied.revision, true));
+    }
+
+    /** Raises the revision by exactly the bump. */
+    public static Copied copy(Contents contents, StorageBackend backend, RevisionBump bump) throws IOException {
+        return raise(contents.copyTo(backend), backend, bump);
+    }
+
+    private static Copied raise(Copied copied, StorageBackend backend, RevisionBump bump) {
         long revision = copied.revision + bump.revisionCount;
         if (bump.revisionCount > 0) {
             backend.append(revision, 0, new MvccKeyValue(NO_BYTES, 0, revision, 0, NO_BYTES, 0));

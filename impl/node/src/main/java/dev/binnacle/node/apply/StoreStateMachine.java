@@ -108,6 +108,8 @@ public final class StoreStateMachine implements StateMachine<StoreResponse> {
             unpublished.add(new RevisionEvents(response.revision(), result.events(), null));
         } else if (keySpace.authState() != rules) {
             unpublished.add(new RevisionEvents(response.revision(), List.of(), keySpace.authState()));
+        } else if (command.unwrapped() instanceof Command.RaiseRevision && response.result() instanceof Result.Done) {
+            hub.snapshotInstalled(keySpace.view()); // the skipped revisions have no events
         }
         for (StoreObserver observer : observers) {
             observer.applied(command.unwrapped(), response);

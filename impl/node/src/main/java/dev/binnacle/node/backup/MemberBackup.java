@@ -144,7 +144,12 @@ public final class MemberBackup implements BackupSource, StoreObserver {
 
     @Override
     public boolean isReady() {
-        return !store.view().members().isEmpty() && !node.condition().isHealing();
+        View view = store.view();
+        // The changes of a backup cannot express the step from a provisional revision to the final one.
+        boolean mayBeProvisional = view.clusterVersion().isEmpty() && view.compactRevision() == view.revision();
+        return !view.members().isEmpty()
+                && !mayBeProvisional
+                && !node.condition().isHealing();
     }
 
     @Override

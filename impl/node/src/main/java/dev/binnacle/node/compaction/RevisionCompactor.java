@@ -111,7 +111,7 @@ public final class RevisionCompactor implements StoreObserver {
                 ? Math.max(1, txn.responses().size())
                 : 1;
         operationsSinceSlice = isRunning ? operationsSinceSlice + count : count;
-        if (command instanceof Command.Compact) {
+        if (command instanceof Command.Compact || command instanceof Command.RaiseRevision) {
             scheduleSlice(Duration.ZERO);
         }
     }

@@ -15,6 +15,7 @@ import dev.binnacle.replication.peer.PeerReleases;
 import dev.binnacle.replication.peer.PeerRpcCodec;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.peer.PeerRpcCodec.NewGeneration;
+import dev.binnacle.replication.storage.ClusterIds;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.members.MemberCommand;
@@ -44,6 +45,7 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
     private final PeerAdmission admission;
     private final WalIdentity identity;
     private final Release release;
+    private final long tokenHash;
     private final ConsensusState state;
     private final ConsensusClient<?> consensus;
     private final ApplyAgent<?> applier;
@@ -62,6 +64,7 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
         this.admission = admission;
         this.identity = node.identity();
         this.release = node.release();
+        this.tokenHash = ClusterIds.ofToken(node.config().cluster().token());
         this.state = node.state();
         this.consensus = node.consensus();
         this.applier = node.applier();
@@ -78,7 +81,7 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
     private ClusterMembers describeCluster(boolean isDetailed) {
         List<ClusterMember> members = applier.applied().members();
         DataDirRecord record = admission.record();
-        var sender = new PeerRpcCodec.Sender(identity.memberId(), 0, record.allDataDirs(identity.memberId()));
+        var sender = new PeerRpcCodec.Sender(identity.memberId(), tokenHash, record.allDataDirs(identity.memberId()));
         return isDetailed
                 ? new ClusterMembers(identity.clusterId(), members, record.history(), sender)
                 : new ClusterMembers(identity.clusterId(), members);

@@ -125,7 +125,8 @@ public final class ReplacementRequest {
             nextReportNs = clock.nowNs() + REPORT_INTERVAL_NS;
             LOG.error(
                     "{}. Start the other members, or bring back the files of this one: it looks for them every second. If a majority"
-                            + " has lost its data for good, start a member that has data with --force-new-cluster, which drops the writes that it lacks,"
+                            + " has lost its data for good, start all members with the state auto and --initial-restore member:NAME@TIME,"
+                            + " naming a member that has data and the present time (or that one alone with --force-new-cluster), which drops the writes that it lacks,"
                             + " or restore a backup on all members, which drops all later writes. Deleting the data dirs of all members destroys all data",
                     status());
         }

@@ -80,7 +80,34 @@ public final class Bootstrap {
      * {@link StartException}, or with a {@link DataLostException} if the member must heal.
      */
     public CompletableFuture<Optional<InitialState>> findCluster(InitialData data) {
-        run(() -> awaitOwnName(data, clock.nowNs() + NAME_TIMEOUT.toNanos()));
+        return withOwnName(() -> ask(new FoundingRule(config, files, client.addresses(), data.source()), data));
+    }
+
+    /** For a member with outdated data. Completes with a state when {@link SurvivorRule} lets it set that aside. */
+    public CompletableFuture<Optional<InitialState>> awaitTurn(SurvivorRestore restore, String source) {
+        return withOwnName(() -> {
+            InitialState ofFlags = InitialState.ofNewCluster(config, client.addresses());
+            SurvivorRule rule = new SurvivorRule(config, ofFlags, restore, source);
+            ports.answerPeers(new EmptyMemberHandler(rule.own()));
+            askForTurn(rule, ofFlags);
+        });
+    }
+
+    private void askForTurn(SurvivorRule rule, InitialState ofFlags) {
+        var unused = client.askForMembers(config.cluster().otherUrls(), REQUEST_TIMEOUT, true)
+                .thenAccept(answers -> run(() -> {
+                    Optional<String> obstacle = rule.obstacle(answers, clock.wallTimeMs());
+                    if (obstacle.isPresent()) {
+                        report("its data is from before the time in --initial-restore, and " + obstacle.get());
+                        runAfter(RETRY, () -> askForTurn(rule, ofFlags));
+                    } else {
+                        result.complete(Optional.of(ofFlags));
+                    }
+                }));
+    }
+
+    private CompletableFuture<Optional<InitialState>> withOwnName(Step next) {
+        run(() -> awaitOwnName(next, clock.nowNs() + NAME_TIMEOUT.toNanos()));
         return result;
     }
 
@@ -112,7 +139,7 @@ public final class Bootstrap {
         worker.schedule(delay, () -> run(step));
     }
 
-    private void awaitOwnName(InitialData data, long deadlineNs) throws StartException {
+    private void awaitOwnName(Step next, long deadlineNs) throws StartException {
         ReplicaConfig.Cluster cluster = config.cluster();
         List<URI> listed = cluster.initialMembers().getOrDefault(cluster.memberName(), config.peerUrls());
         Optional<String> unknown = client.addresses().unknownHost(listed, config.peerUrls());
@@ -124,9 +151,9 @@ public final class Bootstrap {
                     unknown.map(host -> "its own name " + host + " has no address yet")
                             .orElse(
                                     "its URLs in --initial-cluster and --initial-advertise-peer-urls lead to different addresses"));
-            runAfter(RETRY, () -> awaitOwnName(data, deadlineNs));
+            runAfter(RETRY, () -> awaitOwnName(next, deadlineNs));
         } else {
-            ask(new FoundingRule(config, files, client.addresses(), data.source()), data);
+            next.run();
         }
     }
 
@@ -165,7 +192,9 @@ public final class Bootstrap {
 
     /** Only one member restores, and sends its data to the others, so that all have the same. */
     private void found(InitialState state, FoundingRule rule, InitialData data) throws StartException {
-        String restorer = Collections.min(config.cluster().initialMembers().keySet());
+        String restorer = data.fromSurvivor()
+                .map(SurvivorRestore::survivorName)
+                .orElse(Collections.min(config.cluster().initialMembers().keySet()));
         try {
             if (!data.source().isEmpty() && !restorer.equals(config.cluster().memberName())) {
                 askLater(

@@ -109,6 +109,11 @@ final class FoundingRule {
         }
         for (Map.Entry<URI, ClusterMembers> each : answers.clusters().entrySet()) {
             if (files.isEmpty() && knowsOtherFiles(each.getValue())) {
+                if (hasOtherToken(each.getValue())) {
+                    return new Wait("the cluster of the member at " + each.getKey() + " has another"
+                            + " --initial-cluster-token. To begin a new cluster, empty its other members too. To get its"
+                            + " data, start this member with its token, or with --initial-cluster-state existing");
+                }
                 return new Heal(each.getKey());
             }
         }
@@ -151,6 +156,27 @@ final class FoundingRule {
                     return self.hasStarted() || self.generation() > 0 || (known != null && known.id() != files.id());
                 })
                 .isPresent();
+    }
+
+    /**
+     * Whether the flags ask for a new cluster in place of this one. A cluster stores no token. An id that follows from
+     * this member's token proves that it is the same. A restore or a change of the members may have left no such id,
+     * so the token of the sender decides then. An earlier release sends none, and counts as different only while it has
+     * exactly its founders.
+     */
+    private boolean hasOtherToken(ClusterMembers cluster) {
+        String token = config.cluster().token();
+        boolean isFoundedWithToken = cluster.clusterId() == ofFlags.identity().clusterId()
+                || cluster.members().stream()
+                        .anyMatch(member -> member.memberId() == ClusterIds.ofInitialMember(member.peerUrls(), token));
+        if (has(ClusterState.EXISTING) || isFoundedWithToken) {
+            return false;
+        }
+        List<Long> memberIds =
+                cluster.members().stream().map(ClusterMember::memberId).toList();
+        return cluster.sender().plan() == 0
+                ? cluster.clusterId() == ClusterIds.ofCluster(memberIds)
+                : cluster.sender().plan() != ClusterIds.ofToken(token);
     }
 
     static InitialState joining(ClusterMembers cluster, long memberId) {

@@ -16,6 +16,11 @@ public interface InitialData {
         return "";
     }
 
+    /** Present if the source is the former data of a member. */
+    default Optional<SurvivorRestore> fromSurvivor() {
+        return Optional.empty();
+    }
+
     /** Why no cluster may be founded although all members are empty, with the remedy. */
     default Optional<String> obstacle() throws IOException {
         return Optional.empty();

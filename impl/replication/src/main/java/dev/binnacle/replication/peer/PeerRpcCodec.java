@@ -94,7 +94,8 @@ public final class PeerRpcCodec {
     /**
      * Who has answered. The URL does not tell, because a name may lead to an old address.
      *
-     * @param plan a hash of the cluster that an empty member would found; 0 from all others
+     * @param plan a hash of the cluster that an empty member would found, or of the token of a running member;
+     *     earlier releases send 0 for the latter
      * @param dataDirs that of the sender, and those with which it knows other members, by member id
      */
     public record Sender(long memberId, long plan, Map<Long, KnownDataDir> dataDirs) {

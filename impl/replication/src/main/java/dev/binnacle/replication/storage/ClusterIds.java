@@ -27,7 +27,7 @@ public final class ClusterIds {
     }
 
     /** Id of a new cluster. */
-    static long ofCluster(Collection<Long> initialMemberIds) {
+    public static long ofCluster(Collection<Long> initialMemberIds) {
         ByteBuffer bytes = ByteBuffer.allocate(initialMemberIds.size() * Long.BYTES);
         initialMemberIds.stream().sorted(Long::compareUnsigned).forEach(bytes::putLong);
         return hash(bytes.array());
@@ -39,6 +39,11 @@ public final class ClusterIds {
                         .map(member -> member.memberId() + "=" + member.name() + ",")
                         .collect(Collectors.joining())
                 + source);
+    }
+
+    /** Lets members compare their tokens. Never 0. */
+    public static long ofToken(String clusterToken) {
+        return hash(clusterToken) | 1;
     }
 
     private static String joinedSorted(List<String> peerUrls) {

@@ -1,5 +1,6 @@
 package dev.binnacle.replication.storage;
 
+import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.ServerIds;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.storage.DurableState;
@@ -26,6 +27,24 @@ public record MemberStorage<D extends DurableState>(
     public MemberStorage<D> withoutEntries() {
         var empty = new RecoveredLog(recovered.hardState(), recovered.snapshot(), List.of(), recovered.identity());
         return new MemberStorage<>(identity, dataDir, wal, backend, empty, initialMembers);
+    }
+
+    /** Enters a later term without a vote, as Raft allows at any time. Closes the files if that fails. */
+    public MemberStorage<D> withTermAtLeast(long term) {
+        if (term <= recovered.hardState().term()) {
+            return this;
+        }
+        HardState raised =
+                new HardState(term, HardState.NONE, recovered.hardState().commitIndex());
+        try {
+            wal.append(raised, List.of());
+            wal.force();
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+        var log = new RecoveredLog(raised, recovered.snapshot(), recovered.entries(), recovered.identity());
+        return new MemberStorage<>(identity, dataDir, wal, backend, log, initialMembers);
     }
 
     /** The id of this member in Raft. */

@@ -276,6 +276,48 @@ class BootstrapTest {
         assertThatThrownBy(() -> state.getNow(null)).hasCauseInstanceOf(DataLostException.class);
     }
 
+    /** A running cluster whose ids follow from one token, while the sender has {@code tokenHash} in its flags. */
+    private static ClusterMembers foundedWith(String token, long tokenHash) {
+        List<ClusterMember> members = Members.voters(1, 2, 3).stream()
+                .map(each -> new ClusterMember(
+                        ClusterIds.ofInitialMember(each.peerUrls(), token),
+                        each.name(),
+                        each.peerUrls(),
+                        each.clientUrls(),
+                        false))
+                .toList();
+        long clusterId = ClusterIds.ofCluster(
+                members.stream().map(ClusterMember::memberId).toList());
+        return new ClusterMembers(
+                clusterId, members, 0, new Sender(members.get(1).memberId(), tokenHash, Map.of()));
+    }
+
+    @Test
+    void an_empty_member_with_a_new_token_waits_until_the_former_cluster_is_emptied() throws Exception {
+        CompletableFuture<InitialState> state = start(among(1, 2, 3));
+        answer(foundedWith("former", ClusterIds.ofToken("former")));
+        answer(foundedWith("former", 0));
+        assertThat(reasons).hasSize(2).allMatch(reason -> reason.contains("has another --initial-cluster-token"));
+
+        answer(empty(2, 7, ""));
+
+        assertThat(state.getNow(null).identity().clusterId()).isEqualTo(clusterIdOfFlags());
+    }
+
+    @Test
+    void an_empty_member_heals_if_the_ids_or_its_peer_have_its_token_or_its_state_is_existing() {
+        Map.of(
+                        foundedWith("token", ClusterIds.ofToken("other")), among(1, 2, 3),
+                        foundedWith("of a restore", ClusterIds.ofToken("token")), among(1, 2, 3),
+                        foundedWith("former", ClusterIds.ofToken("former")),
+                                among(1, 2, 3).joining())
+                .forEach((cluster, settings) -> {
+                    CompletableFuture<InitialState> state = start(settings);
+                    answer(cluster);
+                    assertThatThrownBy(() -> state.getNow(null)).hasCauseInstanceOf(DataLostException.class);
+                });
+    }
+
     @Test
     void a_restored_founder_asks_nobody() throws Exception {
         files = findings(StartRules.RecordState.RESTORED, StartRules.PartState.INTACT, recordOf(Origin.RESTORED, 0));

@@ -53,6 +53,7 @@ public final class FoundedCluster {
             cluster.removeAndAdd(healed);
         } else {
             cluster.loseMajorityAndThenAll();
+            new RescuedCluster(cluster.pods, random).run();
         }
     }
 

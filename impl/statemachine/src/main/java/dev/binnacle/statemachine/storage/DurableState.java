@@ -44,6 +44,14 @@ public interface DurableState extends AutoCloseable {
      */
     long contentHash();
 
+    /**
+     * Whether it was restored for clients that keep running, and its cluster has not served yet. The member then begins
+     * with a term that these clients cannot have seen.
+     */
+    default boolean needsUnusedTerm() {
+        return false;
+    }
+
     /** Makes all applied entries durable if possible, waits until all reads have ended, and closes the database. */
     @Override
     void close();

@@ -118,4 +118,9 @@ public record PermissionCheck(AuthState authState, Principal principal, LongFunc
     public Optional<StoreError> onChangeMembers(Command.ChangeMembers command) {
         return ALLOWED;
     }
+
+    @Override
+    public Optional<StoreError> onRaiseRevision(Command.RaiseRevision raise) {
+        return ALLOWED;
+    }
 }

@@ -11,6 +11,7 @@ public sealed interface Command
                 TxnOp.DeleteRange,
                 TxnOp.Txn,
                 Command.Compact,
+                Command.RaiseRevision,
                 Command.LeaseGrant,
                 Command.LeaseRevoke,
                 Command.LeaseCheckpoint,
@@ -33,6 +34,8 @@ public sealed interface Command
         R onTxn(TxnOp.Txn txn);
 
         R onCompact(Compact compact);
+
+        R onRaiseRevision(RaiseRevision raise);
 
         R onLeaseGrant(LeaseGrant grant);
 
@@ -63,6 +66,17 @@ public sealed interface Command
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.onCompact(this);
+        }
+    }
+
+    /**
+     * Replaces the provisional revision of a restored cluster, and discards the history below the new one. It has no
+     * effect on any other state, so it may be repeated.
+     */
+    record RaiseRevision(long revision) implements Command {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.onRaiseRevision(this);
         }
     }
 

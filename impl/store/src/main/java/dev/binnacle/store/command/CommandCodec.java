@@ -38,7 +38,8 @@ public final class CommandCodec {
         SET_DOWNGRADE_TARGET,
         AUTHENTICATED,
         AUTH,
-        REPLACE_DATA_DIR;
+        REPLACE_DATA_DIR,
+        RAISE_REVISION;
 
         private static final Kind[] ALL = values();
     }
@@ -128,6 +129,11 @@ public final class CommandCodec {
         }
 
         @Override
+        public CommandWriter onRaiseRevision(Command.RaiseRevision raise) {
+            return out.rawByte(Kind.RAISE_REVISION.ordinal()).number(raise.revision());
+        }
+
+        @Override
         public CommandWriter onLeaseGrant(Command.LeaseGrant grant) {
             return out.rawByte(Kind.LEASE_GRANT.ordinal())
                     .number(grant.leaseId())
@@ -213,6 +219,7 @@ public final class CommandCodec {
                 case TXN -> txn(0);
                 case RANGE -> throw new IllegalArgumentException("a range is not a command");
                 case COMPACT -> new Command.Compact(in.number());
+                case RAISE_REVISION -> new Command.RaiseRevision(in.number());
                 case LEASE_GRANT -> new Command.LeaseGrant(in.number(), in.number());
                 case LEASE_REVOKE -> new Command.LeaseRevoke(in.number());
                 case LEASE_CHECKPOINT ->

@@ -223,6 +223,16 @@ public final class KeySpace {
         return new Result.Done();
     }
 
+    /** The compacted revision makes the new one durable; see {@link #loadCompaction}. */
+    private Result raiseRevision(long revision) {
+        if (revision <= state.revision || !RestoredRevision.isProvisional(backend)) {
+            return new Result.Refused(StoreError.COMPACTED);
+        }
+        RestoredRevision.markFinal(backend);
+        state.revision = revision;
+        return compact(revision);
+    }
+
     private Result grant(Command.LeaseGrant grant) {
         if (state.leases.exists(grant.leaseId())) {
             return new Result.Refused(StoreError.LEASE_EXISTS);
@@ -270,6 +280,11 @@ public final class KeySpace {
         @Override
         public Result onCompact(Command.Compact compact) {
             return refuseIfAlarmed(false, () -> compact(compact.revision()));
+        }
+
+        @Override
+        public Result onRaiseRevision(Command.RaiseRevision raise) {
+            return raiseRevision(raise.revision());
         }
 
         @Override

@@ -97,6 +97,7 @@ class CommandCodecProperties {
                         .as(MemberCommand.PublishMember::new)
                         .map(Command.ChangeMembers::new),
                 names.map(Command.SetClusterVersion::new),
+                ids.map(Command.RaiseRevision::new),
                 names.map(Command.SetDowngradeTarget::new),
                 Combinators.combine(ids, names, urls, urls, coins)
                         .as((id, name, peer, client, isLearner) -> new Command.ChangeMembers(

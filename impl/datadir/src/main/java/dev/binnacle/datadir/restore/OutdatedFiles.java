@@ -1,0 +1,131 @@
+package dev.binnacle.datadir.restore;
+
+import dev.binnacle.config.MemberConfig;
+import dev.binnacle.datadir.DataDir;
+import dev.binnacle.datadir.disk.StoppedMember;
+import dev.binnacle.replication.config.MemberPaths;
+import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.disk.DiskFiles;
+import dev.binnacle.replication.membership.SurvivorRestore;
+import dev.binnacle.statemachine.file.DirectoryTree;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.store.storage.StorageBackend;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The files that a member had before a restore from a survivor. They stay until the operator deletes them.
+ *
+ * <pre>
+ * ROOT/before-restore[-N]             the former data dir
+ * ROOT/before-restore[-N]/unfinished  exists until all files are there, and the survivor has restored them
+ * WAL/before-restore[-N]              the former log, if the log has a place of its own
+ * </pre>
+ */
+record OutdatedFiles(MemberConfig config, String survivorName, Instant decidedAt)
+        implements SurvivorRestore, SnapshotRestore.Contents {
+    private static final Logger LOG = LoggerFactory.getLogger(OutdatedFiles.class);
+    private static final String FOLDER = "before-restore";
+    private static final String MARK = "unfinished";
+
+    @Override
+    public void setAside() throws IOException {
+        if (unfinished().isEmpty() && DurableFiles.exists(inUse().member())) {
+            DataDir aside = asideIn(FOLDER);
+            for (int number = 2; DurableFiles.exists(aside.member()) || DurableFiles.exists(aside.wal()); number++) {
+                aside = asideIn(FOLDER + "-" + number);
+            }
+            DiskFiles.createPrivateDirectory(aside.root());
+            DirectoryTree.writeFile(aside.root().resolve(MARK), new byte[0]);
+        }
+        resume();
+    }
+
+    @Override
+    public void resume() throws IOException {
+        DataDir aside = unfinished().orElse(null);
+        if (aside == null) {
+            return;
+        }
+        if (!DurableFiles.exists(aside.member())) {
+            if (!aside.wal().startsWith(aside.member())) {
+                moveLog(aside.wal());
+            }
+            DurableFiles.DISK.rename(inUse().member(), aside.member());
+            LOG.warn(
+                    "the former files of this member are kept in {} and {}; delete them when the restored cluster serves",
+                    aside.root(),
+                    aside.wal());
+        }
+        DurableFiles.DISK.forceDirectory(aside.root());
+        DurableFiles.DISK.forceDirectory(inUse().root());
+        if (!survivorName.equals(config.replica().cluster().memberName()) || DurableFiles.exists(inUse().database())) {
+            Files.delete(aside.root().resolve(MARK));
+            DurableFiles.DISK.forceDirectory(aside.root());
+        }
+    }
+
+    /** The directory may be a mount point with other files. A log that etcd has left would be taken over again. */
+    private void moveLog(Path target) throws IOException {
+        DataDir dataDir = inUse();
+        DiskFiles.createPrivateDirectory(target);
+        for (Path entry : DirectoryTree.list(dataDir.wal(), any -> true)) {
+            if (MemberPaths.isOfLog(entry)
+                    || entry.equals(dataDir.walAfterMove())
+                    || String.valueOf(entry.getFileName()).matches("[0-9a-f]{16}-[0-9a-f]{16}\\.wal")) {
+                DurableFiles.DISK.rename(entry, target.resolve(entry.getFileName()));
+            }
+        }
+        DurableFiles.DISK.forceDirectory(target);
+        DurableFiles.DISK.forceDirectory(dataDir.wal());
+    }
+
+    /** Whether this member has set files aside that it has yet to restore. */
+    boolean awaitsRestore() throws IOException {
+        return unfinished().isPresent();
+    }
+
+    @Override
+    public SnapshotRestore.Copied copyTo(StorageBackend database) throws IOException {
+        DataDir aside = unfinished().orElseThrow(() -> new IOException("the former files of this member are gone"));
+        Path copy = inUse().whileRestoring().root().resolve("former-kv");
+        try {
+            StoppedMember.copyWithWholeLog(config, aside, copy).close();
+        } catch (StartException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+        return new SnapshotFile(copy, false).copyTo(database);
+    }
+
+    private Optional<DataDir> unfinished() throws IOException {
+        for (Path entry : DirectoryTree.list(inUse().root(), any -> true)) {
+            String name = String.valueOf(entry.getFileName());
+            if (name.matches(FOLDER + "(-[0-9]+)?") && DurableFiles.exists(entry.resolve(MARK))) {
+                return Optional.of(asideIn(name));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private DataDir inUse() {
+        DataDir dataDir = DataDir.of(config);
+        return new DataDir(
+                dataDir.root().toAbsolutePath().normalize(),
+                dataDir.wal().toAbsolutePath().normalize());
+    }
+
+    private DataDir asideIn(String folder) {
+        DataDir dataDir = inUse();
+        Path root = dataDir.root().resolve(folder);
+        return new DataDir(
+                root,
+                dataDir.wal().startsWith(dataDir.member())
+                        ? root.resolve(dataDir.root().relativize(dataDir.wal()))
+                        : dataDir.wal().resolve(folder));
+    }
+}

@@ -1,0 +1,90 @@
+package dev.binnacle.datadir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.backend.DurableBackend;
+import dev.binnacle.config.ConfigLoader;
+import dev.binnacle.config.MemberConfig;
+import dev.binnacle.datadir.disk.StoreFiles;
+import dev.binnacle.datadir.restore.InitialRestore;
+import dev.binnacle.raft.Entry;
+import dev.binnacle.raft.EntryKind;
+import dev.binnacle.replication.membership.SurvivorRestore;
+import dev.binnacle.replication.storage.InitialState;
+import dev.binnacle.replication.storage.MemberStorage;
+import dev.binnacle.replication.storage.ProposalHeader;
+import dev.binnacle.replication.storage.StorageOpener;
+import dev.binnacle.replication.system.SystemClock;
+import dev.binnacle.store.Result;
+import dev.binnacle.store.command.CommandCodec;
+import dev.binnacle.store.command.RangeQuery;
+import dev.binnacle.store.command.TxnOp;
+import dev.binnacle.store.mvcc.KeySpace;
+import dev.binnacle.store.mvcc.StoreConfig;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SurvivorRestoreTest {
+    private static final byte[] KEY = {'k'};
+
+    @ParameterizedTest
+    @CsvSource({"data/member/wal, false", "log, false", "log, true"})
+    void a_survivor_restores_its_whole_log_once_and_keeps_its_former_files(
+            String wal, boolean wasInterrupted, @TempDir Path folder) throws Exception {
+        Map<String, String> flags = Map.of(
+                "name", "a",
+                "data-dir", folder.resolve("data").toString(),
+                "wal-dir", folder.resolve(wal).toString(),
+                "initial-cluster", "a=http://127.0.0.1:2380,b=http://127.0.0.1:2381",
+                "initial-cluster-state", "auto",
+                "initial-restore", "member:a@2026-03-04T09:15:00Z");
+        MemberConfig config = ConfigLoader.load(flags, Map.of()).config();
+        InitialState state = InitialState.ofNewCluster(config.replica());
+        var opener = new StorageOpener<>(config.replica(), new StoreFiles(config), new SplittableRandom(1));
+        assertThat(opener.open()).isEmpty();
+        appendUncommittedPut(opener.create(state));
+        InitialRestore data = new InitialRestore(config, new SystemClock());
+        SurvivorRestore restore = data.fromSurvivor().orElseThrow();
+
+        restore.setAside();
+        if (wasInterrupted) { // after the log has moved
+            Files.move(folder.resolve("data/before-restore/member"), folder.resolve("data/member"));
+        }
+        restore.resume();
+        assertThat(opener.open()).isEmpty();
+        opener.reserveId(List.of());
+        assertThat(data.obstacle()).isEmpty();
+        data.restore(
+                state.members(), Objects.requireNonNull(opener.read().record()).restored());
+        restore.resume();
+
+        MemberStorage<DurableBackend> restored = opener.create(state);
+        Result found = KeySpace.open(restored.backend(), StoreConfig.DEFAULT)
+                .view()
+                .range(RangeQuery.single(KEY))
+                .result();
+        restored.close();
+        assertThat(((Result.Range) found).count()).isEqualTo(1);
+        assertThat(restore.isOutdated(restored.recovered().hardState().term())).isFalse();
+        assertThat(data.obstacle().orElseThrow()).contains("which has none");
+        assertThat(folder.resolve("data/before-restore/member/kv")).isNotEmptyDirectory();
+    }
+
+    private static void appendUncommittedPut(MemberStorage<?> storage) {
+        byte[] put = CommandCodec.encode(new TxnOp.Put(KEY, KEY, 0, false, false, false));
+        storage.wal()
+                .append(
+                        null,
+                        List.of(new Entry(
+                                3, 1, EntryKind.COMMAND, ProposalHeader.prepend(ProposalHeader.NO_PROPOSER, 0, put))));
+        storage.wal().force();
+        storage.close();
+    }
+}
