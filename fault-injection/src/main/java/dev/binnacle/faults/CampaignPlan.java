@@ -124,6 +124,7 @@ final class CampaignPlan {
         boolean isAlone = NeighbourKind.workloads().containsAll(scenario.workloads())
                 && scenario.faults().isEmpty()
                 && scenario.restored().isEmpty()
+                && scenario.goneBack().isEmpty()
                 && !options.hasBackup()
                 && environment.previous() == null;
         if (scenario.neighbours().isEmpty() && options.memoryMib() > 0) {

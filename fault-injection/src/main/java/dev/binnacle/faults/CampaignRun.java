@@ -60,7 +60,7 @@ final class CampaignRun {
     private static final long CLIENT_STOP_TIMEOUT_MS = 1_600; // longer than the time-out of a request
     private static final int SNAPSHOT_COUNT = 500;
     private static final Pattern NEEDING_HEALED_CLUSTER =
-            Pattern.compile("availability.*|.*-during-faults|watch-delivery|self-healing|restore");
+            Pattern.compile("availability.*|.*-during-faults|watch-delivery|self-healing|restore|disks-go-back");
 
     private final TestEnvironment environment;
     private final String title;
@@ -227,6 +227,9 @@ final class CampaignRun {
                 results.add(operatorFiles.check(faultRecords));
             }
             checkLockHandover(runClock).ifPresent(results::add);
+            if (!scenario.goneBack().isEmpty()) {
+                results.add(new DisksGoBackPhase(cluster, runClock, scenario.seed()).run(scenario.goneBack()));
+            }
             if (!scenario.restored().isEmpty()) {
                 results.add(checkRestore(cluster, runClock));
             }

@@ -16,6 +16,7 @@ import java.util.List;
  * @param workloads their names
  * @param faults in the order of their start
  * @param restored the target that is restored from a snapshot after all other checks; empty for no restore
+ * @param goneBack the target whose disks go back in time before that restore; empty for none
  * @param memberFlags additional flags for every member
  * @param awaitsRecovery whether the schedule stands still after each fault until the members serve again
  */
@@ -27,6 +28,7 @@ public record CampaignScenario(
         List<String> workloads,
         List<ScheduledFault> faults,
         String restored,
+        String goneBack,
         List<String> memberFlags,
         boolean awaitsRecovery) {
     /** A scenario without a restore and without additional flags. */
@@ -37,7 +39,7 @@ public record CampaignScenario(
             int stepsPerSecond,
             List<String> workloads,
             List<ScheduledFault> faults) {
-        this(seed, memberCount, durationNs, stepsPerSecond, workloads, faults, "", List.of(), false);
+        this(seed, memberCount, durationNs, stepsPerSecond, workloads, faults, "", "", List.of(), false);
     }
 
     public CampaignScenario {
@@ -61,6 +63,7 @@ public record CampaignScenario(
                 workloads,
                 newFaults,
                 restored,
+                goneBack,
                 memberFlags,
                 awaitsRecovery);
     }
@@ -77,12 +80,30 @@ public record CampaignScenario(
 
     CampaignScenario awaitingRecovery() {
         return new CampaignScenario(
-                seed, memberCount, durationNs, stepsPerSecond, workloads, faults, restored, memberFlags, true);
+                seed,
+                memberCount,
+                durationNs,
+                stepsPerSecond,
+                workloads,
+                faults,
+                restored,
+                goneBack,
+                memberFlags,
+                true);
     }
 
     CampaignScenario withRestored(String target) {
         return new CampaignScenario(
-                seed, memberCount, durationNs, stepsPerSecond, workloads, faults, target, memberFlags, awaitsRecovery);
+                seed,
+                memberCount,
+                durationNs,
+                stepsPerSecond,
+                workloads,
+                faults,
+                target,
+                goneBack,
+                memberFlags,
+                awaitsRecovery);
     }
 
     @Override
@@ -102,6 +123,9 @@ public record CampaignScenario(
             text.append("await-recovery\n");
         }
         faults.forEach(fault -> text.append(fault).append('\n'));
+        if (!goneBack.isEmpty()) {
+            text.append("disks-go-back ").append(goneBack).append('\n');
+        }
         if (!restored.isEmpty()) {
             text.append("restore ").append(restored).append('\n');
         }

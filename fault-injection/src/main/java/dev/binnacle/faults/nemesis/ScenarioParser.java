@@ -22,6 +22,7 @@ import java.util.Random;
  * at 5s partition bridge for 8s     # a fault at a fixed time
  * at 9s pause leader for 2s..6s     # a random duration
  * every 3s..8s one of kill minority for 0s..3s | partition block-inbound one for 4s | transfer
+ * disks-go-back all                 # to copies of different ages, after the load
  * restore majority                  # from a snapshot, after all other checks
  * </pre>
  *
@@ -37,6 +38,7 @@ public final class ScenarioParser {
     private int stepsPerSecond;
     private List<String> workloads;
     private String restored = "";
+    private String goneBack = "";
     private boolean awaitsRecovery;
     private Random random;
 
@@ -104,10 +106,12 @@ public final class ScenarioParser {
                         ScenarioDuration.parseNs(arguments.get(0)), arguments.subList(1, arguments.size())));
             }
             case "every" -> addRepeatedLine(arguments);
+            case "disks-go-back" -> goneBack = new TargetSelector(singleWord(arguments)).expression();
             case "restore" -> restored = new TargetSelector(singleWord(arguments)).expression();
             default ->
                 throw new IllegalArgumentException("unknown keyword '" + words.get(0)
-                        + "'; expected seed, nodes, run, rate, workloads, flags, await-recovery, at, every or restore");
+                        + "'; expected seed, nodes, run, rate, workloads, flags, await-recovery, at, every,"
+                        + " disks-go-back or restore");
         }
         scenario(); // reports values out of range with their line
     }
@@ -144,6 +148,7 @@ public final class ScenarioParser {
                 workloads,
                 faults,
                 restored,
+                goneBack,
                 memberFlags,
                 awaitsRecovery);
     }

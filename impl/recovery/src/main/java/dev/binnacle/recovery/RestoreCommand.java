@@ -98,7 +98,8 @@ public final class RestoreCommand extends DataDirCommand {
             names = "--mark-compacted",
             description =
                     "Mark all revisions of the snapshot as compacted, so that watches that start there are cancelled."
-                            + " Without --bump-revision, the cluster takes a revision from the clock that no client has seen.")
+                            + " Alone, or with a bump of a billion or more, it lets the cluster take"
+                            + " a revision from the clock that no client has seen.")
     private boolean marksCompacted;
 
     public RestoreCommand() {
@@ -119,7 +120,7 @@ public final class RestoreCommand extends DataDirCommand {
             Output output =
                     contents -> file == null ? toDataDir(contents, config, bump) : toSnapshot(contents, file, bump);
             Copied restored = restore(output, flags);
-            if (bump.revisionCount() > 0 && !bump.followsClock()) {
+            if (bump.revisionCount() > 0 && (file != null || !bump.followsClock())) {
                 err().println("note: a second restore with this --bump-revision would use the same revisions again;"
                         + " --mark-compacted alone never does");
             }
@@ -175,7 +176,7 @@ public final class RestoreCommand extends DataDirCommand {
             throws IOException, StartException {
         SnapshotFile.requireAbsent(file);
         return new ScratchDatabase(file.toAbsolutePath().resolveSibling("")).withBackend(backend -> {
-            Copied copied = bump.followsClock()
+            Copied copied = bump.followsClock() && bump.revisionCount() == 0
                     ? SnapshotRestore.atTime(contents, System.currentTimeMillis(), 0)
                             .copyTo(backend)
                     : SnapshotRestore.copy(contents, backend, bump);

@@ -205,7 +205,9 @@ class RestoreCommandTest {
         long earlier = RestoredRevision.after(11, 1_800_000_000_000L);
         backUp(backend -> new StateBuilder(backend).onTableChange(TableChange.ofCompaction(0, 0, earlier)));
 
-        assertThat(restore("--mark-compacted")).as(output).isZero();
+        assertThat(restore("--bump-revision=1000000000", "--mark-compacted"))
+                .as(output)
+                .isZero();
 
         try (RocksBackend backend = RocksBackend.open(dataDir.resolve("member/kv"), CONFIG)) {
             KeySpace keySpace = KeySpace.open(backend, StoreConfig.DEFAULT);

@@ -21,6 +21,7 @@ import dev.binnacle.statemachine.file.DirectoryLock;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.command.CommandCodec;
 import dev.binnacle.store.mvcc.KeySpace;
+import dev.binnacle.store.mvcc.RestoredRevision;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.store.storage.StorageBackend;
@@ -69,7 +70,11 @@ final class MovedMemberWriter {
                         EtcdRecordCodec.text("clusterVersion"),
                         EtcdRecordCodec.text(EtcdVersion.CLUSTER));
             }
-            data.database().copyClusterTo(backend);
+            if (isRestoredForRunningClients(backend, copied)) {
+                RestoredRevision.markProvisional(backend);
+            } else {
+                data.database().copyClusterTo(backend);
+            }
             for (long memberId : data.log().applied().removed()) {
                 backend.put(
                         Table.MEMBERS_REMOVED, EtcdRecordCodec.memberKey(memberId), EtcdRecordCodec.text("removed"));
@@ -78,6 +83,14 @@ final class MovedMemberWriter {
             backend.flush();
             return new Written(copied, record(backend));
         }
+    }
+
+    /** Whether etcdutl has restored the data with the usual {@code --bump-revision} and {@code --mark-compacted}. */
+    private boolean isRestoredForRunningClients(StorageBackend backend, CopiedRecords copied) {
+        return note == null
+                && data.isUnusedRestore()
+                && copied.lastRevision() > RestoredRevision.USUAL_BUMP
+                && RestoredRevision.isAboveAllWrites(backend);
     }
 
     private void applyEntriesBeforeLog(KeySpace keySpace) throws IOException {

@@ -58,9 +58,9 @@ public final class SnapshotRestore {
     public record RevisionBump(long revisionCount, boolean marksCompacted) {
         public static final RevisionBump NONE = new RevisionBump(0, false);
 
-        /** Without a number, the clock decides; see {@link RestoredRevision}. */
+        /** Whether the cluster gets a {@link RestoredRevision}. A small bump is meant exactly. */
         public boolean followsClock() {
-            return marksCompacted && revisionCount == 0;
+            return marksCompacted && (revisionCount == 0 || revisionCount >= RestoredRevision.USUAL_BUMP);
         }
     }
 
@@ -108,7 +108,8 @@ public final class SnapshotRestore {
             Contents contents, Path directory, BackendConfig config, List<ClusterMember> members, RevisionBump bump)
             throws IOException {
         try (RocksBackend backend = RocksBackend.open(directory, config)) {
-            Copied copied = bump.followsClock() ? copyProvisionally(contents, backend) : copy(contents, backend, bump);
+            Copied copied =
+                    bump.followsClock() ? copyProvisionally(contents, backend, bump) : copy(contents, backend, bump);
             KeySpace keySpace = KeySpace.open(backend, StoreConfig.DEFAULT);
             keySpace.bootstrap(members);
             keySpace.markApplied(Math.max(copied.appliedIndex, members.size() + 1L), Math.max(copied.appliedTerm, 1));
@@ -117,10 +118,11 @@ public final class SnapshotRestore {
         }
     }
 
-    private static Copied copyProvisionally(Contents contents, StorageBackend backend) throws IOException {
+    private static Copied copyProvisionally(Contents contents, StorageBackend backend, RevisionBump bump)
+            throws IOException {
         Copied copied = contents.copyTo(backend);
         RestoredRevision.markProvisional(backend);
-        return compactAt(copied.revision + 1, copied, backend);
+        return compactAt(RestoredRevision.provisional(copied.revision, bump.revisionCount), copied, backend);
     }
 
     /**

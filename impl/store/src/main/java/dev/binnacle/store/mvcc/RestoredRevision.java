@@ -15,16 +15,17 @@ import dev.binnacle.store.storage.StorageBackend.Table;
 public final class RestoredRevision {
     private static final byte[] PROVISIONAL = EtcdRecordCodec.text("binnacleProvisionalRevisionV1");
 
-    /** The best guess if the clock is behind the data. */
-    private static final long BUMP_WITHOUT_CLOCK = 1_000_000_000;
+    /** The bump that manuals give for "above all that clients have seen", and the best guess without a clock. */
+    public static final long USUAL_BUMP = 1_000_000_000;
+
+    /** No cluster reaches this revision by writes. */
+    private static final long FROM_CLOCK_MIN = 1_000_000_000_000L;
 
     private RestoredRevision() {}
 
     /** Always above {@code revision}, the highest that is known to be used. */
     public static long after(long revision, long wallTimeMs) {
-        return isAheadOfClock(revision, wallTimeMs)
-                ? revision + BUMP_WITHOUT_CLOCK
-                : RestoreClock.revisionAt(wallTimeMs);
+        return isAheadOfClock(revision, wallTimeMs) ? revision + USUAL_BUMP : RestoreClock.revisionAt(wallTimeMs);
     }
 
     /** Then {@link #after} may return a revision that an earlier restore has used. */
@@ -41,6 +42,11 @@ public final class RestoredRevision {
                     compactRevision, 0, Long.MAX_VALUE, (main, sub, head) -> isAbove[0] &= head.key().length == 0);
         }
         return isAbove[0];
+    }
+
+    /** A revision from the clock must not overtake it, unless the operator asks for a bump of that size. */
+    public static long provisional(long revision, long bump) {
+        return revision + (revision >= FROM_CLOCK_MIN && bump < FROM_CLOCK_MIN ? 1 : Math.max(1, bump));
     }
 
     /** The database must have no version of the cluster. */
