@@ -45,11 +45,13 @@ final class RescuedCluster {
         }
         pods.requireOfServingMembers(
                 view -> view.compactRevision() == RestoreClock.revisionAt(DECIDED_AT.toEpochMilli()));
-        Machine mistaken = random.pick(pods.machines);
-        if (!withFormerData.contains(mistaken)) {
-            restartAllFor(mistaken);
-            pods.pass(3_000);
-        }
+        pods.machines.stream()
+                .filter(machine -> !withFormerData.contains(machine))
+                .findFirst()
+                .ifPresent(mistaken -> {
+                    restartAllFor(mistaken);
+                    pods.pass(3_000);
+                });
         restartAllFor(survivor);
         for (int count = random.between(0, 8); count > 0; count--) {
             pods.pass(random.between(1, 1_000));
