@@ -61,7 +61,7 @@ public final class RestoredCluster {
                 }
             });
         }
-        isForRunningClients = random.nextBoolean(0.5);
+        isForRunningClients = random.nextBoolean(0.75);
         for (int atMs = 0; atMs < DURATION_MS; atMs += STEP_MS_MAX) {
             machines.get(0).context().events().schedule(atMs, () -> machines.forEach(this::checkNumbers));
         }

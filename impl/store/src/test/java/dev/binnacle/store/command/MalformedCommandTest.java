@@ -22,7 +22,7 @@ class MalformedCommandTest {
             value = {
                 "01 | the command is truncated at byte 1",
                 "0104020000 | 2 bytes after the end of the command",
-                "0113 | unknown code 19 at byte 1",
+                "0114 | unknown code 20 at byte 1",
                 "01ff | unknown code -1 at byte 1",
                 "010100 | the command is truncated at byte 3",
                 "0101000002 | unknown flags 2 at byte 4",
