@@ -9,15 +9,21 @@ image:
   pullSecrets: []
 
 tls:
-  # TLS for clients and between members. It cannot be switched on or off later.
+  # TLS for clients and between members. Between members, it cannot be switched on or off later.
   enabled: false
   # A Secret with tls.crt, tls.key and ca.crt. Without one, the chart creates certificates that last ten years.
+  # The certificate must be valid for servers and clients, and have the names of the Service for clients,
+  # *.PEER_SERVICE.NAMESPACE.svc.cluster.local and localhost.
   existingSecret: ""
   # Whether clients need a certificate of the same authority.
   requireClientCertificate: false
+  # Each takes "enabled" and "existingSecret", which replace the values above for that port.
+  client: {}
+  peer: {}
 
 auth:
   # A new cluster creates the user root with this password, and enables authentication before it serves.
+  # A later change is refused, with the steps that have an effect.
   rootPassword: ""
   # A Secret that has this password instead, and its key.
   existingSecret: ""
@@ -34,11 +40,12 @@ backup:
   existingClaim: ""
 
 # What the cluster begins with if all its volumes are empty: BACKUP_URL@MOMENT, or the path of a snapshot.
+# With member:POD@NOW, where NOW is the present time, the cluster continues from the data of that pod.
 restore: ""
 
 persistence:
   size: 8Gi
-  # By default, the default class of the cluster.
+  # By default, the global class, or the default class of the cluster; "-" for none.
   storageClass: ""
   # The claims are named VOLUME_NAME-POD.
   volumeName: data
@@ -55,11 +62,44 @@ monitoring:
 # More flags of the members, without their hyphens.
 flags:
   auto-compaction-retention: 1h
+# More variables. One such as ETCD_AUTO_COMPACTION_RETENTION replaces the chart's default of its flag.
 env: []
+extraVolumes: []
+extraVolumeMounts: []
+
+# The Service for clients. It also takes nodePort and loadBalancerSourceRanges.
+service:
+  type: ClusterIP
+  port: 2379
+  annotations: {}
+  labels: {}
+
+networkPolicy:
+  # Lets only the members reach the peer port. Metrics and outgoing connections stay open.
+  enabled: false
+  # If false, clients need the label STATEFULSET-client: "true" in this namespace, or a rule in extraIngress.
+  allowExternal: true
+  extraIngress: []
+
+serviceAccount:
+  create: false
+  # By default, the name of the StatefulSet for an account that the chart creates.
+  name: ""
+  annotations: {}
+  automountServiceAccountToken: false
+
+# Each takes the times and thresholds of a probe, such as periodSeconds. The first two also take "enabled".
+startupProbe: {}
+livenessProbe: {}
+readinessProbe: {}
+updateStrategy:
+  # With OnDelete, a pod gets new values only when you delete it.
+  type: RollingUpdate
 
 resources:
   requests: {cpu: 100m, memory: 512Mi}
   limits: {memory: 512Mi}
+# On OpenShift, the chart leaves these three ids out. Elsewhere, null removes an entry, and "enabled: false" all.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 65532
@@ -74,7 +114,11 @@ nodeSelector: {}
 tolerations: []
 # By default, members prefer different nodes and zones.
 affinity: {}
+# A constraint without a labelSelector gets that of the members.
+topologySpreadConstraints: []
 
+# Replaces "binnacle" in names and labels. Copies of this chart in one release need different names.
+nameOverride: ""
 # The name of the StatefulSet; by default that of the release, with "-binnacle" unless it contains that word.
 fullnameOverride: ""
 # The Service for clients, which leads only to ready members; by default the name of the StatefulSet.
@@ -82,3 +126,10 @@ clientServiceName: ""
 # The headless Service that names the members; by default the name of the StatefulSet with "-peers".
 peerServiceName: ""
 clusterDomain: cluster.local
+
+# Of the values that a parent shares with its subcharts, these count:
+#   imageRegistry                       replaces the host in image.repository
+#   imagePullSecrets                    is added to image.pullSecrets
+#   storageClass, defaultStorageClass   the default of persistence.storageClass in a new installation
+#   compatibility.openshift.adaptSecurityContext   auto, force or disabled
+global: {}

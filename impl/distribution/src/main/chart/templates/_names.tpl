@@ -1,5 +1,7 @@
+{{/* The alias of a subchart is no part of its name, because the claims of existing installations do not have it. */}}
 {{- define "binnacle.name" -}}
-{{- $ofRelease := contains "binnacle" .Release.Name | ternary .Release.Name (print .Release.Name "-binnacle") -}}
+{{- $app := .Values.nameOverride | default "binnacle" -}}
+{{- $ofRelease := contains $app .Release.Name | ternary .Release.Name (print .Release.Name "-" $app) -}}
 {{- .Values.fullnameOverride | default $ofRelease | replace "." "-" | trunc 52 | trimSuffix "-" -}}
 {{- end -}}
 
@@ -15,13 +17,34 @@
 {{ include "binnacle.peerService" . }}.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end -}}
 
+{{/* The name of the claims, without the number of the pod. */}}
+{{- define "binnacle.claims" -}}
+{{ .Values.persistence.volumeName }}-{{ include "binnacle.name" . }}
+{{- end -}}
+
+{{- define "binnacle.serviceAccount" -}}
+{{- with .Values.serviceAccount -}}
+  {{- if .name }}{{ .name }}{{ else if .create }}{{ include "binnacle.name" $ }}{{ end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Empty without a password. */}}
+{{- define "binnacle.rootSecret" -}}
+{{- if .Values.auth.rootPassword }}{{ include "binnacle.name" . }}-root{{ end -}}
+{{- with .Values.auth.existingSecret }}{{ . }}{{ end -}}
+{{- end -}}
+
 {{- define "binnacle.scheme" -}}
-{{- .Values.tls.enabled | ternary "https" "http" -}}
+http{{ if (include "binnacle.tls" . | fromYaml).client }}s{{ end }}
+{{- end -}}
+
+{{- define "binnacle.peerScheme" -}}
+http{{ if (include "binnacle.tls" . | fromYaml).peer }}s{{ end }}
 {{- end -}}
 
 {{/* With POD in place of the name of the pod. */}}
 {{- define "binnacle.peerUrl" -}}
-{{ include "binnacle.scheme" . }}://POD.{{ include "binnacle.peerDomain" . }}:2380
+{{ include "binnacle.peerScheme" . }}://POD.{{ include "binnacle.peerDomain" . }}:2380
 {{- end -}}
 
 {{- define "binnacle.initialCluster" -}}
@@ -31,13 +54,41 @@
 {{- end -}}
 {{- end -}}
 
-{{- define "binnacle.selector" -}}
-app.kubernetes.io/name: binnacle
+{{/* The selector of the StatefulSet, which cannot change. It tells its pods from those of a copy by their names. */}}
+{{- define "binnacle.baseSelector" -}}
+app.kubernetes.io/name: {{ .Values.nameOverride | default "binnacle" | quote }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end -}}
 
+{{/* Pods of earlier charts lack the third label, so it counts only where other pods may have the first two. */}}
+{{- define "binnacle.selector" -}}
+{{ include "binnacle.baseSelector" . }}
+{{- if or .Values.nameOverride (gt (len .Release.binnacleCopies) 1) }}
+binnacle.dev/cluster: {{ include "binnacle.name" . | quote }}
+{{- end }}
+{{- end -}}
+
+{{/* The members must also reach those pods of an earlier chart that the upgrade has not replaced yet. */}}
+{{- define "binnacle.peerSelector" -}}
+{{- $selector := "binnacle.selector" -}}
+{{- range until (int .Values.members) -}}
+  {{- with lookup "v1" "Pod" $.Release.Namespace (print (include "binnacle.name" $) "-" .) -}}
+    {{- if not (dig "labels" "binnacle.dev/cluster" "" .metadata) }}{{ $selector = "binnacle.baseSelector" }}{{ end -}}
+  {{- end -}}
+{{- end -}}
+{{- include $selector . -}}
+{{- end -}}
+
 {{- define "binnacle.labels" -}}
-{{ include "binnacle.selector" . }}
-app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
+{{ include "binnacle.baseSelector" . }}
+binnacle.dev/cluster: {{ include "binnacle.name" . | quote }}
+app.kubernetes.io/version: {{ .Chart.AppVersion | replace "+" "_" | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
+{{- end -}}
+
+{{/* Takes a list of the chart and further labels, which may be nil. */}}
+{{- define "binnacle.labelsWith" -}}
+{{- $labels := include "binnacle.labels" (first .) | fromYaml -}}
+{{- range $key, $value := last . }}{{ $_ := set $labels $key $value }}{{ end -}}
+{{- toJson $labels -}}
 {{- end -}}

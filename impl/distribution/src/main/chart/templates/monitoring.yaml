@@ -4,8 +4,7 @@ kind: PodMonitor
 metadata:
   name: {{ include "binnacle.name" . }}
   namespace: {{ .Release.Namespace | quote }}
-  labels: {{- include "binnacle.labels" . | nindent 4 }}
-    {{- with .Values.monitoring.labels }}{{ toYaml . | nindent 4 }}{{ end }}
+  labels: {{ include "binnacle.labelsWith" (list . .Values.monitoring.labels) }}
 spec:
   selector:
     matchLabels: {{- include "binnacle.selector" . | nindent 6 }}
@@ -18,7 +17,6 @@ kind: PrometheusRule
 metadata:
   name: {{ include "binnacle.name" . }}
   namespace: {{ .Release.Namespace | quote }}
-  labels: {{- include "binnacle.labels" . | nindent 4 }}
-    {{- with .Values.monitoring.labels }}{{ toYaml . | nindent 4 }}{{ end }}
+  labels: {{ include "binnacle.labelsWith" (list . .Values.monitoring.labels) }}
 spec: {{- .Files.Get "prometheus-alerts.yml" | nindent 2 }}
 {{- end }}

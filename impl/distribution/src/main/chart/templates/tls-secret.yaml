@@ -1,4 +1,4 @@
-{{- if and .Values.tls.enabled (not .Values.tls.existingSecret) }}
+{{- if (include "binnacle.tls" . | fromYaml).isGenerated }}
 {{- $name := include "binnacle.name" . }}
 apiVersion: v1
 kind: Secret
