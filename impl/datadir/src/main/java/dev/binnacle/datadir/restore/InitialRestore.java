@@ -11,6 +11,7 @@ import dev.binnacle.backup.read.ReadOptions;
 import dev.binnacle.backup.read.StateFinder;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.RestoreSource;
+import dev.binnacle.datadir.disk.OtherData;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.membership.InitialData;
 import dev.binnacle.replication.membership.SurvivorRestore;
@@ -58,6 +59,14 @@ public final class InitialRestore implements InitialData {
         return config.cluster()
                 .restore()
                 .flatMap(source -> source.decidedAt().map(time -> new OutdatedFiles(config, source.location(), time)));
+    }
+
+    /** A restore from a survivor names the data that is meant, which may be on the same volume. */
+    @Override
+    public Optional<String> otherData() {
+        return outdatedFiles().isPresent()
+                ? Optional.empty()
+                : OtherData.near(config.directories().dataDir()).map(Path::toString);
     }
 
     @Override

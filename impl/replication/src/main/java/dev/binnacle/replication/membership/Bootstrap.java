@@ -38,6 +38,9 @@ public final class Bootstrap {
     /** Each attempt sends requests to the target of a backup. */
     private static final Duration DATA_RETRY = Duration.ofSeconds(10);
 
+    /** Each attempt lists the folders of a volume. */
+    private static final Duration VOLUME_RETRY = Duration.ofSeconds(2);
+
     /** As in etcd. With the state {@code auto}, a member waits for its name without a limit. */
     private static final Duration NAME_TIMEOUT = Duration.ofSeconds(30);
 
@@ -53,6 +56,7 @@ public final class Bootstrap {
 
     private String reported = "";
     private long reportedNs;
+    private boolean isVolumeClear;
 
     /** The ports of a member that waits. The first call opens each. */
     public interface Ports {
@@ -173,6 +177,8 @@ public final class Bootstrap {
                     "the data dir " + config.paths().root() + " is empty, but the member at " + heal.witness()
                             + " knows that this member has already been bootstrapped",
                     List.of(heal.witness()));
+        } else if (reportsOtherData(data)) {
+            runAfter(VOLUME_RETRY, () -> ask(rule, data));
         } else if (decision instanceof FoundingRule.AllEmpty empty) {
             found(empty.state(), rule, data);
         } else if (decision instanceof FoundingRule.Wait wait) {
@@ -180,6 +186,25 @@ public final class Bootstrap {
         } else {
             ask(rule, data);
         }
+    }
+
+    /**
+     * A member beside other data may join or heal, but does not tell its peers that it is empty, so none of them founds
+     * a cluster either. Data that appears after it has told them is that of a peer on the same volume.
+     */
+    private boolean reportsOtherData(InitialData data) throws StartException {
+        if (isVolumeClear || !files.isEmpty() || config.cluster().state() != ClusterState.AUTO) {
+            return false;
+        }
+        Optional<String> other = data.otherData();
+        isVolumeClear = other.isEmpty();
+        if (other.isPresent()) {
+            report("its data dir " + config.paths().root() + " is empty, but " + other.get()
+                    + " on the same volume has the data of a member. To use that data, correct --data-dir"
+                    + " (persistence.directory in the chart). To found a new cluster, move it off the volume, or"
+                    + " start with --initial-cluster-state=new");
+        }
+        return other.isPresent();
     }
 
     private void askLater(String reason, Duration delay, FoundingRule rule, InitialData data) throws StartException {

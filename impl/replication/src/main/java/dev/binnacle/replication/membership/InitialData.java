@@ -26,6 +26,11 @@ public interface InitialData {
         return Optional.empty();
     }
 
+    /** The place of another data dir on the volume of this member, which may be the one that was meant. */
+    default Optional<String> otherData() {
+        return Optional.empty();
+    }
+
     /** Atomically replaces the empty data dir by one that has the data of the source, these members and this record. */
     default void restore(List<ClusterMember> members, DataDirRecord record) throws IOException {
         throw new IllegalStateException("there is no source to restore");

@@ -51,6 +51,8 @@ class BootstrapTest {
     private final Worker worker = new Worker(new ManualExecutor(clock), failure -> {});
     private final PeerClient client = new PeerClient(
             () -> transport, new PeerAddresses(host -> names.getOrDefault(host, Optional.of(host))), worker);
+    private final List<PeerHandler> handlers = new ArrayList<>();
+    private Optional<String> otherData = Optional.empty();
     private Findings files = findings(StartRules.RecordState.ABSENT, StartRules.PartState.ABSENT, /* record= */ null);
 
     private static Settings among(long... ids) {
@@ -78,10 +80,17 @@ class BootstrapTest {
             }
 
             @Override
-            public void answerPeers(PeerHandler handler) {}
+            public void answerPeers(PeerHandler handler) {
+                handlers.add(handler);
+            }
         };
         return new Bootstrap(config, files, client, worker, clock, ports)
-                .findCluster(InitialData.NONE)
+                .findCluster(new InitialData() {
+                    @Override
+                    public Optional<String> otherData() {
+                        return otherData;
+                    }
+                })
                 .thenApply(Optional::orElseThrow);
     }
 
@@ -132,6 +141,33 @@ class BootstrapTest {
 
     private static long clusterIdOfFlags() throws StartException {
         return InitialState.ofNewCluster(among(1, 2, 3).config()).identity().clusterId();
+    }
+
+    @Test
+    void beside_other_data_a_member_neither_founds_nor_calls_itself_empty_until_that_is_gone() throws Exception {
+        otherData = Optional.of("/volume/former");
+        CompletableFuture<InitialState> state = startWithAuto();
+        for (int round = 0; round < 3; round++) {
+            answer(empty(2, 7, ""), empty(3, 8, ""));
+            clock.advance(Duration.ofSeconds(2));
+        }
+
+        assertThat(state).isNotDone();
+        assertThat(handlers).isEmpty();
+        assertThat(reasons).last().asString().contains("/volume/former on the same volume", "--data-dir");
+
+        otherData = Optional.empty();
+        answer(empty(2, 7, ""), empty(3, 8, ""));
+        assertThat(state).isCompleted();
+    }
+
+    @Test
+    void beside_other_data_a_member_still_joins_its_cluster() throws Exception {
+        otherData = Optional.of("/volume/former");
+        CompletableFuture<InitialState> state = startWithAuto();
+        answer(founderThatKnows(5));
+
+        assertThat(state).isCompleted();
     }
 
     @Test

@@ -26,6 +26,7 @@ public final class FoundedCluster {
     private final SimulatedNames names;
     private final SimulationRandom random;
     private boolean doesBackupObject;
+    private boolean hasOtherData;
 
     private FoundedCluster(PodSet pods, SimulationRandom random) {
         this.pods = pods;
@@ -85,6 +86,7 @@ public final class FoundedCluster {
         boolean restores = random.nextBoolean(0.3);
         boolean hasPassword = !restores && random.nextBoolean(0.4);
         pods.requireOfServingMembers(view -> !doesBackupObject
+                && !hasOtherData
                 && restores == RestoredCluster.hasKeyOfBackup(view)
                 && hasPassword == view.authState().isEnabled());
         for (int i = 0; i < size; i++) {
@@ -176,10 +178,12 @@ public final class FoundedCluster {
         machines.subList(0, majority).forEach(machine -> machine.wipe(Machine.Loss.DATA_DIR, 0));
         pods.pass(SILENCE_MS + 3_000);
 
-        doesBackupObject = true;
+        hasOtherData = random.nextBoolean(0.5);
+        doesBackupObject = !hasOtherData;
         survivors.forEach(machine -> machine.wipe(Machine.Loss.DATA_DIR, 0));
         pods.pass(SILENCE_MS);
         doesBackupObject = false;
+        hasOtherData = false;
         pods.forgetWrites();
         pods.awaitWrites("after the loss of all volumes", machines);
     }
@@ -202,6 +206,13 @@ public final class FoundedCluster {
         @Override
         public Optional<String> obstacle() {
             return doesBackupObject ? Optional.of("the backup holds data") : Optional.empty();
+        }
+
+        /** One volume with other data must keep all members from founding a cluster. */
+        @Override
+        public Optional<String> otherData() {
+            boolean isLast = machine == machines.get(machines.size() - 1);
+            return hasOtherData && isLast ? Optional.of("another folder") : Optional.empty();
         }
 
         @Override
