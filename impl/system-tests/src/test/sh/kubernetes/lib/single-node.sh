@@ -2,7 +2,7 @@
 # shellcheck disable=SC2154 # members.sh sets work, and node.sh sets kubelet_configuration
 # Sourced after node.sh. Runs a control plane, a kubelet and CoreDNS as plain processes, with their files in the current folder.
 
-start_kubernetes() { # etcd
+start_control_plane() { # etcd, flags of the controller manager
     local token
     token=$(openssl rand -hex 16)
     echo "$token,admin,admin,system:masters" >tokens.csv
@@ -21,7 +21,11 @@ END
         --service-account-key-file accounts.key --service-account-signing-key-file accounts.key --service-account-issuer https://node \
         --service-cluster-ip-range 10.79.0.0/24 --disable-admission-plugins ServiceAccount >api.log 2>&1 &
     await 'the API server' 180 curl -fsk --header "Authorization: Bearer $token" https://10.77.0.1:6443/readyz
-    kube-controller-manager --kubeconfig "$KUBECONFIG" --leader-elect=false --secure-port 0 >controllers.log 2>&1 &
+    kube-controller-manager --kubeconfig "$KUBECONFIG" --leader-elect=false --secure-port 0 "${@:2}" >controllers.log 2>&1 &
+}
+
+start_kubernetes() { # etcd
+    start_control_plane "$1"
     kube-scheduler --kubeconfig "$KUBECONFIG" --leader-elect=false --secure-port 0 >scheduler.log 2>&1 &
     cat >kubelet.yaml <<END
 $kubelet_configuration
