@@ -7,7 +7,7 @@ package dev.binnacle.raft;
  * @param index position in the log, from 1
  * @param term term of the leader that created the entry
  * @param kind what the payload holds
- * @param payload opaque bytes; empty for {@link EntryKind#NOOP}
+ * @param payload opaque bytes; {@link RaftConfig#firstPayload} for {@link EntryKind#NOOP}
  */
 public record Entry(long index, long term, EntryKind kind, byte[] payload) {
     public Entry {

@@ -38,6 +38,11 @@ public sealed interface Output {
         void onRestoreSnapshot(RestoreSnapshot restoreSnapshot);
 
         void onLogLost(LogLost logLost);
+
+        /** Unless a caller expects disks that go back in time, such a message shows a bug. */
+        default void onImpossibleMessage(ImpossibleMessage impossible) {
+            throw new AssertionError(impossible.describe());
+        }
     }
 
     /**
@@ -179,6 +184,38 @@ public sealed interface Output {
         @Override
         public void deliver(Handler handler) {
             handler.onLogLost(this);
+        }
+    }
+
+    /**
+     * The core has refused a message that cannot occur while every disk keeps what it has confirmed. It has taken at
+     * most the term and the leader from it, and goes on. The proof of the code shows that this output never occurs
+     * under its assumptions.
+     */
+    record ImpossibleMessage(Message.Header header, Contradiction contradiction) implements Output {
+        @Override
+        public void deliver(Handler handler) {
+            handler.onImpossibleMessage(this);
+        }
+
+        public String describe() {
+            return contradiction.property + ": in term " + header.term() + ", member " + Long.toHexString(header.from())
+                    + " " + contradiction.finding;
+        }
+    }
+
+    /** Why a message is impossible. */
+    enum Contradiction {
+        SECOND_LEADER("ElectionSafety", "acts as the leader, although that term has another one"),
+        ACKNOWLEDGEMENT_BEYOND_LOG("LeaderCompleteness", "acknowledges entries that its leader does not have"),
+        COMMITTED_ENTRY_DIFFERS("CommittedEntriesAgree", "has another entry in place of a committed one");
+
+        private final String property;
+        private final String finding;
+
+        Contradiction(String property, String finding) {
+            this.property = property;
+            this.finding = finding;
         }
     }
 

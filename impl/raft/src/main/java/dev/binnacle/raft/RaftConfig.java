@@ -10,9 +10,23 @@ package dev.binnacle.raft;
  * @param limits bounds of batches and queues
  * @param usesPreVote whether elections start with a pre-vote (thesis §9.6)
  * @param usesCheckQuorum whether a leader without a quorum steps down (thesis §6.2)
+ * @param firstPayload of the entry with which this member begins each term that it leads; opaque to the core
  */
 public record RaftConfig(
-        long memberId, long seed, Timing timing, Limits limits, boolean usesPreVote, boolean usesCheckQuorum) {
+        long memberId,
+        long seed,
+        Timing timing,
+        Limits limits,
+        boolean usesPreVote,
+        boolean usesCheckQuorum,
+        byte[] firstPayload) {
+    private static final byte[] NO_PAYLOAD = {};
+
+    /** For a leader whose first entry is empty. */
+    public RaftConfig(
+            long memberId, long seed, Timing timing, Limits limits, boolean usesPreVote, boolean usesCheckQuorum) {
+        this(memberId, seed, timing, limits, usesPreVote, usesCheckQuorum, NO_PAYLOAD);
+    }
 
     /**
      * @param heartbeatTicks interval between a leader's heartbeats

@@ -84,7 +84,8 @@ final class MemberRun {
                 instance.attach().apply(new Replica<>(assembly.context, requests, leadership, admission::record));
 
         this.snapshots = new SnapshotWorker(context, fileWorker, recovered, service::hasAmpleDiskSpace);
-        this.healing = new Healing(context, admission, storage.wal(), fileWorker);
+        this.healing =
+                new Healing(context, admission, storage.wal(), fileWorker, environment.files()::hasRoomToSetAside);
         this.membership = new MemberList(context, service::isReady, healing::recordMembers, this::onRemoval);
         this.consensusAgent = new ConsensusAgent(context, parts.core, parts.pendingProposals, snapshots);
     }
@@ -162,7 +163,10 @@ final class MemberRun {
 
     /** Whether this member has the data of its cluster, or is one of the initial members, and its service agrees. */
     boolean mayServeWithoutLeader() {
-        return !members().isEmpty() && !context.condition().isHealing() && service.mayServeBeforeReady();
+        return !members().isEmpty()
+                && !context.condition().isHealing()
+                && context.lineage().disputes().isEmpty()
+                && service.mayServeBeforeReady();
     }
 
     /** Whether this member has started with data, in a cluster whose other members can serve without it. */

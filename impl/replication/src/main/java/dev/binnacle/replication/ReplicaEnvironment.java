@@ -7,6 +7,7 @@ import dev.binnacle.replication.membership.InitialData;
 import dev.binnacle.replication.runtime.Clock;
 import dev.binnacle.replication.runtime.Scheduler;
 import dev.binnacle.replication.storage.MemberFiles;
+import dev.binnacle.replication.storage.SmallFile;
 import dev.binnacle.statemachine.storage.DurableState;
 import java.util.random.RandomGenerator;
 
@@ -22,6 +23,11 @@ public interface ReplicaEnvironment<D extends DurableState> {
     PeerPorts network();
 
     MemberFiles<D> files();
+
+    /** The only file beside log and database that the agents use. */
+    default SmallFile lineageFile() {
+        return files().lineageFile();
+    }
 
     /** Thread-safe. Differs between the starts of a member. */
     RandomGenerator random();

@@ -1,6 +1,7 @@
 package dev.binnacle.replication;
 
 import dev.binnacle.raft.Consensus;
+import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.RaftConfig;
 import dev.binnacle.replication.apply.ApplyAgent;
 import dev.binnacle.replication.apply.ContractException;
@@ -15,6 +16,10 @@ import dev.binnacle.replication.consensus.PendingProposals;
 import dev.binnacle.replication.consensus.RaftTiming;
 import dev.binnacle.replication.feature.MemberCondition;
 import dev.binnacle.replication.feature.ReplicaContext;
+import dev.binnacle.replication.lineage.LeaderMark;
+import dev.binnacle.replication.lineage.LineageFile;
+import dev.binnacle.replication.lineage.LineageGuard;
+import dev.binnacle.replication.lineage.OwnLineage;
 import dev.binnacle.replication.log.WalAgent;
 import dev.binnacle.replication.log.WalInbox;
 import dev.binnacle.replication.log.WalMetrics;
@@ -68,10 +73,11 @@ final class RunAssembly<R> {
                 new SlowApplyMonitor(registry, config.timing().slowApplyMs()),
                 timers);
         ContractException.requireMembersAtStart(storage.recovered().snapshot(), applier.applied());
-        this.core = environment
-                .coreFactory()
-                .startCore(raftConfig(config, environment, storage), storage.recovered(), applier.appliedIndex());
-        PeerNetwork peers = new PeerNetwork(identity.memberId(), requestTimeout);
+        RaftConfig raftConfig = raftConfig(config, environment, storage);
+        Consensus raft = environment.coreFactory().startCore(raftConfig, storage.recovered(), applier.appliedIndex());
+        LineageGuard lineage = guardOf(environment, storage, raftConfig, raft);
+        this.core = lineage.observing(raft);
+        PeerNetwork peers = new PeerNetwork(identity.memberId(), requestTimeout, lineage.disputes()::hasMember);
         ConsensusInbox inbox = new ConsensusInbox(limits.queuedCountMax(), consensusSignal);
         ConsensusState state = new ConsensusState(core.status(), clock, peers::memberIdOf);
         ConsensusClient<R> consensus = new ConsensusClient<>(
@@ -81,7 +87,6 @@ final class RunAssembly<R> {
                 clock,
                 requestTimeout.toNanos());
         LeaderRequests leaderRequests = new LeaderRequests(state, timers, requestTimeout.toNanos(), pendingCountMax);
-        MemberCondition condition = conditionOf(storage, applier);
         this.context = new ReplicaContext<>(
                 config,
                 limits,
@@ -98,7 +103,17 @@ final class RunAssembly<R> {
                 consensus,
                 leaderRequests,
                 peers,
-                condition);
+                lineage,
+                conditionOf(storage, applier));
+    }
+
+    private static LineageGuard guardOf(
+            ReplicaEnvironment<?> environment, MemberStorage<?> storage, RaftConfig config, Consensus raft) {
+        HardState atStart = raft.status().hardState();
+        LineageFile file =
+                new LineageFile(environment.lineageFile(), storage.dataDir().id());
+        OwnLineage own = new OwnLineage(file, storage.recovered(), atStart.commitIndex(), config.firstPayload());
+        return new LineageGuard(own, atStart.term(), environment.clock()::nowNs);
     }
 
     private static MemberCondition conditionOf(MemberStorage<?> storage, ApplyAgent<?> applier) {
@@ -121,12 +136,14 @@ final class RunAssembly<R> {
 
     private static RaftConfig raftConfig(
             ReplicaConfig config, ReplicaEnvironment<?> environment, MemberStorage<?> storage) {
+        long seed = environment.random().nextLong();
         return new RaftConfig(
                 storage.serverId(),
-                environment.random().nextLong(),
+                seed,
                 new RaftTiming(config.timing()).ofCore(),
                 environment.limits().raftLimits(),
                 config.timing().usesPreVote(),
-                true);
+                true,
+                LeaderMark.payloadOf(seed));
     }
 }

@@ -4,6 +4,7 @@ import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.cli.Subcommand;
 import dev.binnacle.simulation.explore.ExplorationBounds;
 import dev.binnacle.simulation.explore.Explorer;
+import dev.binnacle.simulation.scenario.RunEnding;
 import dev.binnacle.simulation.scenario.ScenarioFormat;
 import dev.binnacle.simulation.scenario.SimulationScenario;
 import dev.binnacle.spec.page.RunPage;
@@ -195,12 +196,14 @@ public final class SimulateCommand extends Subcommand {
         reportMs = startMs + PROGRESS_EVERY_MS;
         long runCount = 0;
         long eventCount = 0;
+        long rollbackCount = 0;
         while (runCount < countMax && System.currentTimeMillis() - startMs < durationMsMax) {
             long batchCount = Math.min(
                     countMax - runCount,
                     (long) SEEDS_PER_CORE * Runtime.getRuntime().availableProcessors());
             for (SimulationResult result : runInParallel(firstSeed + runCount, batchCount)) {
                 runCount++;
+                rollbackCount += result.scenario().ending() == RunEnding.DISKS_GO_BACK ? 1 : 0;
                 eventCount += result.statistics().eventCount();
                 if (!result.isOk()) {
                     out().println(result.summary());
@@ -215,6 +218,9 @@ public final class SimulateCommand extends Subcommand {
                 }
             }
             reportNowAndThen(progress(runCount, eventCount, startMs));
+        }
+        if (runCount > 1) {
+            out().println("disks went back in time in " + rollbackCount + " runs");
         }
         out().println(progress(runCount, eventCount, startMs) + ", no violation");
         return ExitCodes.SUCCESS;

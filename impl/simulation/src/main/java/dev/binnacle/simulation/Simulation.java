@@ -9,6 +9,7 @@ import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.machine.RebuiltCluster;
 import dev.binnacle.simulation.machine.ReplicatedState;
 import dev.binnacle.simulation.machine.RestoredCluster;
+import dev.binnacle.simulation.machine.RolledBackCluster;
 import dev.binnacle.simulation.machine.ShadowCores;
 import dev.binnacle.simulation.machine.SimulatedBackup;
 import dev.binnacle.simulation.machine.SimulatedNetwork;
@@ -230,6 +231,9 @@ public final class Simulation {
                 && !scenario.config().isPhysical()) {
             cluster.clients().onDisturbance();
             FoundedCluster.run(cluster.machines(), scenario, deadlines::pass);
+        } else if (scenario.ending() == RunEnding.DISKS_GO_BACK) {
+            cluster.clients().onDisturbance();
+            RolledBackCluster.run(cluster.machines(), scenario, deadlines::pass);
         }
     }
 

@@ -15,6 +15,11 @@ public interface PeerHandler {
      */
     void onMessage(Message message);
 
+    /** Is called instead for a message that was sent with a stamp. */
+    default void onMessage(Message message, byte[] stamp) {
+        onMessage(message);
+    }
+
     /**
      * Called for each request from another member.
      *
@@ -35,7 +40,7 @@ public interface PeerHandler {
     /** Called whenever another member refuses a connection. The transport keeps trying to connect. */
     default void onRefused(long byMemberId, HandshakeRefusal reason) {}
 
-    /** Returns what this member tells another one in a handshake about the data dirs of both, at most 512 bytes. */
+    /** Returns what this member tells another one in a handshake about the data dirs of both, at most 960 bytes. */
     default byte[] introductionFor(long memberId) {
         return new byte[0];
     }
@@ -54,5 +59,15 @@ public interface PeerHandler {
      */
     default Optional<Executor> admissionExecutor(long memberId, byte[] introduction) {
         return Optional.empty();
+    }
+
+    /** Whether that member's log has parted from this one's. A removal in this history does not concern it then. */
+    default boolean hasOtherHistory(long memberId, byte[] introduction) {
+        return false;
+    }
+
+    /** Whether the member with this introduction knows the frame of a message with a stamp. */
+    default boolean readsStamps(byte[] introduction) {
+        return false;
     }
 }

@@ -20,6 +20,11 @@ public interface Transport extends AutoCloseable {
      */
     void send(Message message);
 
+    /** As {@link #send(Message)}, with opaque bytes for a receiver that {@link PeerHandler#readsStamps}. */
+    default void send(Message message, byte[] stamp) {
+        send(message);
+    }
+
     /**
      * Sets the other members and their URLs. Connects to new members at once, so that {@link #peerStats} shows whether
      * they are reachable, and closes all connections to and from removed members.

@@ -4,8 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.replication.fake.FakeLog;
+import dev.binnacle.replication.fake.MemoryFile;
 import dev.binnacle.replication.storage.DiskSpace;
 import dev.binnacle.replication.storage.MemberFiles;
+import dev.binnacle.replication.storage.SmallFile;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.storage.MemoryBackend;
 import dev.binnacle.store.storage.StorageBackend.Size;
@@ -135,5 +137,10 @@ public final class FakeFiles implements MemberFiles<DurableBackend> {
         log = null;
         database = null;
         databaseFailure = null;
+    }
+
+    @Override
+    public SmallFile lineageFile() {
+        return new MemoryFile();
     }
 }

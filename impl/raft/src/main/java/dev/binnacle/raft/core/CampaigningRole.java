@@ -122,6 +122,10 @@ abstract sealed class CampaigningRole extends RaftRole permits PreCandidate, Can
      */
     @Override
     public final void onVoteReply(Message.VoteReply reply) {
+        if (node.log().contradictsCommitted(reply.commitIndex(), reply.commitTerm())) {
+            node.reportImpossible(reply.header(), Output.Contradiction.COMMITTED_ENTRY_DIFFERS);
+            return;
+        }
         // A granted pre-vote may be from before a restart that lost the term. It then has commits of a later term.
         boolean isOfLaterTerm = reply.term() > node.term() + 1;
         if (!isOfLaterTerm

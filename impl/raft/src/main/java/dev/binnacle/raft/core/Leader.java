@@ -60,7 +60,7 @@ final class Leader extends RaftRole {
     @Override
     void enter() {
         updatePeers();
-        append(EntryKind.NOOP, new byte[0]);
+        append(EntryKind.NOOP, node.config().firstPayload());
         replicateAll();
     }
 
@@ -214,6 +214,9 @@ final class Leader extends RaftRole {
         if (peer == null) {
             return; // not, or no longer, a member
         }
+        if (reply.isAccepted() && refusesAcknowledgement(reply.header(), reply.index())) {
+            return;
+        }
         peer.isRecentlyActive = true;
         peer.isWaitingForDisk = reply.isWaitingForDisk();
 
@@ -232,6 +235,14 @@ final class Leader extends RaftRole {
         }
         confirmReads();
         maybeStepDownAfterRemoval();
+    }
+
+    private boolean refusesAcknowledgement(Message.Header header, long index) {
+        boolean isBeyondLog = index > log.lastIndex();
+        if (isBeyondLog) {
+            node.reportImpossible(header, Output.Contradiction.ACKNOWLEDGEMENT_BEYOND_LOG);
+        }
+        return isBeyondLog;
     }
 
     private void noteProgress(FollowerProgress peer, boolean isProgress) {
@@ -369,7 +380,7 @@ final class Leader extends RaftRole {
     @Override
     public void onSnapshotReply(Message.SnapshotReply reply) {
         FollowerProgress peer = peer(reply.from());
-        if (peer == null) {
+        if (peer == null || (reply.isRestored() && refusesAcknowledgement(reply.header(), reply.snapshotIndex()))) {
             return;
         }
         peer.isRecentlyActive = true;
@@ -468,14 +479,12 @@ final class Leader extends RaftRole {
 
     @Override
     public void onAppendRequest(Message.AppendRequest request) {
-        throw new AssertionError(
-                "ElectionSafety: members " + node.id() + " and " + request.from() + " lead term " + node.term());
+        node.reportImpossible(request.header(), Output.Contradiction.SECOND_LEADER);
     }
 
     @Override
     public void onSnapshotChunk(Message.SnapshotChunk chunk) {
-        throw new AssertionError(
-                "ElectionSafety: members " + node.id() + " and " + chunk.from() + " lead term " + node.term());
+        node.reportImpossible(chunk.header(), Output.Contradiction.SECOND_LEADER);
     }
 
     @Override

@@ -4,7 +4,6 @@ import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Input;
-import dev.binnacle.raft.Invariant;
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.Output;
 import dev.binnacle.raft.SnapshotMeta;
@@ -166,7 +165,10 @@ abstract sealed class PassiveRole extends RaftRole permits Follower, Learner {
             node.role().onAppendRequest(request);
             return;
         }
-        onLeaderContact(request.from());
+        if (refuses(request.header(), contradictsCommitted(request))) {
+            return;
+        }
+        onLeaderContact();
         boolean isNewRound = request.readRound() > readRound;
         readRound = Math.max(readRound, request.readRound());
         // A log that is about to be replaced by a snapshot accepts no entries, but the reply shows that the member is
@@ -280,8 +282,11 @@ abstract sealed class PassiveRole extends RaftRole permits Follower, Learner {
             node.role().onSnapshotChunk(chunk);
             return;
         }
-        onLeaderContact(chunk.from());
         SnapshotMeta meta = chunk.meta();
+        if (refuses(chunk.header(), node.log().contradictsCommitted(meta.index(), meta.term()))) {
+            return;
+        }
+        onLeaderContact();
         if (node.incomingSnapshot().isInLog(meta)) {
             // The leader gets the position and continues with entries.
             matchThrough(meta.index());
@@ -325,12 +330,27 @@ abstract sealed class PassiveRole extends RaftRole permits Follower, Learner {
     @Override
     public final void onForwardedChange(Message.ForwardedChange message) {}
 
-    private void onLeaderContact(long leaderId) {
-        Invariant.check(
-                leaderId == node.leaderId(),
-                "ElectionSafety: members %d and %d lead the same term",
-                leaderId,
-                node.leaderId());
+    /** Reports a message of a leader if it is impossible. */
+    private boolean refuses(Message.Header header, boolean contradictsCommitted) {
+        boolean isSecondLeader = header.from() != node.leaderId();
+        if (isSecondLeader) {
+            node.reportImpossible(header, Output.Contradiction.SECOND_LEADER);
+        } else if (contradictsCommitted) {
+            node.reportImpossible(header, Output.Contradiction.COMMITTED_ENTRY_DIFFERS);
+        }
+        return isSecondLeader || contradictsCommitted;
+    }
+
+    private boolean contradictsCommitted(Message.AppendRequest request) {
+        for (Entry sent : request.entries()) {
+            if (node.log().contradictsCommitted(sent.index(), sent.term())) {
+                return true;
+            }
+        }
+        return node.log().contradictsCommitted(request.previousIndex(), request.previousTerm());
+    }
+
+    private void onLeaderContact() {
         isLeaderConnectionLost = false;
         node.electionTimer().restart();
     }

@@ -212,6 +212,10 @@ final class RaftNode {
         isStopped = true;
     }
 
+    void reportImpossible(Message.Header header, Output.Contradiction contradiction) {
+        emit(new Output.ImpossibleMessage(header, contradiction));
+    }
+
     boolean isStopped() {
         return isStopped;
     }

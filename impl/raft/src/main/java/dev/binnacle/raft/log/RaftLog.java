@@ -105,6 +105,14 @@ public final class RaftLog {
         return index == 0 || termAt(index) == term;
     }
 
+    /** Whether an entry with this index and term cannot be the one that is committed here. */
+    public boolean contradictsCommitted(long index, long term) {
+        if (index <= 0 || index > commitIndex) {
+            return false;
+        }
+        return index < baseIndex ? term > baseTerm : term != termAt(index);
+    }
+
     /**
      * spec: Raft!IsUpToDate. Whether a log that ends with this entry is at least as up-to-date as this one (Raft
      * §5.4.1).

@@ -239,6 +239,10 @@ final class TraceFormat implements Input.Handler, Output.Handler, Message.Handle
                 restoreSnapshot.meta().term());
     }
 
+    /** The line has the message itself, for which the model has no step. */
+    @Override
+    public void onImpossibleMessage(Output.ImpossibleMessage impossible) {}
+
     @Override
     public void onLogLost(Output.LogLost logLost) {
         add(";", "log-lost", logLost.ackedIndex(), logLost.lastIndex());

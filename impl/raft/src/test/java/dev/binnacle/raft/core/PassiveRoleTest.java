@@ -101,7 +101,10 @@ class PassiveRoleTest {
     void a_request_may_start_within_the_snapshot_but_must_match_its_end() {
         member.receive(appendRequest(2, 2, 1, 10, 10));
 
-        assertThat(member.receive(appendRequest(2, 2, 2, 10, 10))).containsExactly("reject 10");
+        assertThat(member.receive(appendRequest(2, 2, 2, 10, 10)))
+                .singleElement()
+                .asString()
+                .contains("COMMITTED_ENTRY_DIFFERS");
         assertThat(member.receive(appendRequest(2, 2, 1, 8, 10, entry(1, 9), entry(1, 10), entry(2, 11))))
                 .containsExactly("accept 11");
     }

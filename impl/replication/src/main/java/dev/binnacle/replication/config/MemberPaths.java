@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
  * ROOT/member/kv         the database
  * ROOT/member/wal        the log, unless it has another place
  * ROOT/member/data-dir   the id of this data dir, and those of the other members
+ * ROOT/member/lineage    the terms and leaders of the compacted entries
  * .../data-dir-id        in kv and beside the log: the id of the data dir to which they belong
  * ROOT/member/set-aside  after a loss of data: the former database; its log is in set-aside of the log
  * </pre>
@@ -50,6 +51,10 @@ public record MemberPaths(Path root, Path wal) {
     /** Which data dir this is, and with which data dirs the other members are known. */
     public Path record() {
         return member().resolve("data-dir");
+    }
+
+    public Path lineage() {
+        return member().resolve("lineage");
     }
 
     /** The file that says to which data dir the log or the database in {@code directory} belongs. */

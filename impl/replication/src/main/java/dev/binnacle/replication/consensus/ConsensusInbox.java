@@ -2,9 +2,11 @@ package dev.binnacle.replication.consensus;
 
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.Input;
+import dev.binnacle.raft.Message;
 import dev.binnacle.replication.runtime.AgentQueue;
 import dev.binnacle.replication.runtime.WakeupSignal;
 import dev.binnacle.replication.storage.ProposalHeader;
+import java.util.function.BiPredicate;
 
 /**
  * The queue of the consensus agent. All methods but {@link #drain} may be called on any thread and return false when it
@@ -63,7 +65,16 @@ public final class ConsensusInbox {
         return queue.offer(handler -> handler.onStatusRequest(whenPublished));
     }
 
-    /** Messages of other members, and results of what the core requested. */
+    /** @param guard decides on the consensus thread, so that the log cannot change between its check and the step */
+    public boolean offerMessage(Message message, byte[] stamp, BiPredicate<Message, byte[]> guard) {
+        return queue.offer(handler -> {
+            if (guard.test(message, stamp)) {
+                handler.onInput(new Input.Received(message));
+            }
+        });
+    }
+
+    /** Results of what the core requested, and other inputs from this member. */
     public boolean offerInput(Input input) {
         return queue.offer(handler -> handler.onInput(input));
     }

@@ -5,6 +5,7 @@ import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DiskSpace;
 import dev.binnacle.replication.storage.MemberFiles;
+import dev.binnacle.replication.storage.SmallFile;
 import dev.binnacle.statemachine.file.DirectoryLock;
 import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.statemachine.file.DurableFiles;
@@ -100,6 +101,30 @@ public abstract class DiskFiles<D extends DurableState> implements MemberFiles<D
     public void writeLabel(Part part, byte[] bytes) throws IOException {
         createPrivateDirectory(directoryOf(part));
         write(MemberPaths.label(directoryOf(part)), bytes);
+    }
+
+    @Override
+    public SmallFile lineageFile() {
+        return new SmallFile() {
+            @Override
+            public Optional<byte[]> read() throws IOException {
+                return DiskFiles.read(dataDir.lineage());
+            }
+
+            @Override
+            public void write(byte[] bytes) throws IOException {
+                DiskFiles.write(dataDir.lineage(), bytes);
+            }
+        };
+    }
+
+    @Override
+    public boolean hasRoomToSetAside() {
+        try {
+            return new SetAsideFiles(dataDir, names).hasRoom();
+        } catch (IOException e) {
+            return false; // an open database deletes files at any time, so the caller asks again
+        }
     }
 
     private Path directoryOf(Part part) throws IOException {

@@ -78,7 +78,7 @@ final class SetAsideFiles {
     }
 
     /** Fails if the disk does not tell its free space: that is no reason to delete. */
-    private boolean hasRoom() throws IOException {
+    boolean hasRoom() throws IOException {
         long neededBytes = 0;
         for (Path entry : database.files()) {
             neededBytes += FREE_SPACE_FACTOR * sizeOf(entry);

@@ -15,6 +15,7 @@ public final class MemberCondition {
     private final Supplier<List<ClusterMember>> members;
     private final WaitHistory waits = new WaitHistory();
     private volatile boolean isDiskHanging;
+    private volatile String dispute = "";
     private boolean isSendingClientsAway; // owned by the consensus thread
     private volatile Consumer<Boolean> hangListener = isHanging -> {};
 
@@ -55,10 +56,15 @@ public final class MemberCondition {
         hangListener = listener;
     }
 
+    /** @param reason why this member waits although it has met another history; empty if it does not */
+    public void setDispute(String reason) {
+        dispute = reason;
+    }
+
     public String hindrance() {
         if (isDiskHanging) {
             return "the disk of this member does not respond";
         }
-        return isHealing() ? "this member has lost its data, and receives it again from the leader" : "";
+        return isHealing() ? "this member has lost its data, and receives it again from the leader" : dispute;
     }
 }

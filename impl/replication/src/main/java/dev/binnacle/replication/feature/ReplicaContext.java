@@ -8,6 +8,7 @@ import dev.binnacle.replication.consensus.ConsensusClient;
 import dev.binnacle.replication.consensus.ConsensusInbox;
 import dev.binnacle.replication.consensus.ConsensusState;
 import dev.binnacle.replication.consensus.LeaderRequests;
+import dev.binnacle.replication.lineage.LineageGuard;
 import dev.binnacle.replication.log.WalAgent;
 import dev.binnacle.replication.peer.PeerNetwork;
 import dev.binnacle.replication.peer.PeerRequest;
@@ -44,6 +45,7 @@ public record ReplicaContext<R>(
         ConsensusClient<R> consensus,
         LeaderRequests leaderRequests,
         PeerNetwork peers,
+        LineageGuard lineage,
         MemberCondition condition) {
 
     public long memberId() {

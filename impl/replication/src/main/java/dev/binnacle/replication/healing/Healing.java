@@ -7,6 +7,7 @@ import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.wal.log.WriteAheadLog;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** Finds damage to the log of a running member, and helps other members that have lost their data. */
 public final class Healing {
@@ -14,19 +15,30 @@ public final class Healing {
     private final PeerAdmission admission;
     private final Worker fileWorker;
     private final HealingLeader leader;
+    private final DisputeSettlement settlement;
     private final PeriodicLogCheck logCheck;
 
-    /** @param fileWorker ends before the files of the member are closed */
-    public Healing(ReplicaContext<?> node, PeerAdmission admission, WriteAheadLog log, Worker fileWorker) {
+    /**
+     * @param fileWorker ends before the files of the member are closed
+     * @param canKeepFiles whether a healing would have the room to set the files aside
+     */
+    public Healing(
+            ReplicaContext<?> node,
+            PeerAdmission admission,
+            WriteAheadLog log,
+            Worker fileWorker,
+            BooleanSupplier canKeepFiles) {
         this.memberId = node.memberId();
         this.admission = admission;
         this.fileWorker = fileWorker;
-        this.leader = new HealingLeader(node, admission, fileWorker);
+        this.settlement = new DisputeSettlement(node, admission, fileWorker, canKeepFiles);
+        this.leader = new HealingLeader(node, admission, settlement, fileWorker);
         this.logCheck = new PeriodicLogCheck(log, node.timers().on(fileWorker));
     }
 
     public void start() {
         logCheck.start();
+        settlement.start();
     }
 
     /** Decides the handshakes with other members. */

@@ -2,6 +2,7 @@ package dev.binnacle.replication.healing;
 
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.Invariant;
+import dev.binnacle.raft.Message;
 import dev.binnacle.raft.ServerIds;
 import dev.binnacle.replication.apply.ApplyAgent;
 import dev.binnacle.replication.apply.ApplyObserver;
@@ -9,6 +10,7 @@ import dev.binnacle.replication.config.Release;
 import dev.binnacle.replication.consensus.ConsensusClient;
 import dev.binnacle.replication.consensus.ConsensusState;
 import dev.binnacle.replication.feature.ReplicaContext;
+import dev.binnacle.replication.lineage.LineageGuard;
 import dev.binnacle.replication.peer.DataDirApi;
 import dev.binnacle.replication.peer.PeerNetwork;
 import dev.binnacle.replication.peer.PeerReleases;
@@ -42,7 +44,12 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
     /** A learner behind a long link or with a slow disk is always somewhat behind. */
     private static final int CHECKS_PER_TARGET = 50;
 
+    /** More terms might not fit into the first frame that earlier releases accept. */
+    private static final int INTRODUCED_TERM_COUNT = 8;
+
     private final PeerAdmission admission;
+    private final DisputeSettlement settlement;
+    private final LineageGuard lineage;
     private final WalIdentity identity;
     private final Release release;
     private final long tokenHash;
@@ -59,7 +66,9 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
     private long awaitedIndex = Long.MAX_VALUE;
     private volatile boolean isPromoting;
 
-    HealingLeader(ReplicaContext<?> node, PeerAdmission admission, Executor fileWorker) {
+    HealingLeader(ReplicaContext<?> node, PeerAdmission admission, DisputeSettlement settlement, Executor fileWorker) {
+        this.settlement = settlement;
+        this.lineage = node.lineage();
         this.fileWorker = fileWorker;
         this.admission = admission;
         this.identity = node.identity();
@@ -89,7 +98,21 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
 
     @Override
     public byte[] introductionFor(long memberId) {
-        return admission.introductionFor(memberId, release);
+        return admission.introductionFor(
+                memberId, release, lineage.own().current().excerpt(INTRODUCED_TERM_COUNT, 0));
+    }
+
+    @Override
+    public boolean hasOtherHistory(long memberId, byte[] introduction) {
+        return Introduction.decode(introduction)
+                .filter(peer -> settlement.findsDivergence(memberId, peer)
+                        || lineage.disputes().has(peer.serverIdOf(memberId)))
+                .isPresent();
+    }
+
+    @Override
+    public boolean readsStamps(byte[] introduction) {
+        return Introduction.decode(introduction).map(Introduction::lineage).isPresent();
     }
 
     @Override
@@ -99,7 +122,8 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
 
     @Override
     public boolean admits(long memberId, byte[] introduction) {
-        boolean isAdmitted = admission.admits(memberId, introduction);
+        // What another history says about the generation of this member does not count.
+        boolean isAdmitted = !hasOtherHistory(memberId, introduction) && admission.admits(memberId, introduction);
         // The caller may be a leader that was added after the last entry of this member, and needs its replies.
         if (isAdmitted && ClusterMember.find(applier.applied().members(), memberId) == null) {
             Introduction.decode(introduction).ifPresent(peer -> peers.addMember(memberId, PeerAdmission.urlsOf(peer)));
@@ -108,6 +132,11 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
             Introduction.decode(introduction).ifPresent(peer -> releases.onHandshake(memberId, peer.release()));
         }
         return isAdmitted;
+    }
+
+    @Override
+    public boolean passes(Message message, byte[] stamp) {
+        return lineage.passes(message, stamp);
     }
 
     @Override

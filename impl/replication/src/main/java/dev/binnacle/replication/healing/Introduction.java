@@ -1,10 +1,13 @@
 package dev.binnacle.replication.healing;
 
+import dev.binnacle.raft.ServerIds;
 import dev.binnacle.replication.config.Release;
+import dev.binnacle.replication.lineage.Lineage;
 import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a member tells another one in a handshake. Later releases may append fields.
@@ -16,6 +19,7 @@ import java.util.Optional;
  * @param peerUrl of the sender
  * @param history of the sender's cluster; 0 if its release sends none
  * @param release of the sender; unknown if it sends none
+ * @param lineage of the sender's log; null from a release that neither sends nor reads stamps
  */
 record Introduction(
         KnownDataDir own,
@@ -24,19 +28,26 @@ record Introduction(
         boolean hasReceiverStarted,
         String peerUrl,
         long history,
-        Release release) {
+        Release release,
+        @Nullable Lineage lineage) {
     private static final int URL_BYTES_MAX = 400;
     private static final int FIXED_BYTES = 2 * (Integer.BYTES + Long.BYTES + 1) + Short.BYTES;
 
     /** Stands for the empty introduction of a release whose data dirs have no id. */
-    private static final Introduction OF_EARLIER_RELEASE =
-            new Introduction(new KnownDataDir(0, 0), false, new KnownDataDir(0, 0), false, "", 0, Release.UNKNOWN);
+    private static final Introduction OF_EARLIER_RELEASE = new Introduction(
+            new KnownDataDir(0, 0), false, new KnownDataDir(0, 0), false, "", 0, Release.UNKNOWN, null);
+
+    long serverIdOf(long memberId) {
+        return ServerIds.of(memberId, own.generation());
+    }
 
     byte[] encode() {
+        byte[] terms = lineage == null ? new byte[0] : lineage.encode();
         byte[] url = peerUrl.length() <= URL_BYTES_MAX ? peerUrl.getBytes(StandardCharsets.US_ASCII) : new byte[0];
         byte[] version = release.version().getBytes(StandardCharsets.US_ASCII);
         byte[] commit = release.commit().getBytes(StandardCharsets.US_ASCII);
-        return ByteBuffer.allocate(FIXED_BYTES + url.length + Long.BYTES + 2 + version.length + commit.length)
+        return ByteBuffer.allocate(
+                        FIXED_BYTES + url.length + Long.BYTES + 2 + version.length + commit.length + terms.length)
                 .putInt(own.generation())
                 .putLong(own.id())
                 .put((byte) (isNew ? 1 : 0))
@@ -50,6 +61,7 @@ record Introduction(
                 .put(version)
                 .put((byte) commit.length)
                 .put(commit)
+                .put(terms)
                 .array();
     }
 
@@ -72,7 +84,8 @@ record Introduction(
                 in.get() != 0,
                 new String(bytes, FIXED_BYTES, urlBytes, StandardCharsets.US_ASCII),
                 restBytes == 0 ? 0 : in.getLong(FIXED_BYTES + urlBytes),
-                new Release(nextText(names), nextText(names))));
+                new Release(nextText(names), nextText(names)),
+                Lineage.decode(bytes, names.position()).orElse(null)));
     }
 
     /** Reads a byte with a length, and the text. Returns an empty text if it is missing or cut off. */

@@ -2,6 +2,7 @@ package dev.binnacle.replication.healing;
 
 import dev.binnacle.raft.Invariant;
 import dev.binnacle.replication.config.Release;
+import dev.binnacle.replication.lineage.Lineage;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
 import dev.binnacle.replication.storage.DataLostException;
@@ -61,7 +62,7 @@ public final class PeerAdmission {
         return record;
     }
 
-    byte[] introductionFor(long peerId, Release release) {
+    byte[] introductionFor(long peerId, Release release, Lineage lineage) {
         return new Introduction(
                         own(),
                         isNew(),
@@ -69,7 +70,8 @@ public final class PeerAdmission {
                         hasStarted(peerId),
                         ownUrl.toASCIIString(),
                         record.history(),
-                        release)
+                        release,
+                        lineage)
                 .encode();
     }
 
@@ -79,6 +81,20 @@ public final class PeerAdmission {
                 && Introduction.decode(bytes)
                         .filter(peer -> !hasMet(peerId, peer))
                         .isPresent();
+    }
+
+    /**
+     * Whether both logs began in the same founding or restore, so that only a disk that went back can have parted them.
+     * Each of two such histories may have given out generations that the other does not know.
+     */
+    boolean sharesOrigin(long peerId, Introduction peer) {
+        KnownDataDir expected = expectedOf(peerId);
+        boolean knowEachOther = knows(peerId) && (peer.expected().id() != 0 || peer.hasReceiverStarted());
+        boolean isPeerOther = hasForgotten(peer.own(), peer.isNew(), expected, hasStarted(peerId))
+                && !(knowEachOther && expected.generation() > 0);
+        boolean isSelfOther = hasForgotten(own(), isNew(), peer.expected(), peer.hasReceiverStarted())
+                && !(knowEachOther && peer.expected().generation() > 0);
+        return record.history() == peer.history() && !isPeerOther && !isSelfOther;
     }
 
     boolean admits(long peerId, byte[] bytes) {
@@ -188,7 +204,7 @@ public final class PeerAdmission {
         }
     }
 
-    private void giveUp(DataLostException loss) {
+    void giveUp(DataLostException loss) {
         isLost = true;
         onLoss.accept(loss);
     }

@@ -1,5 +1,6 @@
 package dev.binnacle.replication.peer;
 
+import dev.binnacle.raft.Message;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
@@ -14,6 +15,21 @@ public interface DataDirApi {
     /** As {@link dev.binnacle.transport.PeerHandler#admissionExecutor}. */
     default Optional<Executor> admissionExecutor(long memberId, byte[] introduction) {
         return Optional.empty();
+    }
+
+    /** As {@link dev.binnacle.transport.PeerHandler#hasOtherHistory}. */
+    default boolean hasOtherHistory(long memberId, byte[] introduction) {
+        return false;
+    }
+
+    /** As {@link dev.binnacle.transport.PeerHandler#readsStamps}. */
+    default boolean readsStamps(byte[] introduction) {
+        return false;
+    }
+
+    /** Whether the core may get a message with this stamp. Consensus thread only. */
+    default boolean passes(Message message, byte[] stamp) {
+        return true;
     }
 
     /** Sees the receiver of each message of Raft. */

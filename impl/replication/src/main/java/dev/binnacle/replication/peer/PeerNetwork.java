@@ -32,6 +32,7 @@ public final class PeerNetwork implements AutoCloseable {
 
     private final long memberId;
     private final Duration requestTimeout;
+    private final LongPredicate isDisputed;
     private final Map<Integer, BiConsumer<byte[], Responder>> handlers = new ConcurrentHashMap<>();
     private volatile @Nullable Transport transport;
     private volatile List<Long> memberIds;
@@ -40,6 +41,12 @@ public final class PeerNetwork implements AutoCloseable {
     private LongPredicate wasRemoved = id -> false; // guarded by this
 
     public PeerNetwork(long memberId, Duration requestTimeout) {
+        this(memberId, requestTimeout, peerId -> false);
+    }
+
+    /** @param isDisputed whether a member has another history. It gets no request, as its answer would mislead */
+    public PeerNetwork(long memberId, Duration requestTimeout, LongPredicate isDisputed) {
+        this.isDisputed = isDisputed;
         this.memberId = memberId;
         this.memberIds = List.of(memberId);
         this.requestTimeout = requestTimeout;
@@ -60,23 +67,33 @@ public final class PeerNetwork implements AutoCloseable {
     }
 
     /** Sends a message of the core; it may get lost. */
-    public void send(Message message) {
+    public void send(Message message, byte[] stamp) {
         Transport current = transport;
         if (current != null) {
-            current.send(message);
+            current.send(message, stamp);
         }
     }
 
     /** Sends a request to another member. */
     public <Q, R> void request(long peerId, PeerRequest<Q, R> type, Q request, ResponseCallback<R> callback) {
         Transport current = transport;
-        if (current == null) {
+        if (current == null || isDisputed.test(peerId)) {
             callback.fail(RequestFailure.TIMEOUT_CONNECTION_LOST);
             return;
         }
         type.complete(
                 current.request(peerId, type.method(), type.request().encoder().apply(request), requestTimeout),
                 callback);
+    }
+
+    /** Sends a request on a connection of its own, which needs no admission. Only after {@link #start}. */
+    public <Q, R> void requestUrl(URI url, PeerRequest<Q, R> type, Q request, ResponseCallback<R> callback) {
+        byte[] body = type.request().encoder().apply(request);
+        type.complete(Objects.requireNonNull(transport).requestUrl(url, type.method(), body, requestTimeout), callback);
+    }
+
+    public synchronized List<URI> urlsOf(long peerId) {
+        return addresses.getOrDefault(peerId, List.of());
     }
 
     /** Answers the requests of one kind from other members. Only before {@link #start}. */

@@ -12,6 +12,7 @@ import dev.binnacle.transport.Responder;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -24,6 +25,7 @@ public final class PeerRequestHandler implements PeerHandler {
     private final Supplier<AppliedState> appliedState;
     private final PeerNetwork peers;
     private final DataDirApi dataDirs;
+    private final BiPredicate<Message, byte[]> guard;
     private final ConsensusInbox consensus;
     private final Runnable onRemoval;
     private final Function<String, PeerHttpResponse> httpEndpoints;
@@ -41,6 +43,7 @@ public final class PeerRequestHandler implements PeerHandler {
         this.appliedState = appliedState;
         this.peers = peers;
         this.dataDirs = dataDirs;
+        this.guard = dataDirs::passes;
         this.consensus = consensus;
         this.onRemoval = onRemoval;
         this.httpEndpoints = httpEndpoints;
@@ -48,8 +51,13 @@ public final class PeerRequestHandler implements PeerHandler {
 
     @Override
     public void onMessage(Message message) {
+        onMessage(message, new byte[0]);
+    }
+
+    @Override
+    public void onMessage(Message message, byte[] stamp) {
         dataDirs.onMessageFor(message.to());
-        if (!consensus.offerInput(new Input.Received(message))) {
+        if (!consensus.offerMessage(message, stamp, guard)) {
             LOG.debug("the consensus agent is overloaded; dropped a message from {}", Long.toHexString(message.from()));
         }
     }
@@ -104,5 +112,15 @@ public final class PeerRequestHandler implements PeerHandler {
     @Override
     public Optional<Executor> admissionExecutor(long memberId, byte[] introduction) {
         return dataDirs.admissionExecutor(memberId, introduction);
+    }
+
+    @Override
+    public boolean hasOtherHistory(long memberId, byte[] introduction) {
+        return dataDirs.hasOtherHistory(memberId, introduction);
+    }
+
+    @Override
+    public boolean readsStamps(byte[] introduction) {
+        return dataDirs.readsStamps(introduction);
     }
 }

@@ -18,6 +18,7 @@ import java.util.Deque;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,13 +56,15 @@ final class LogCompactor implements ApplyObserver {
      *     those of the last 16 intervals
      * @param retainedAfterIndex the entries after this index are also kept
      * @param hasAmpleDiskSpace if not, the log is compacted more often, and keeps nothing for slow followers
+     * @param saveLineage completes when the log may lose the first entry of that term
      */
     record CompactionPolicy(
             long intervalCount,
             long intervalSizeBytes,
             long catchUpCount,
             LongSupplier retainedAfterIndex,
-            BooleanSupplier hasAmpleDiskSpace) {}
+            BooleanSupplier hasAmpleDiskSpace,
+            LongFunction<CompletionStage<?>> saveLineage) {}
 
     /** @param recovered log of this member at its start */
     LogCompactor(
@@ -108,7 +111,8 @@ final class LogCompactor implements ApplyObserver {
                     new SnapshotMeta(lastIndex, applied.term(), MembershipCodec.membershipOf(applied.members()));
             Invariant.check(throughIndex <= meta.index(), "the log keeps the entries after its snapshot");
             CompletionStage<Long> flushed = applier.database().flushAsync();
-            flushed.whenComplete((flushedIndex, failure) -> {
+            CompletionStage<?> saved = policy.saveLineage.apply(meta.term());
+            flushed.thenCombine(saved, (index, done) -> index).whenComplete((flushedIndex, failure) -> {
                 if (failure == null && flushedIndex < meta.index()) {
                     applier.execute(() -> {
                         throw new ContractException("a flush has ended at entry " + flushedIndex + ", although entry "

@@ -10,6 +10,8 @@ import dev.binnacle.replication.apply.ApplyAgent;
 import dev.binnacle.replication.consensus.ConsensusInbox;
 import dev.binnacle.replication.consensus.ConsensusState;
 import dev.binnacle.replication.feature.ReplicaContext;
+import dev.binnacle.replication.lineage.Lineage;
+import dev.binnacle.replication.lineage.OwnLineage;
 import dev.binnacle.replication.log.WalAgent;
 import dev.binnacle.replication.runtime.Clock;
 import dev.binnacle.replication.runtime.Timers;
@@ -21,6 +23,7 @@ import dev.binnacle.statemachine.storage.SnapshotException;
 import dev.binnacle.statemachine.storage.SnapshotReceiver;
 import dev.binnacle.wal.log.RecoveredLog;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -69,6 +72,7 @@ public final class SnapshotWorker {
     private final ConsensusInbox consensus;
     private final ConsensusState state;
     private final SnapshotMetrics metrics;
+    private final OwnLineage lineage;
     private final Worker executor;
     private final Timers timers;
 
@@ -83,6 +87,7 @@ public final class SnapshotWorker {
     private long lastWarningNs;
     private final Deque<Input> unreported = new ArrayDeque<>();
     private @Nullable ReceivedSnapshot received;
+    private Lineage receivedLineage = Lineage.UNKNOWN;
     private boolean isCleanUpScheduled;
 
     private final LogRetention retention = new LogRetention(RETENTION_NS);
@@ -100,6 +105,7 @@ public final class SnapshotWorker {
         this.wal = node.wal();
         this.consensus = node.inbox();
         this.state = node.state();
+        this.lineage = node.lineage().own();
         this.metrics = new SnapshotMetrics(node.registry(), clock);
         this.receiver = applier.database().snapshotReceiver();
         this.executor = executor;
@@ -110,7 +116,8 @@ public final class SnapshotWorker {
                 node.limits().compactionIntervalBytes(),
                 flags.catchUpCount(),
                 this::retainedAfterIndex,
-                hasAmpleDiskSpace);
+                hasAmpleDiskSpace,
+                term -> lineage.saveThrough(term, executor));
         applier.addObserver(new LogCompactor(clock, applier, wal, consensus, recovered, policy));
     }
 
@@ -206,7 +213,12 @@ public final class SnapshotWorker {
     private void openSnapshot(long followerId) {
         retention.onSnapshotOpened(followerId, applier.latest().index(), clock.nowNs());
         Membership membership = MembershipCodec.membershipOf(applier.latest().members());
-        byte[] header = MembershipCodec.encode(membership, applier.database().snapshotSizeBytes());
+        byte[] members = MembershipCodec.encode(membership, applier.database().snapshotSizeBytes());
+        byte[] terms = lineage.committed().encode();
+        byte[] header = ByteBuffer.allocate(members.length + terms.length)
+                .put(members)
+                .put(terms)
+                .array();
         var unused = applier.database()
                 .openSnapshot(header)
                 .whenComplete((copy, failure) ->
@@ -301,6 +313,10 @@ public final class SnapshotWorker {
     }
 
     private ReceivedSnapshot finish(SnapshotMeta meta) throws IOException {
+        byte[] header = receiver.header();
+        receivedLineage = header == null
+                ? Lineage.UNKNOWN
+                : Lineage.decode(header, MembershipCodec.endOffset(header)).orElse(Lineage.UNKNOWN);
         ReceivedSnapshot complete = receiver.finish();
         if (complete.applied().index() != meta.index() || complete.applied().term() != meta.term()) {
             throw new SnapshotException(
@@ -330,6 +346,7 @@ public final class SnapshotWorker {
             }
             isReceiving = false; // its file now belongs to the state machine
             received = null;
+            lineage.saveForSnapshot(meta, receivedLineage);
             applier.execute(() -> install(snapshot, meta));
         });
     }

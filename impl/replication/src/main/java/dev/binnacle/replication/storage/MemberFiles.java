@@ -54,6 +54,14 @@ public interface MemberFiles<D extends DurableState> {
     /** Replaces the label atomically and durably. The part itself need not exist yet. */
     void writeLabel(Part part, byte[] bytes) throws IOException;
 
+    /** Has the terms and leaders of the compacted entries. */
+    SmallFile lineageFile();
+
+    /** Whether {@link #setAside} could keep the files, as far as the disk tells. They may be open. */
+    default boolean hasRoomToSetAside() {
+        return true;
+    }
+
     /** Deletes what an earlier {@link #setAside} has kept of each part that exists again. */
     void deleteSetAside() throws IOException;
 

@@ -48,6 +48,14 @@ public final class MembershipCodec {
         return buffer.remaining() < Long.BYTES ? 0 : buffer.getLong();
     }
 
+    /** Where the bytes of {@link #encode} end in the header of a snapshot. Earlier releases ignore what follows. */
+    public static int endOffset(byte[] header) {
+        ByteBuffer buffer = ByteBuffer.wrap(header);
+        decodeIds(buffer);
+        decodeIds(buffer);
+        return buffer.position() + Long.BYTES;
+    }
+
     private static List<Long> decodeIds(ByteBuffer buffer) {
         int count = buffer.getInt();
         if (count < 0 || count > COUNT_MAX || count > buffer.remaining() / Long.BYTES) {

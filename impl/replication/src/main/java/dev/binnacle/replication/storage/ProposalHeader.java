@@ -35,6 +35,9 @@ public final class ProposalHeader {
 
     /** Header and command in a log entry; empty if the entry has no command. */
     public static byte[] proposalIn(Entry entry) {
+        if (entry.kind() == EntryKind.NOOP) {
+            return new byte[0]; // its payload only marks its leader
+        }
         return entry.kind() == EntryKind.CONFIGURATION
                 ? ConfigurationChange.decode(entry.payload()).context()
                 : entry.payload();

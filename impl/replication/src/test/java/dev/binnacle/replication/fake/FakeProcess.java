@@ -18,6 +18,7 @@ import dev.binnacle.replication.runtime.ManualExecutor;
 import dev.binnacle.replication.runtime.Scheduler;
 import dev.binnacle.replication.runtime.WakeupSignal;
 import dev.binnacle.replication.storage.MemberFiles;
+import dev.binnacle.replication.storage.SmallFile;
 import dev.binnacle.statemachine.storage.DurableState;
 import dev.binnacle.transport.PeerHandler;
 import dev.binnacle.transport.Transport;
@@ -132,5 +133,10 @@ public class FakeProcess<D extends DurableState> implements ReplicaEnvironment<D
     public ReplicaLimits limits() {
         long mib = 1 << 20;
         return new ReplicaLimits(QUEUED_COUNT_MAX, mib, UNAPPLIED_BYTES_MAX, mib, mib, 2 << 10);
+    }
+
+    @Override
+    public SmallFile lineageFile() {
+        return new MemoryFile();
     }
 }

@@ -8,6 +8,7 @@ import dev.binnacle.replication.BareReplica;
 import dev.binnacle.replication.config.Release;
 import dev.binnacle.replication.fake.Members;
 import dev.binnacle.replication.fake.Outcome;
+import dev.binnacle.replication.lineage.Lineage;
 import dev.binnacle.replication.peer.PeerRpcCodec;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.peer.PeerRpcCodec.IdAndFlag;
@@ -40,7 +41,8 @@ class HealingLeaderTest {
             () -> node.applied().members(),
             () -> ClientWrites.NONE,
             losses::add);
-    private final Healing healing = new Healing(node.context, admission, node.log, node.context.newWorker("files"));
+    private final Healing healing =
+            new Healing(node.context, admission, node.log, node.context.newWorker("files"), () -> true);
 
     @BeforeEach
     void start() {
@@ -59,7 +61,14 @@ class HealingLeaderTest {
         KnownDataDir unknown = new KnownDataDir(0, 0);
         String url = Members.peerUrl(memberId).toString();
         var introduction = new Introduction(
-                new KnownDataDir(0, dataDirId), false, unknown, false, url, history, new Release("9.1.0", "1a2b3c4d"));
+                new KnownDataDir(0, dataDirId),
+                false,
+                unknown,
+                false,
+                url,
+                history,
+                new Release("9.1.0", "1a2b3c4d"),
+                null);
         return healing.dataDirs().admits(memberId, introduction.encode());
     }
 
@@ -162,7 +171,8 @@ class HealingLeaderTest {
                         true,
                         "http://127.0.0.1:2380",
                         HISTORY,
-                        Release.CURRENT));
+                        Release.CURRENT,
+                        Lineage.UNKNOWN));
     }
 
     @Test

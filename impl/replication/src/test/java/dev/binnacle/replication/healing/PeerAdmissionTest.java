@@ -3,6 +3,7 @@ package dev.binnacle.replication.healing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.replication.config.Release;
+import dev.binnacle.replication.lineage.Lineage;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataDirRecord.Origin;
 import dev.binnacle.replication.storage.DataLostException;
@@ -50,7 +51,8 @@ class PeerAdmissionTest {
         }
 
         boolean admits(Side other) {
-            return admission.admits(other.memberId, other.admission.introductionFor(memberId, Release.CURRENT));
+            return admission.admits(
+                    other.memberId, other.admission.introductionFor(memberId, Release.CURRENT, Lineage.UNKNOWN));
         }
     }
 
@@ -132,8 +134,9 @@ class PeerAdmissionTest {
 
     @Test
     void an_introduction_that_ends_before_the_name_of_the_release_is_refused() {
-        byte[] whole = former.admission.introductionFor(1, Release.CURRENT);
+        byte[] whole = former.admission.introductionFor(1, Release.CURRENT, Lineage.UNKNOWN);
         int namesStart = whole.length
+                - Lineage.UNKNOWN.encode().length
                 - 2
                 - Release.CURRENT.version().length()
                 - Release.CURRENT.commit().length();

@@ -35,7 +35,7 @@ class PeerNetworkTest {
 
     @Test
     void before_the_start_no_peer_is_reachable() {
-        peers.send(MESSAGE);
+        peers.send(MESSAGE, new byte[0]);
         peers.setMembers(Members.voters(1, 2), id -> false);
         peers.close();
 
@@ -47,7 +47,7 @@ class PeerNetworkTest {
     void after_the_start_the_transport_is_used_and_in_the_end_closed() {
         peers.start(transport);
 
-        peers.send(MESSAGE);
+        peers.send(MESSAGE, new byte[0]);
         Outcome<Long> doubled = request();
         transport.takeRequest().answer(DOUBLE, 42L);
         peers.close();

@@ -13,6 +13,7 @@ import dev.binnacle.replication.feature.ReplicaContext;
 import dev.binnacle.statemachine.members.MemberTable;
 import dev.binnacle.statemachine.storage.AppliedState;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** When the {@link LogCompactor} compacts, and how much. */
@@ -25,7 +26,12 @@ class LogCompactionPolicyTest {
 
     private void start(long intervalCount, long catchUpCount) {
         var policy = new LogCompactor.CompactionPolicy(
-                intervalCount, 100 * MIB, catchUpCount, () -> retainedAfterIndex, () -> hasAmpleDiskSpace);
+                intervalCount,
+                100 * MIB,
+                catchUpCount,
+                () -> retainedAfterIndex,
+                () -> hasAmpleDiskSpace,
+                CompletableFuture::completedFuture);
         ReplicaContext<?> context = node.context;
         context.applier()
                 .addObserver(new LogCompactor(

@@ -23,6 +23,7 @@ import dev.binnacle.wal.log.WriteAheadLog;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,7 +58,12 @@ class LogCompactorTest {
                     new WalMetrics(registry, new ManualClock()),
                     true);
             var policy = new LogCompactor.CompactionPolicy(
-                    10_000, Long.MAX_VALUE, 5_000, () -> Long.MAX_VALUE, () -> hasRoom);
+                    10_000,
+                    Long.MAX_VALUE,
+                    5_000,
+                    () -> Long.MAX_VALUE,
+                    () -> hasRoom,
+                    CompletableFuture::completedFuture);
             LogCompactor compactor = new LogCompactor(
                     new ManualClock(), applier, wal, new ConsensusInbox(16, signal), log.recovered(), policy);
             for (int index = 1; index <= ENTRY_COUNT; index++) {

@@ -15,6 +15,7 @@ import dev.binnacle.replication.fake.FakeCopy;
 import dev.binnacle.replication.fake.FakeProcess;
 import dev.binnacle.replication.fake.Members;
 import dev.binnacle.replication.fake.Settings;
+import dev.binnacle.replication.lineage.Lineage;
 import dev.binnacle.replication.storage.MembershipCodec;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +79,9 @@ class SnapshotSendingTest {
         FakeCopy copy = open();
 
         assertThat(((Input.SnapshotChunkRead) read(0, 0)).meta()).isEqualTo(new SnapshotMeta(3, 1, VOTERS));
-        assertThat(copy.header).isEqualTo(MembershipCodec.encode(VOTERS, 700));
+        assertThat(copy.header).startsWith(MembershipCodec.encode(VOTERS, 700));
+        assertThat(Lineage.decode(copy.header, MembershipCodec.endOffset(copy.header)))
+                .isPresent();
     }
 
     @Test

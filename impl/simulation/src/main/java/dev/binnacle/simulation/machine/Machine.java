@@ -315,6 +315,25 @@ public final class Machine {
         dataDir.failCallsUntil(context.events().nowMs() + durationMs);
     }
 
+    /** A removed member is started again, too. */
+    void onDiskBack() {
+        note("gets an earlier snapshot of its disk");
+        isRetired = false;
+    }
+
+    /** The disks of others have gone back, so this member may have to give up intact files. */
+    void allowHealing() {
+        hasEverLostData = true;
+    }
+
+    /** Why it does not serve, as its health checks or its last line say; empty if they give no reason. */
+    String hindrance() {
+        if (process == null) {
+            return isRetired ? Termination.REMOVED.reason() : "";
+        }
+        return process.hindrance();
+    }
+
     /** NoFalseAlarm: a member gives up its files only if it has lost data. */
     void requireLoss() {
         if (!hasEverLostData) {

@@ -175,6 +175,7 @@ final class MemberFlags {
                 new RaftConfig.Timing(timing.heartbeatTicks(), timing.electionTicks(), Math.max(2, spreadTicks)),
                 settings.limits(),
                 config.usesPreVote(),
-                settings.usesCheckQuorum());
+                settings.usesCheckQuorum(),
+                config.firstPayload());
     }
 }

@@ -4,6 +4,7 @@ import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.SnapshotMeta;
+import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.spec.invariant.InvariantViolation;
 import dev.binnacle.spec.invariant.LogContents;
 import dev.binnacle.wal.format.WalException;
@@ -31,13 +32,21 @@ final class ModelledLog {
     private static final LogContents EMPTY =
             new LogContents(HardState.INITIAL, new SnapshotMeta(0, 0, Membership.EMPTY), List.of());
 
-    private final SimulatedFiles files = new SimulatedFiles();
+    private SimulatedFiles files = new SimulatedFiles();
     private final List<UnaryOperator<LogContents>> unconfirmed = new ArrayList<>();
     private LogContents confirmed = EMPTY;
     private LogContents beforeReset = EMPTY;
 
     SimulatedFiles files() {
         return files;
+    }
+
+    ModelledLog copy(SimulationRandom random) {
+        ModelledLog copy = new ModelledLog();
+        copy.files = files.copy(random);
+        copy.confirmed = confirmed;
+        copy.unconfirmed.addAll(unconfirmed);
+        return copy;
     }
 
     LogContents confirmed() {

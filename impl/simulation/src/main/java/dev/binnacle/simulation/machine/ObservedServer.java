@@ -146,6 +146,8 @@ final class ObservedServer implements MemberView {
             invariants.onMembershipChanged(this, changed);
         } else if (output instanceof Output.RestoreSnapshot restore) {
             restoringIndex = restore.meta().index();
+        } else if (output instanceof Output.ImpossibleMessage impossible) {
+            throw new AssertionError(impossible.describe());
         } else if (output instanceof Output.LogLost lost) {
             throw new InvariantViolation(
                     "NoFalseAlarm",

@@ -141,7 +141,7 @@ final class PodSet {
         });
     }
 
-    private static <Q, R> void call(Machine machine, MethodDescriptor<Q, R> method, Q request, Consumer<R> onResponse) {
+    static <Q, R> void call(Machine machine, MethodDescriptor<Q, R> method, Q request, Consumer<R> onResponse) {
         ClientCall<Q> call = machine.call(method, Caller.ROOT, new ClientCall.Listener<>() {
             @Override
             public void onMessage(R response) {

@@ -6,6 +6,7 @@ import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DiskSpace;
 import dev.binnacle.replication.storage.MemberFiles;
+import dev.binnacle.replication.storage.SmallFile;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.spec.invariant.InvariantViolation;
 import dev.binnacle.statemachine.members.ClusterMember;
@@ -30,6 +31,7 @@ final class SimulatedDataDir {
     private SimulatedDatabase database = new SimulatedDatabase();
     private ObservedServer server;
     private byte @Nullable [] record;
+    private byte @Nullable [] lineage;
     private final Map<MemberFiles.Part, byte[]> labels = new EnumMap<>(MemberFiles.Part.class);
     private @Nullable Volume unmounted;
     private boolean wasReplacedSinceUnmount;
@@ -161,6 +163,24 @@ final class SimulatedDataDir {
             labels.compute(MemberFiles.Part.DATABASE, (part, hidden) -> volume.labels.get(part));
         }
         hasLostData = true; // the cluster may have replaced this data dir
+    }
+
+    /** Takes a snapshot of the volume. The result brings it back, once, while no process runs. */
+    Runnable takeSnapshot(SimulationRandom random) {
+        ModelledLog copy = log.copy(random);
+        Volume volume = new Volume(
+                true,
+                copy,
+                new ObservedServer(machine.context(), copy),
+                database.copy(),
+                record,
+                new EnumMap<>(labels));
+        byte[] copiedLineage = lineage;
+        return () -> {
+            unmounted = volume;
+            mount();
+            lineage = copiedLineage;
+        };
     }
 
     /** Until then, some of the calls with which a member looks at its files or creates them fail. */
@@ -310,6 +330,23 @@ final class SimulatedDataDir {
         public void writeLabel(Part part, byte[] bytes) throws IOException {
             beforeWrite();
             labels.put(part, bytes);
+        }
+
+        @Override
+        public SmallFile lineageFile() {
+            return new SmallFile() {
+                @Override
+                public Optional<byte[]> read() throws IOException {
+                    maybeFail();
+                    return Optional.ofNullable(lineage);
+                }
+
+                @Override
+                public void write(byte[] bytes) throws IOException {
+                    beforeWrite();
+                    lineage = bytes;
+                }
+            };
         }
 
         @Override

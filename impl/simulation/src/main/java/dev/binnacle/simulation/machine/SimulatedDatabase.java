@@ -3,6 +3,7 @@ package dev.binnacle.simulation.machine;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import dev.binnacle.store.storage.MemoryBackend;
+import dev.binnacle.store.storage.StorageBackend.Table;
 
 /** The files of a database, which outlive a process. */
 final class SimulatedDatabase {
@@ -50,5 +51,20 @@ final class SimulatedDatabase {
     void crash(SimulationRandom random) {
         int unflushedCount = (int) (contents.appliedIndex() - contents.flushedIndex());
         contents.crash(contents.flushedIndex() + random.between(0, unflushedCount));
+    }
+
+    SimulatedDatabase copy() {
+        SimulatedDatabase copy = new SimulatedDatabase();
+        copy.exists = exists;
+        contents.scan(0, Long.MAX_VALUE, (main, sub, record) -> {
+            copy.contents.append(main, sub, record);
+            return true;
+        });
+        for (Table table : Table.values()) {
+            contents.forEach(table, (key, value) -> copy.contents.put(table, key, value));
+        }
+        copy.contents.markApplied(contents.appliedIndex(), contents.appliedTerm());
+        copy.contents.flush();
+        return copy;
     }
 }

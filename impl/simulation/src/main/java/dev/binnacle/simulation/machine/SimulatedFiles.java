@@ -74,6 +74,20 @@ final class SimulatedFiles implements WalStorage {
         durableFiles = new TreeMap<>(survivors);
     }
 
+    /** What a snapshot of the volume has, which is what a power loss at this moment would leave. */
+    SimulatedFiles copy(SimulationRandom random) {
+        SimulatedFiles copy = new SimulatedFiles();
+        copy.hasDirectory = hasDirectory;
+        (random.nextBoolean(0.5) ? files : durableFiles).forEach((name, content) -> {
+            FileContent copied = new FileContent();
+            copied.now = tornContent(content, random);
+            copied.durable = copied.now;
+            copy.files.put(name, copied);
+        });
+        copy.durableFiles = new TreeMap<>(copy.files);
+        return copy;
+    }
+
     private static byte[] tornContent(FileContent content, SimulationRandom random) {
         if (content.now == content.durable) {
             return content.now;

@@ -62,6 +62,7 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
     private final Optional<ShippingSetup> backup;
     private SimulatedExecutor walThread = new SimulatedExecutor(this, "wal");
     private boolean isAlive = true;
+    private Supplier<String> hindrance = () -> "";
     private final List<SocketTransport> socketTransports = new ArrayList<>();
     private @Nullable SlowSyncAgent logAgent;
     private @Nullable SimulatedExecutor runningThread;
@@ -88,6 +89,10 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
 
     EventQueue events() {
         return machine.context().events();
+    }
+
+    String hindrance() {
+        return hindrance.get();
     }
 
     boolean isAlive() {
@@ -278,6 +283,7 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
 
     @Override
     public ClientPort openWaitingPort(Supplier<String> reason, PrometheusRegistry registry) {
+        hindrance = reason;
         this.registry = registry;
         return new ClientPort() {
             @Override
@@ -318,6 +324,7 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
 
     @Override
     public void addMonitors(NodeContext node) {
+        hindrance = node.condition()::hindrance;
         node.store().addObserver(machine.context().state().newObserver(this, files.server(), node.store()));
     }
 

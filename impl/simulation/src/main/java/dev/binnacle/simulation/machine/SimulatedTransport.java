@@ -239,7 +239,12 @@ final class SimulatedTransport implements Transport {
     }
 
     @Override
-    public void send(Message original) {
+    public void send(Message message) {
+        send(message, new byte[0]);
+    }
+
+    @Override
+    public void send(Message original, byte[] stamp) {
         Peer peer = peers.get(ServerIds.find(original.to(), peers.keySet()));
         SimulatedTransport target = peer == null || !isOpen ? null : peer.remote;
         Message message = peer == null || target == null ? null : peer.passing(original, target.number);
@@ -249,10 +254,11 @@ final class SimulatedTransport implements Transport {
             // The core would append a duplicated proposal twice. Real connections never duplicate anything.
             boolean isProposal =
                     message instanceof Message.ForwardedProposals || message instanceof Message.ForwardedChange;
-            Runnable arrival = () -> target.onLoop(() -> target.handler.onMessage(message));
+            Runnable arrival = () -> target.onLoop(() -> target.handler.onMessage(message, stamp));
             // Half of the duplicates are what the real transport sends ahead on a slow link.
             Message ahead = events.nowMs() % 2 == 0 ? UrgentMessages.aheadOf(message) : null;
-            Runnable duplicate = ahead == null ? arrival : () -> target.onLoop(() -> target.handler.onMessage(ahead));
+            Runnable duplicate =
+                    ahead == null ? arrival : () -> target.onLoop(() -> target.handler.onMessage(ahead, stamp));
             network.send(number, target.number, arrival, isProposal ? null : duplicate);
         }
     }

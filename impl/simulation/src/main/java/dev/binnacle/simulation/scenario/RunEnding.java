@@ -15,7 +15,9 @@ public enum RunEnding {
     /** The same without a write. */
     REBUILD_EMPTY,
     /** As {@link #REST}. Then another cluster is founded, unless the run is physical or has a continuous backup. */
-    FOUNDING;
+    FOUNDING,
+    /** As {@link #REST}. Then the disks of another cluster go back in time. */
+    DISKS_GO_BACK;
 
     /** For generated scenarios, and for files that name no ending. */
     static RunEnding ofSeed(long seed) {

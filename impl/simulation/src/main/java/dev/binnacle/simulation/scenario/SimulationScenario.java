@@ -37,11 +37,17 @@ public record SimulationScenario(
 
     /** Generates the scenario of a seed. Its remainder decides the kind of the run. */
     public static SimulationScenario generate(long seed) {
-        return switch ((int) (seed % 16)) {
+        SimulationScenario scenario = switch ((int) (seed % 16)) {
             case 2, 10 -> LeaseScenarios.generate(seed);
             case 5, 13 -> PhysicalScenarios.generate(seed);
             case 12 -> aged(generateMixed(seed));
             default -> generateForModels(seed);
+        };
+        return switch ((int) (seed % 8)) {
+            case 0, 2, 7 ->
+                new SimulationScenario(
+                        seed, scenario.config, scenario.faultsMs, scenario.actions, RunEnding.DISKS_GO_BACK);
+            default -> scenario;
         };
     }
 

@@ -17,7 +17,9 @@ public enum FrameType {
     /** Eight arbitrary bytes. */
     PING,
     /** The eight bytes of the ping. */
-    PONG;
+    PONG,
+    /** A stamp with its length, and a Raft message. */
+    STAMPED_MESSAGE;
 
     private static final FrameType[] TYPES = values();
 

@@ -93,7 +93,7 @@ public final class VarintCodec {
         out.writeBytes(bytes);
     }
 
-    static byte[] readBytes(ByteBuf in) throws FrameException {
+    public static byte[] readBytes(ByteBuf in) throws FrameException {
         byte[] bytes = new byte[readCount(in, 1)];
         in.readBytes(bytes);
         return bytes;

@@ -46,7 +46,9 @@ public final class HandshakeCheck {
         if (areDifferent(hello.toMemberId(), memberId) || (memberId == 0 && hello.fromMemberId() != 0)) {
             return HandshakeRefusal.MEMBER_ID;
         }
-        if (hello.fromMemberId() != 0 && !handler.acceptsMember(hello.fromMemberId())) {
+        if (hello.fromMemberId() != 0
+                && !handler.acceptsMember(hello.fromMemberId())
+                && !handler.hasOtherHistory(hello.fromMemberId(), hello.introduction())) {
             return HandshakeRefusal.REMOVED;
         }
         return null;
@@ -73,7 +75,7 @@ public final class HandshakeCheck {
             case DATA_DIR ->
                 "member " + TransportContext.hex(hello.fromMemberId()) + " or member "
                         + TransportContext.hex(reply.memberId())
-                        + " has lost its data, or only one of them was restored";
+                        + " has lost its data, or only one of them was restored, or a disk has gone back in time";
             case REMOVED -> "the client is member " + TransportContext.hex(hello.fromMemberId());
         };
         return refusal.description() + " (" + detail + "). " + refusal.remedy();

@@ -57,7 +57,11 @@ final class InboundConnection extends FrameDecoder {
             return;
         }
         switch (type) {
-            case MESSAGE -> handleMessage(body);
+            case MESSAGE -> transportContext.handler.onMessage(readMessage(body));
+            case STAMPED_MESSAGE -> {
+                byte[] stamp = VarintCodec.readBytes(body);
+                transportContext.handler.onMessage(readMessage(body), stamp);
+            }
             case REQUEST -> {
                 long requestId = VarintCodec.readVarint(body);
                 int method = (int) VarintCodec.readVarint(body, 0, "a method");
@@ -133,7 +137,7 @@ final class InboundConnection extends FrameDecoder {
         send(frameContext, FrameType.HELLO_REPLY, reply::write);
     }
 
-    private void handleMessage(ByteBuf body) throws FrameException {
+    private Message readMessage(ByteBuf body) throws FrameException {
         Message message = MessageCodec.decode(body);
         if (fromMemberId == 0 || !ServerIds.areOfOneMember(message.from(), fromMemberId)) {
             throw new FrameException("a message of member " + TransportContext.hex(message.from())
@@ -142,7 +146,7 @@ final class InboundConnection extends FrameDecoder {
         if (!ServerIds.areOfOneMember(message.to(), transportContext.config.memberId())) {
             throw new FrameException("a message for member " + TransportContext.hex(message.to()));
         }
-        transportContext.handler.onMessage(message);
+        return message;
     }
 
     /** Closes the connection if its member was removed from the cluster. Runs on the event loop. */

@@ -58,6 +58,7 @@ final class OutboundConnection extends FrameDecoder {
     private long lastRequestId;
     private boolean isDeciding; // whether to admit the server
     private boolean isReady;
+    private boolean carriesStamps;
     private boolean isClosed;
 
     OutboundConnection(TransportContext transportContext, URI url, Hello hello, Listener listener) {
@@ -73,6 +74,10 @@ final class OutboundConnection extends FrameDecoder {
 
     boolean isReady() {
         return isReady;
+    }
+
+    boolean carriesStamps() {
+        return carriesStamps;
     }
 
     boolean isClosed() {
@@ -170,7 +175,7 @@ final class OutboundConnection extends FrameDecoder {
                 }
             }
             case PONG -> listener.onPong(readPingTimeNs(body));
-            case HELLO, HELLO_REPLY, MESSAGE, REQUEST, PING ->
+            case HELLO, HELLO_REPLY, MESSAGE, STAMPED_MESSAGE, REQUEST, PING ->
                 throw new FrameException("a " + type + " frame from the member that accepted the connection");
         }
     }
@@ -205,6 +210,7 @@ final class OutboundConnection extends FrameDecoder {
             close("closed by the other side");
         } else {
             isReady = true;
+            carriesStamps = transportContext.handler.readsStamps(reply.introduction());
             setFrameBytesMax(transportContext.config.limits().frameBytesMax());
             listener.onReady(this);
         }

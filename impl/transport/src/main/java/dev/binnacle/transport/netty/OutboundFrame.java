@@ -4,6 +4,7 @@ import dev.binnacle.raft.Message;
 import dev.binnacle.transport.codec.FrameEncoder;
 import dev.binnacle.transport.codec.FrameType;
 import dev.binnacle.transport.codec.MessageCodec;
+import dev.binnacle.transport.codec.VarintCodec;
 import io.netty.buffer.ByteBuf;
 
 /** A message or request in the queue of a {@link PeerChannel}. */
@@ -18,14 +19,18 @@ interface OutboundFrame {
     void onDropped(String reason);
 
     /** A Raft message. It may be dropped without notice, since Raft sends again what is still relevant. */
-    record MessageFrame(Message message, long sizeBytes) implements OutboundFrame {
-        MessageFrame(Message message) {
-            this(message, MessageCodec.sizeBytes(message) + FrameEncoder.OVERHEAD_BYTES);
+    record MessageFrame(Message message, byte[] stamp, long sizeBytes) implements OutboundFrame {
+        MessageFrame(Message message, byte[] stamp) {
+            this(message, stamp, stamp.length + MessageCodec.sizeBytes(message) + FrameEncoder.OVERHEAD_BYTES);
         }
 
         @Override
         public void encode(OutboundConnection connection, ByteBuf out) {
-            int start = connection.encoder.beginFrame(out, FrameType.MESSAGE);
+            boolean isStamped = stamp.length > 0 && connection.carriesStamps();
+            int start = connection.encoder.beginFrame(out, isStamped ? FrameType.STAMPED_MESSAGE : FrameType.MESSAGE);
+            if (isStamped) {
+                VarintCodec.writeBytes(out, stamp);
+            }
             MessageCodec.encode(message, out);
             connection.encoder.endFrame(out, start);
         }

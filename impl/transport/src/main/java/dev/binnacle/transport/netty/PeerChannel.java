@@ -93,17 +93,17 @@ final class PeerChannel implements OutboundConnection.Listener {
     }
 
     /** As {@link #offer}. If the message would wait behind earlier ones, an urgent one may go ahead of it. */
-    void send(Message message) {
+    void send(Message message, byte[] stamp) {
         if (urgent != null && backlog.isLate()) {
             Message ahead = UrgentMessages.aheadOf(message);
             if (ahead != null) {
-                urgent.offer(new OutboundFrame.MessageFrame(ahead));
+                urgent.offer(new OutboundFrame.MessageFrame(ahead, stamp));
                 if (urgent.isConnected && queue.size() > queue.capacity() / 2) {
                     return; // the remaining room is for entries
                 }
             }
         }
-        offer(new OutboundFrame.MessageFrame(message));
+        offer(new OutboundFrame.MessageFrame(message, stamp));
     }
 
     /** As {@link #offer}. A request, such as the renewal of a lease, does not wait behind entries. */

@@ -54,7 +54,7 @@ final class PeerConnector {
         Hello hello = new Hello(
                 Hello.VERSION,
                 config.clusterId(),
-                config.memberId(),
+                toMemberId == 0 ? 0 : config.memberId(), // a single request needs no admission
                 toMemberId,
                 transportContext.handler.introductionFor(toMemberId));
         OutboundConnection connection = new OutboundConnection(transportContext, url, hello, listener);

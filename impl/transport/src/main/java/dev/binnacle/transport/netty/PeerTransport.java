@@ -97,6 +97,11 @@ public final class PeerTransport implements Transport {
 
     @Override
     public void send(Message message) {
+        send(message, new byte[0]);
+    }
+
+    @Override
+    public void send(Message message, byte[] stamp) {
         Long2ObjectHashMap<PeerChannels> known = peers;
         PeerChannels peer = known.get(message.to());
         if (peer == null) {
@@ -107,7 +112,7 @@ public final class PeerTransport implements Transport {
             return;
         }
         PeerChannel channel = message instanceof SnapshotChunk ? peer.snapshots() : peer.messages();
-        channel.send(message);
+        channel.send(message, stamp);
     }
 
     @Override

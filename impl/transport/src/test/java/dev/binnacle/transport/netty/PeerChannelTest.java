@@ -259,12 +259,12 @@ class PeerChannelTest {
         PeerChannel channel = open(Purpose.SNAPSHOTS, OPEN_PORT);
         assertThat(peers.attempts).isEmpty();
 
-        channel.send(entryOf(1));
+        channel.send(entryOf(1), new byte[0]);
         peers.advanceMs(2_099);
         assertThat(peers.newest().channel.isOpen()).isTrue();
         peers.advanceMs(1);
         assertThat(peers.newest().channel.isOpen()).isFalse();
-        channel.send(entryOf(1));
+        channel.send(entryOf(1), new byte[0]);
         peers.run();
 
         assertThat(peers.connections).hasSize(2).allMatch(end -> end.countOf(FrameType.MESSAGE) == 1);
@@ -277,11 +277,11 @@ class PeerChannelTest {
         PeerChannel channel = open(Purpose.SNAPSHOTS, 1);
 
         for (int count = 0; count < 2; count++) {
-            channel.send(entryOf(1));
+            channel.send(entryOf(1), new byte[0]);
             peers.run();
         }
         peers.advanceMs(100);
-        channel.send(entryOf(1));
+        channel.send(entryOf(1), new byte[0]);
         peers.run();
 
         assertThat(peers.attempts).containsExactly("1 at 0", "1 at 100");
@@ -293,19 +293,19 @@ class PeerChannelTest {
     void after_a_chunk_has_hung_a_connection_that_opens_is_no_progress_until_a_chunk_has_arrived(int sizeBytes) {
         peers.answersPings = false;
         PeerChannel channel = open(Purpose.SNAPSHOTS, OPEN_PORT);
-        channel.send(entryOf(sizeBytes));
+        channel.send(entryOf(sizeBytes), new byte[0]);
         assertThat(channel.isDelivering())
                 .as("while the first connection opens")
                 .isTrue();
         peers.advanceMs(1_100);
 
         peers.answersPings = true;
-        channel.send(entryOf(sizeBytes));
+        channel.send(entryOf(sizeBytes), new byte[0]);
         assertThat(channel.isDelivering()).as("while the second one opens").isFalse();
         peers.run();
 
         peers.answersPings = false;
-        channel.send(entryOf(sizeBytes));
+        channel.send(entryOf(sizeBytes), new byte[0]);
         peers.advanceMs(51);
         assertThat(channel.isDelivering()).as("after a chunk has arrived").isTrue();
     }
@@ -324,7 +324,7 @@ class PeerChannelTest {
         for (int round = 0; round < 3; round++) {
             long failures = stats().sendFailures();
             for (int count = 0; count < 3; count++) {
-                channel.send(entryOf(60_000));
+                channel.send(entryOf(60_000), new byte[0]);
             }
             assertThat(stats().sendFailures() - failures).isOne();
             peers.advanceMs(10);
@@ -404,14 +404,14 @@ class PeerChannelTest {
         Message heartbeat = new Message.AppendRequest(HEADER, 0, 0, List.of(), 0, 0);
         request(channel, 1);
         peers.answersPings = false;
-        channel.send(entryOf(40_000));
+        channel.send(entryOf(40_000), new byte[0]);
         peers.advanceMs(50);
 
         request(channel, 1);
-        channel.send(heartbeat);
+        channel.send(heartbeat, new byte[0]);
         peers.advanceMs(1);
         for (int count = 0; count < 4; count++) {
-            channel.send(heartbeat);
+            channel.send(heartbeat, new byte[0]);
         }
         peers.run();
 

@@ -259,7 +259,7 @@ class PeerTransportTest {
 
     @Test
     void a_queue_can_be_filled_to_its_last_byte() throws Exception {
-        long frameBytes = new OutboundFrame.MessageFrame(append(alice, bob, 100)).sizeBytes();
+        long frameBytes = new OutboundFrame.MessageFrame(append(alice, bob, 100), new byte[0]).sizeBytes();
         TransportConfig.Limits threeFrames = new TransportConfig.Limits(1 << 20, 1000, 3 * frameBytes);
         try (UnresponsivePort peer = new UnresponsivePort();
                 TestPeer sender = TestPeer.start(0xd, config -> config.withLimits(threeFrames))) {

@@ -64,7 +64,13 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
 
     /** The delay of a commit index is too short and too frequent for a timer on another thread. */
     private static Consumer<Message> transportOf(ReplicaContext<?> node) {
-        CommitIndexCoalescer coalescer = new CommitIndexCoalescer(node.peers()::send, node.clock()::nowNs, task -> {
+        Consumer<Message> stamping = message -> {
+            byte[] stamp = node.lineage().stampFor(message);
+            if (stamp != null) {
+                node.peers().send(message, stamp);
+            }
+        };
+        CommitIndexCoalescer coalescer = new CommitIndexCoalescer(stamping, node.clock()::nowNs, task -> {
             var unused = node.peers().eventLoop().schedule(task, CommitIndexCoalescer.DELAY_NS, TimeUnit.NANOSECONDS);
         });
         long heartbeatMs = node.config().timing().heartbeatMs();
@@ -138,6 +144,11 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
         if (input instanceof Input.Received received
                 && received.message() instanceof Message.ForwardedChange forwarded) {
             onMembershipChange(forwarded.change()); // the leader checks it like its own
+            return;
+        }
+        if (input instanceof Input.Received received
+                && received.message() instanceof Message.ForwardedProposals forwarded
+                && requests.holdsBack(forwarded.payloads())) {
             return;
         }
         if (hasEntries(input) && core.isStateMachineBehind()) {

@@ -147,4 +147,12 @@ final class OutputDispatcher implements Output.Handler {
         throw new DataLostException("this member acknowledged the log up to entry " + lost.ackedIndex()
                 + " but its log ends at entry " + lost.lastIndex() + ": the disk lost what it had confirmed");
     }
+
+    @Override
+    public void onImpossibleMessage(Output.ImpossibleMessage impossible) {
+        LOG.error(
+                "refused an impossible message ({}), and ignoring its sender for this term. A disk has gone back in"
+                        + " time. Start the member that does not belong to the serving majority with an empty data dir",
+                impossible.describe());
+    }
 }

@@ -6,6 +6,7 @@ import dev.binnacle.raft.Message;
 import dev.binnacle.replication.consensus.ConsensusState;
 import dev.binnacle.replication.consensus.PendingProposals;
 import dev.binnacle.replication.feature.ReplicaContext;
+import dev.binnacle.replication.lineage.OwnLineage;
 import dev.binnacle.replication.peer.PeerRequest;
 import dev.binnacle.replication.peer.PeerRpcCodec;
 import dev.binnacle.replication.runtime.Clock;
@@ -26,10 +27,13 @@ final class RequestQueues {
     private final ProposalQueue proposals;
     private final ReadQueue reads;
     private final MembershipChangeQueue changes;
+    private final OwnLineage lineage;
+    private boolean hasHeldBack;
 
     RequestQueues(ReplicaContext<?> node, PendingProposals<?> pendingProposals) {
         this.clock = node.clock();
         this.state = node.state();
+        this.lineage = node.lineage().own();
         // If a refusal gets lost, its proposals time out.
         BiConsumer<Long, List<Long>> refusals = (proposerId, sequences) ->
                 node.peers().request(proposerId, PROPOSALS_REFUSED, sequences, (reply, failure) -> {});
@@ -73,11 +77,25 @@ final class RequestQueues {
         return changes;
     }
 
+    /** Keeps the proposals if {@link OwnLineage#awaitsFirstCommit}, and returns whether it has. */
+    boolean holdsBack(List<byte[]> payloads) {
+        if (!lineage.awaitsFirstCommit()) {
+            return false;
+        }
+        hasHeldBack = true;
+        proposals.awaitLeader(payloads);
+        return true;
+    }
+
     /** Passes to the core all proposals as one batch, one round for all reads, and one membership change. */
     void flush(CoreDriver core) {
+        if (hasHeldBack && !lineage.awaitsFirstCommit()) {
+            hasHeldBack = false;
+            proposals.retry();
+        }
 
         List<byte[]> batch = proposals.removeBatch(state.leadership().term());
-        if (!batch.isEmpty()) {
+        if (!batch.isEmpty() && !holdsBack(batch)) {
             core.step(new Input.Proposed(batch));
         }
         long readId = reads.startRound(clock.nowNs());

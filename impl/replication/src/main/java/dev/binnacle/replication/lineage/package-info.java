@@ -1,0 +1,5 @@
+/** Tells apart the logs of different histories, which arise when disks go back in time. */
+@NullMarked
+package dev.binnacle.replication.lineage;
+
+import org.jspecify.annotations.NullMarked;
