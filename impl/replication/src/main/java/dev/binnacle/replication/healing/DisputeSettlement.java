@@ -36,7 +36,7 @@ final class DisputeSettlement {
     private static final Codec<Position> POSITION = new Codec<>(Position::encode, Position::decode);
 
     /** Goes to a URL, because the two members refuse each other's handshakes. */
-    static final PeerRequest<Position, Position> COMPARE = new PeerRequest<>(20, POSITION, POSITION);
+    static final PeerRequest<Position, Position> COMPARE = new PeerRequest<>(30, POSITION, POSITION);
 
     private final ReplicaContext<?> node;
     private final PeerAdmission admission;
