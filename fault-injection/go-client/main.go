@@ -15,8 +15,6 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
-
-	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 )
 
 var (
@@ -86,6 +84,7 @@ func load(ctx context.Context, servers []*apiServer) {
 	stepsPerList := max(1, int(*listInterval/interval))
 	stepsPerCompaction := max(1, int(*compactInterval/interval))
 	compacted, nextCompaction := int64(0), servers[0].watched.current()
+	firstRevision, lastCompaction := nextCompaction, new(sync.WaitGroup)
 	first := now()
 	for step := range int(*duration / interval) {
 		due, server := first+time.Duration(step)*interval, servers[step%len(servers)]
@@ -109,22 +108,24 @@ func load(ctx context.Context, servers []*apiServer) {
 		// As in Kubernetes, a compaction keeps the revisions since the previous one.
 		if step > 0 && step%stepsPerCompaction == 0 {
 			if *keptCount > 0 {
-				nextCompaction = servers[0].watched.current() - *keptCount
+				nextCompaction = firstRevision + int64(step) - *keptCount
 			}
 			if revision := nextCompaction; revision > compacted {
 				phase = "upkeep"
-				requests.Go(func() {
-					// A later compaction through another member can overtake this one.
-					if err := server.compact(ctx, revision); err != rpctypes.ErrCompacted {
-						require("a compaction", err)
-						record("compactions", due, nil)
-					}
+				previous := lastCompaction
+				lastCompaction = new(sync.WaitGroup)
+				lastCompaction.Go(func() {
+					previous.Wait()
+					require("the wait for a revision", server.watched.await(ctx, revision))
+					require("a compaction", server.compact(ctx, revision))
+					record("compactions", due, nil)
 				})
 			}
 			compacted, nextCompaction = nextCompaction, servers[0].watched.current()
 		}
 	}
 	requests.Wait()
+	lastCompaction.Wait()
 }
 
 func main() {

@@ -114,8 +114,8 @@ record GoClient(Path program, String prefix, boolean readsFromCache) {
                 run(cluster, durationNs, UPDATES_PER_SECOND, durationNs / (COMPACTION_COUNT + 1), "-keep=" + keptCount);
         long compactionCount = resultOf(lines, "compactions", durationNs).ok();
         if (compactionCount < COMPACTION_COUNT) {
-            throw new IOException("only " + compactionCount + " of " + COMPACTION_COUNT
-                    + " compactions had new revisions; raise --seconds");
+            throw new IOException(
+                    "only " + compactionCount + " of " + COMPACTION_COUNT + " compactions took place; raise --seconds");
         }
         recorder.recordRequests(caseOf("upkeep"), resultOf(lines, "upkeep", durationNs));
         recorder.recordRequests(caseOf("compacting"), resultOf(lines, "updates", durationNs));
