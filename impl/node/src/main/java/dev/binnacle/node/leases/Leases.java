@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.binnacle.etcd.rpc.LeaseApi;
 import dev.binnacle.node.apply.StoreAgent;
 import dev.binnacle.node.feature.NodeContext;
+import dev.binnacle.replication.consensus.FollowerTerm;
+import dev.binnacle.replication.feature.ConfirmingRequests;
 import dev.binnacle.replication.peer.PeerRequest;
 import dev.binnacle.replication.peer.PeerRpcCodec;
 import dev.binnacle.replication.peer.PeerRpcCodec.IdAndFlag;
@@ -17,11 +19,13 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Renews leases and lets them expire, which only the leader does. The leader first confirms its leadership with a
  * ReadIndex round: a member that was replaced without noticing must not promise more time than the new leader will
- * grant. A confirmation does not count if leadership was lost and regained after it was requested.
+ * grant. A confirmation does not count if leadership was lost and regained after it was requested. Among three voters,
+ * the request of a follower is itself the confirmation; see {@link FollowerTerm}.
  */
 public final class Leases implements LeaseApi {
     /** The id of a lease → its granted TTL in seconds. */
@@ -38,6 +42,8 @@ public final class Leases implements LeaseApi {
     private final NodeContext node;
     private final StoreAgent store;
     private final LeaderLeases leases;
+    private final ConfirmingRequests<Long, Long> renewals;
+    private final ConfirmingRequests<UserRenewal, Long> userRenewals;
     private final List<ResponseCallback<List<Long>>> waitingLists = new ArrayList<>(); // owned by the store thread
 
     record UserRenewal(long leaseId, Login login) {
@@ -69,8 +75,8 @@ public final class Leases implements LeaseApi {
         store.addObserver(leases);
         store.timers().every(LeaderLeases.SCAN_INTERVAL, leases::scan);
         node.state().addListener((before, now) -> store.execute(agent -> leases.roleChanged(now)));
-        node.peers().serve(RENEW, this::renewAsLeader);
-        node.peers().serve(RENEW_AS_USER, this::renewForUser);
+        this.renewals = new ConfirmingRequests<>(node.replica(), RENEW, this::renewAsLeader);
+        this.userRenewals = new ConfirmingRequests<>(node.replica(), RENEW_AS_USER, this::renewForUser);
         node.peers().serve(TIME_TO_LIVE, this::timeToLiveAsLeader);
         node.metrics()
                 .counter("etcd_debugging_lease_renewed_total", "Leases renewed by this leader.", leases::renewalCount);
@@ -83,17 +89,19 @@ public final class Leases implements LeaseApi {
 
     @Override
     public void leaseKeepAlive(long leaseId, ResponseCallback<Long> callback) {
-        node.replica().askLeader(RENEW, leaseId, this::renewAsLeader, callback);
+        renewals.askLeader(leaseId, callback);
     }
 
     @Override
     public void leaseKeepAlive(long leaseId, Login login, ResponseCallback<Long> callback) {
-        node.replica().askLeader(RENEW_AS_USER, new UserRenewal(leaseId, login), this::renewForUser, callback);
+        userRenewals.askLeader(new UserRenewal(leaseId, login), callback);
     }
 
-    private void renewForUser(UserRenewal renewal, ResponseCallback<Long> callback) {
+    private void renewForUser(UserRenewal renewal, @Nullable FollowerTerm asker, ResponseCallback<Long> callback) {
         runAsLeader(
-                () -> callback.succeed(isAllowed(renewal) ? leases.renew(renewal.leaseId) : NOT_ACCEPTED), callback);
+                asker,
+                () -> callback.succeed(isAllowed(renewal) ? leases.renew(renewal.leaseId) : NOT_ACCEPTED),
+                callback);
     }
 
     private boolean isAllowed(UserRenewal renewal) {
@@ -101,8 +109,8 @@ public final class Leases implements LeaseApi {
         return renewal.login.mayRenew(view.keysOfLease(renewal.leaseId)).test(view.authState());
     }
 
-    private void renewAsLeader(long leaseId, ResponseCallback<Long> callback) {
-        runAsLeader(() -> callback.succeed(leases.renew(leaseId)), callback);
+    private void renewAsLeader(long leaseId, @Nullable FollowerTerm asker, ResponseCallback<Long> callback) {
+        runAsLeader(asker, () -> callback.succeed(leases.renew(leaseId)), callback);
     }
 
     @Override
@@ -111,7 +119,7 @@ public final class Leases implements LeaseApi {
     }
 
     private void timeToLiveAsLeader(IdAndFlag lease, ResponseCallback<LeaseTimes> callback) {
-        runAsLeader(() -> callback.succeed(leases.timeToLive(lease.id(), lease.flag(), store.view())), callback);
+        runAsLeader(null, () -> callback.succeed(leases.timeToLive(lease.id(), lease.flag(), store.view())), callback);
     }
 
     @Override
@@ -145,18 +153,18 @@ public final class Leases implements LeaseApi {
     }
 
     /** Runs {@code onStoreThread} if this member is the leader, and fails with LEADER_CHANGED otherwise. */
-    private void runAsLeader(Runnable onStoreThread, ResponseCallback<?> callback) {
+    private void runAsLeader(@Nullable FollowerTerm asker, Runnable onStoreThread, ResponseCallback<?> callback) {
         long epoch = leases.leadershipEpoch();
         StoreAgent.StoreTask serve = agent -> {
             if (leases.isStillPrimary(epoch)) {
                 onStoreThread.run();
             } else if (leases.isPrimary()) {
-                runAsLeader(onStoreThread, callback); // a new leadership needs a new confirmation
+                runAsLeader(null, onStoreThread, callback); // a new leadership needs a new confirmation
             } else {
                 callback.fail(RequestFailure.LEADER_CHANGED);
             }
         };
-        node.read((view, failure) -> {
+        node.consensus().readFor(asker, (applied, failure) -> {
             if (failure != null) {
                 callback.fail(failure);
             } else {

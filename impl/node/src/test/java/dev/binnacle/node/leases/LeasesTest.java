@@ -140,6 +140,17 @@ class LeasesTest {
     }
 
     @Test
+    void a_leader_of_an_earlier_release_understands_a_renewal_and_a_follower_of_one_confirms_nothing() {
+        node.receive(Leases.RENEW, 7L);
+        assertThat(node.inbox.reads.get(0).asker()).isNull();
+        node.follow(2);
+
+        leases.leaseKeepAlive(7, (ttl, failure) -> {});
+
+        assertThat(node.transport.takeRequest().as(Leases.RENEW)).isEqualTo(7);
+    }
+
+    @Test
     void a_follower_lets_the_leader_renew() {
         node.follow(2);
 

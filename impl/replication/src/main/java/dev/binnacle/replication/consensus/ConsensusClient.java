@@ -11,6 +11,7 @@ import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.statemachine.storage.AppliedState;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Passes requests to the consensus agent from any thread, or rejects them at once when the member is overloaded. */
 public final class ConsensusClient<R> {
@@ -109,7 +110,12 @@ public final class ConsensusClient<R> {
      * Raft thesis §6.4). What the callback then reads from it is linearizable.
      */
     public void read(ResponseCallback<AppliedState> callback) {
-        if (!inbox.offerRead(new ReadRequest(callback, clock.nowNs() + requestTimeoutNs))) {
+        readFor(null, callback);
+    }
+
+    /** As {@link #read}, but only for the writes before the request of {@code asker}, which may save the round. */
+    public void readFor(@Nullable FollowerTerm asker, ResponseCallback<AppliedState> callback) {
+        if (!inbox.offerRead(new ReadRequest(callback, clock.nowNs() + requestTimeoutNs, asker))) {
             callback.fail(RequestFailure.TOO_MANY_REQUESTS);
         }
     }

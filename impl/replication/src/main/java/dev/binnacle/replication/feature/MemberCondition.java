@@ -1,5 +1,6 @@
 package dev.binnacle.replication.feature;
 
+import dev.binnacle.raft.ServerIds;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.wal.format.WalIdentity;
 import java.util.List;
@@ -30,6 +31,11 @@ public final class MemberCondition {
     public boolean isHealing() {
         ClusterMember self = generation == 0 ? null : ClusterMember.find(members.get(), identity.memberId());
         return generation > 0 && (self == null || self.generation() < generation || self.isHealing());
+    }
+
+    /** The id under which this member takes part in Raft. */
+    public long serverId() {
+        return ServerIds.of(identity.memberId(), generation);
     }
 
     public WaitHistory waits() {

@@ -7,6 +7,7 @@ import dev.binnacle.raft.Message;
 import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.replication.consensus.ConsensusInbox;
 import dev.binnacle.replication.consensus.ConsensusState;
+import dev.binnacle.replication.consensus.FollowerTerm;
 import dev.binnacle.replication.consensus.PendingProposals;
 import dev.binnacle.replication.consensus.RaftTiming;
 import dev.binnacle.replication.consensus.ReadRequest;
@@ -131,7 +132,13 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
 
     @Override
     public void onRead(ReadRequest request) {
-        requests.reads().add(request);
+        FollowerTerm asker = request.asker();
+        if (asker != null
+                && asker.confirms(core.status(), node.applier().applied().term())) {
+            node.applier().enqueueReads(core.commitIndex(), List.of(request));
+        } else {
+            requests.reads().add(request);
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.binnacle.raft.Consensus;
 import dev.binnacle.raft.Input;
 import dev.binnacle.raft.Invariant;
 import dev.binnacle.raft.Output;
+import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.replication.apply.ApplyAgent;
 import dev.binnacle.replication.consensus.ConsensusState;
 import dev.binnacle.replication.consensus.ConsensusState.LeadershipStatus;
@@ -91,6 +92,10 @@ final class CoreDriver {
     /** Whether so many committed entries wait to be applied that this member must not take more from its leader. */
     boolean isStateMachineBehind() {
         return unapplied.isFull();
+    }
+
+    RaftStatus status() {
+        return core.status();
     }
 
     /** Includes committed entries that the disk of this member does not have yet. */
