@@ -52,6 +52,19 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- Allocated bytes are counted in real members, because those of the simulation would hide them. -->
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-server</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-local-cluster</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Holds the steps of simulated cores against the TLA+ modules. -->
     <dependency>
       <groupId>de.hhu.stups</groupId>

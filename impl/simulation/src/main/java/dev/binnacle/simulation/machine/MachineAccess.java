@@ -31,4 +31,13 @@ public record MachineAccess(Machine machine) {
     public long logBaseIndex() {
         return machine.dataDir().server().durableLog().base().index();
     }
+
+    /** The syncs of the files of the log. */
+    public long logSyncCount() {
+        return machine.dataDir().logFiles().forceCount();
+    }
+
+    public long logWrittenBytes() {
+        return machine.dataDir().logFiles().writtenBytes();
+    }
 }

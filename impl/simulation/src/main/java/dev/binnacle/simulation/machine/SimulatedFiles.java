@@ -30,6 +30,8 @@ final class SimulatedFiles implements WalStorage {
     private boolean isFull;
     private int operationsLeft = NO_LIMIT;
     private long forcesUntilFailure;
+    private long forceCount;
+    private long writtenBytes;
 
     /** The current and the durable content of a file. */
     private static final class FileContent {
@@ -52,6 +54,14 @@ final class SimulatedFiles implements WalStorage {
     /** Lets the force with this number, counted from now, fail; 0 for none. */
     void failForce(long number) {
         forcesUntilFailure = number;
+    }
+
+    long forceCount() {
+        return forceCount;
+    }
+
+    long writtenBytes() {
+        return writtenBytes;
     }
 
     /** The power fails after this number of modifying operations; all later ones fail. */
@@ -216,6 +226,7 @@ final class SimulatedFiles implements WalStorage {
         @Override
         public void write(ByteBuffer source, long position) throws IOException {
             checkPower();
+            writtenBytes += source.remaining();
             int end = (int) position + source.remaining();
             if (isFull && end > content.now.length) {
                 throw new IOException("No space left on device");
@@ -240,6 +251,7 @@ final class SimulatedFiles implements WalStorage {
         @Override
         public void force() throws IOException {
             checkPower();
+            forceCount++;
             boolean isFailing = forcesUntilFailure == 1;
             forcesUntilFailure = Math.max(0, forcesUntilFailure - 1);
             if (isFailing) {

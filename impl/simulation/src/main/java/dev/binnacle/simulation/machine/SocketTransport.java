@@ -60,6 +60,9 @@ final class SocketTransport {
 
     /** Netty would only close the connection after an exception, and the run would go on. */
     private @Nullable Object callMember(Method method, Object[] arguments) throws Throwable {
+        if (method.getName().equals("onMessage") || method.getName().equals("onRequest")) {
+            process.machine().context().network().traffic().countMessage();
+        }
         if (method.getName().equals("onMessage")) {
             observe((Message) arguments[0]);
         }

@@ -43,6 +43,16 @@ public final class Traffic {
 
     private final Map<String, Transfer> transfers = new TreeMap<>();
     private long movedMs;
+    private long messageCount;
+
+    void countMessage() {
+        messageCount++;
+    }
+
+    /** The messages of Raft and the requests that members have received in a physical run. */
+    public long messageCount() {
+        return messageCount;
+    }
 
     void onReceived(Machine receiver, Message message) {
         boolean isNew = false;
