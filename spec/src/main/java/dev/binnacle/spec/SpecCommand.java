@@ -9,6 +9,7 @@ import dev.binnacle.spec.proof.ProofReport;
 import dev.binnacle.spec.refinement.CodeProof;
 import dev.binnacle.spec.script.RunSearch;
 import dev.binnacle.spec.script.ScriptRun;
+import dev.binnacle.spec.trace.TraceMerger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -103,6 +104,11 @@ public final class SpecCommand extends Subcommand {
 
     @Option(names = "--page", paramLabel = "<file>", description = "Write the page of the run to this file.")
     private @Nullable Path pageFile;
+
+    @Option(
+            names = "--other-raft",
+            description = "With --trace: require only Raft's rules, and not the habits of Binnacle's core.")
+    private boolean isOtherRaft;
 
     private final SpecTables tables = SpecTables.load();
 
@@ -267,8 +273,14 @@ public final class SpecCommand extends Subcommand {
 
     private int checkTraces(List<Path> files) {
         try {
+            if (isOtherRaft) {
+                return checkOtherTraces(files);
+            }
             TraceCheck.TraceCheckResult result = TraceCheck.check(files, pageFile);
             out().println("spec: " + result.summary());
+            if (!result.isAccepted()) {
+                out().println("If this is not a trace of Binnacle, add --other-raft.");
+            }
             if (pageFile != null) {
                 out().println("page: " + pageFile);
             }
@@ -282,6 +294,15 @@ public final class SpecCommand extends Subcommand {
         } catch (IllegalArgumentException e) {
             throw usageError(String.valueOf(e.getMessage()));
         }
+    }
+
+    private int checkOtherTraces(List<Path> files) throws IOException {
+        var check = new OtherTraceCheck(TraceMerger.read(files));
+        out().println("spec: " + check.summary());
+        if (pageFile != null) {
+            out().println("page: " + Files.writeString(pageFile, check.html()));
+        }
+        return check.exitCode();
     }
 
     private int list() {

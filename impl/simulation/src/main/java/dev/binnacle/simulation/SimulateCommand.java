@@ -7,18 +7,23 @@ import dev.binnacle.simulation.explore.Explorer;
 import dev.binnacle.simulation.scenario.RunEnding;
 import dev.binnacle.simulation.scenario.ScenarioFormat;
 import dev.binnacle.simulation.scenario.SimulationScenario;
+import dev.binnacle.spec.adapter.CheckReport;
+import dev.binnacle.spec.adapter.RaftCheck;
 import dev.binnacle.spec.page.RunPage;
 import dev.binnacle.spec.script.RunSearch;
 import dev.binnacle.spec.script.Script;
 import dev.binnacle.spec.script.ScriptRun;
+import dev.binnacle.spec.trace.SavedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -29,7 +34,8 @@ import picocli.CommandLine.Option;
         name = "simulate",
         description = {
             "Runs simulated clusters with random faults and checks the properties of the specification.",
-            "Exits with 0 if every property held, 1 after a violation, 2 for invalid arguments."
+            "Exits with 0 if every property held, 1 after a violation, 2 for invalid arguments.",
+            "With --raft, 2 also means that the runs decide nothing, and 3 that the adapter has failed."
         },
         footer = {
             "",
@@ -37,7 +43,8 @@ import picocli.CommandLine.Option;
             "  binnacle simulate                   1000 seeds",
             "  binnacle simulate --minutes 10      as many seeds as fit into ten minutes",
             "  binnacle simulate --seed 4711       replay seed 4711",
-            "  binnacle simulate --script figure-8 --page run.html"
+            "  binnacle simulate --script figure-8 --page run.html",
+            "  binnacle simulate --raft 'python3 adapter.py' --junit raft.xml"
         })
 public final class SimulateCommand extends Subcommand {
     private static final long PROGRESS_EVERY_MS = 5_000;
@@ -101,6 +108,18 @@ public final class SimulateCommand extends Subcommand {
             description = "Limit of states in an exploration (default: ${DEFAULT-VALUE}).")
     private int stateCountMax = 1_000_000;
 
+    @Option(
+            names = "--raft",
+            paramLabel = "<command>",
+            description = {
+                "Check the Raft behind the adapter that this shell command starts, with random",
+                "runs or --script. The word 'binnacle' stands for Binnacle's own core."
+            })
+    private @Nullable String raftCommand;
+
+    @Option(names = "--junit", paramLabel = "<file>", description = "With --raft: write the verdicts as JUnit XML.")
+    private @Nullable Path junitFile;
+
     private long reportMs;
 
     /** If an option is repeated, its last value counts. */
@@ -112,7 +131,11 @@ public final class SimulateCommand extends Subcommand {
     @Override
     public Integer call() {
         try {
-            if (explorationBounds != null) {
+            if (raftCommand != null) {
+                return checkRaft(raftCommand);
+            } else if (junitFile != null) {
+                throw usageError("--junit needs --raft");
+            } else if (explorationBounds != null) {
                 return explore(explorationBounds);
             } else if (scriptName != null) {
                 return runScript(scriptName);
@@ -123,9 +146,47 @@ public final class SimulateCommand extends Subcommand {
         }
     }
 
-    private int runScript(String name) throws IOException {
+    private int checkRaft(String command) throws IOException {
+        if (explorationBounds != null || scenarioFile != null || shrinkRunCountMax != null) {
+            throw usageError("--raft cannot be combined with --explore, --scenario or --shrink");
+        }
+        for (Path file : Stream.of(pageFile, junitFile).filter(Objects::nonNull).toList()) {
+            Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
+        }
+        var check = new RaftCheck(
+                command, pageFileFor(scriptName == null ? "raft" : scriptName), pageFile != null, out()::println);
+        long startMs = System.currentTimeMillis();
+        CheckReport report = scriptName != null
+                ? check.ofScript(scriptName, scriptOf(scriptName))
+                : check.ofSeeds(LongStream.iterate(
+                                0, count -> count < seedCountMax() && hasTimeLeft(startMs), count -> count + 1)
+                        .map(count -> firstSeed() + count));
+        if (junitFile != null) {
+            Files.writeString(junitFile, report.junitXml());
+        }
+        return report.exitCode();
+    }
+
+    private long firstSeed() {
+        return seed == null ? 1 : seed;
+    }
+
+    private long seedCountMax() {
+        long defaultRunCount = minutes != null ? Long.MAX_VALUE : seed != null ? 1 : DEFAULT_RUN_COUNT;
+        return runCountMax == null ? defaultRunCount : runCountMax;
+    }
+
+    private boolean hasTimeLeft(long startMs) {
+        return minutes == null || System.currentTimeMillis() - startMs < 60_000 * minutes;
+    }
+
+    private Script scriptOf(String name) {
         boolean isShipped = Script.SHIPPED.contains(name) && !Files.isRegularFile(Path.of(name));
-        ScriptRun run = ScriptRun.of(isShipped ? Script.shipped(name) : read(Path.of(name), Script::parse));
+        return isShipped ? Script.shipped(name) : read(Path.of(name), Script::parse);
+    }
+
+    private int runScript(String name) throws IOException {
+        ScriptRun run = ScriptRun.of(scriptOf(name));
         boolean isInvalid = !run.hasFailed() && !run.impossibleStep().isEmpty();
         if (!isInvalid) {
             run.sentences().forEach(out()::println);
@@ -142,7 +203,7 @@ public final class SimulateCommand extends Subcommand {
 
     private <T> T read(Path file, Function<String, T> parser) {
         try {
-            return parser.apply(Files.readString(file));
+            return parser.apply(SavedText.read(file));
         } catch (IOException e) {
             throw usageError("cannot read " + file + ": " + e);
         } catch (IllegalArgumentException e) {
@@ -188,20 +249,17 @@ public final class SimulateCommand extends Subcommand {
 
     /** Runs seeds on all cores, and reports the lowest one that fails. */
     private int runSeeds() throws IOException {
-        long firstSeed = seed == null ? 1 : seed;
-        long defaultRunCount = minutes != null ? Long.MAX_VALUE : seed != null ? 1 : DEFAULT_RUN_COUNT;
-        long countMax = runCountMax == null ? defaultRunCount : runCountMax;
-        long durationMsMax = minutes == null ? Long.MAX_VALUE : 60_000 * minutes;
+        long countMax = seedCountMax();
         long startMs = System.currentTimeMillis();
         reportMs = startMs + PROGRESS_EVERY_MS;
         long runCount = 0;
         long eventCount = 0;
         long rollbackCount = 0;
-        while (runCount < countMax && System.currentTimeMillis() - startMs < durationMsMax) {
+        while (runCount < countMax && hasTimeLeft(startMs)) {
             long batchCount = Math.min(
                     countMax - runCount,
                     (long) SEEDS_PER_CORE * Runtime.getRuntime().availableProcessors());
-            for (SimulationResult result : runInParallel(firstSeed + runCount, batchCount)) {
+            for (SimulationResult result : runInParallel(firstSeed() + runCount, batchCount)) {
                 runCount++;
                 rollbackCount += result.scenario().ending() == RunEnding.DISKS_GO_BACK ? 1 : 0;
                 eventCount += result.statistics().eventCount();

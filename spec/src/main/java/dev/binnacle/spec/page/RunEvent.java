@@ -27,7 +27,7 @@ public record RunEvent(Kind kind, long atMs, int member, String text, int link) 
         LOG
     }
 
-    boolean isTraced() {
+    public boolean isTraced() {
         return kind == Kind.CORE || kind == Kind.CORE_CONTINUED;
     }
 }

@@ -1,5 +1,6 @@
 package dev.binnacle.spec.page;
 
+import dev.binnacle.spec.trace.ForbiddenStep;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -76,7 +77,8 @@ public final class RunPage {
 
     public Optional<String> forbiddenSentence() {
         return verdict.forbidden()
-                .map(step -> "Step " + forbiddenNumber + " is the first that the model forbids: " + step.reason());
+                .map(step -> "Step " + forbiddenNumber + " is the first that the model "
+                        + (step.isUnmodelled() ? "cannot follow: " : "forbids: ") + step.reason());
     }
 
     public String html() {
@@ -96,15 +98,26 @@ public final class RunPage {
             }
         }
         String run = PageJson.of(Map.of(
-                "violation", verdict.violation(),
-                "violationStep", violationNumber,
-                "forbidden", forbiddenSentence().orElse(""),
-                "forbiddenStep", forbiddenNumber,
-                "namedSteps", named.stream().map(step -> step.number).toList(),
-                "keySteps", keySteps,
-                "stepCount", stepCount(),
-                "source", source,
-                "steps", rows));
+                "violation",
+                verdict.violation(),
+                "violationStep",
+                violationNumber,
+                "forbidden",
+                forbiddenSentence().orElse(""),
+                "forbiddenStep",
+                forbiddenNumber,
+                "isUnmodelled",
+                verdict.forbidden().filter(ForbiddenStep::isUnmodelled).isPresent(),
+                "namedSteps",
+                named.stream().map(step -> step.number).toList(),
+                "keySteps",
+                keySteps,
+                "stepCount",
+                stepCount(),
+                "source",
+                source,
+                "steps",
+                rows));
         return resource("run.html").replace("/*script*/", resource("run.js")).replace("/*run*/", run);
     }
 

@@ -42,8 +42,15 @@ final class StepSentence {
                     effects.add((first > before.lastIndex() ? "appends " : "replaces its log from " + first + " on by ")
                             + TraceWords.entries(first, persist.get(5)));
                 });
-        if (Long.parseLong(line.state().get(3)) != before.commitIndex()) {
-            effects.add("commits up to " + line.state().get(3));
+        long last = Long.parseLong(line.state().get(4));
+        if (last < before.lastIndex()
+                && !line.kind().equals("restored")
+                && effects.stream().noneMatch(effect -> effect.startsWith("replaces"))) {
+            effects.add("deletes its entries from " + (last + 1) + " on");
+        }
+        long commit = Long.parseLong(line.state().get(3));
+        if (commit != before.commitIndex()) {
+            effects.add((commit > before.commitIndex() ? "commits up to " : "lowers its commit index to ") + commit);
         }
         line.outputs().forEach(this::addOutput);
     }

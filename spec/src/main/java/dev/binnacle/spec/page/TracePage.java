@@ -32,6 +32,11 @@ public final class TracePage {
                 : numbers.computeIfAbsent(ServerIds.find(serverId, numbers.keySet()), any -> next);
     }
 
+    /** The position of a line among the events of the page. */
+    public static int eventOf(int line) {
+        return 2 * line;
+    }
+
     /** Each step has its line as a remark. */
     public String html(RunVerdict verdict) {
         List<RunEvent> events = new ArrayList<>();

@@ -88,7 +88,7 @@ final class TraceWords {
             case "read-index-reply" ->
                 (message.get(5).equals("-1") ? "no read index" : "read index " + message.get(5)) + " for "
                         + readRequest(message.get(3), message.get(4));
-            default -> message.get(0);
+            default -> "the message '" + message.get(4) + "'";
         };
     }
 

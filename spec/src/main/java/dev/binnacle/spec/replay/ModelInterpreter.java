@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /** Takes steps of a model with concrete values. It shares only the parsed file with the solver. */
@@ -42,8 +43,9 @@ public final class ModelInterpreter {
     private final ProofModel model;
     private final Interpretation state;
     private final Set<String> kept;
-    private final Map<StepKey, Query> searches = new HashMap<>();
-    private final Map<String, List<CompiledUpdate>> updates = new HashMap<>();
+    private final Map<StepKey, Query> searches;
+    private final Map<String, List<CompiledUpdate>> updates;
+    private final List<CompiledUpdate> initialState;
     private final Map<String, Query> violations = new HashMap<>();
     private List<Integer> parametersOfLastStep = List.of();
 
@@ -61,7 +63,21 @@ public final class ModelInterpreter {
         this.model = model;
         this.state = interpretation;
         this.kept = kept;
-        update(compile(model.initialState(), List.of()), new int[0]);
+        this.searches = new ConcurrentHashMap<>();
+        this.updates = new ConcurrentHashMap<>();
+        this.initialState = compile(model.initialState(), List.of());
+        update(initialState, new int[0]);
+    }
+
+    /** Starts in the initial state, and shares the compiled actions of another, which may be in another thread. */
+    ModelInterpreter(ModelInterpreter other, Interpretation interpretation) {
+        this.model = other.model;
+        this.state = interpretation;
+        this.kept = other.kept;
+        this.searches = other.searches;
+        this.updates = other.updates;
+        this.initialState = other.initialState;
+        update(initialState, new int[0]);
     }
 
     /** The relations that decide which steps are possible; the others only record history. */

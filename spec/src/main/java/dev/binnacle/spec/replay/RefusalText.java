@@ -25,12 +25,18 @@ final class RefusalText {
         return model.obstacle().map(this::ofAction).orElseGet(() -> nameOf(step.server()) + " " + ofCheck(step));
     }
 
+    String ofUnexplainedCommit(int server, int index) {
+        return nameOf(server) + " raises its commit index to " + world.tracedIndexOf(index)
+                + ". The check of Binnacle's core has an action for that only after a request with entries, a heartbeat,"
+                + " a snapshot or the reply to a vote request; another way may be safe, but needs its own action.";
+    }
+
     private String nameOf(int server) {
         return server < 0 ? "none" : names.apply(server);
     }
 
     /** The sentence of the action, without the values that the model could not find, and that of the false guard. */
-    private String ofAction(ModelInterpreter.Obstacle obstacle) {
+    String ofAction(ModelInterpreter.Obstacle obstacle) {
         Map<String, String> values = new HashMap<>();
         obstacle.values().forEach((variable, value) -> {
             switch (variable.sort()) {
@@ -58,7 +64,11 @@ final class RefusalText {
     private String ofCheck(TraceStep step) {
         int server = step.server();
         return switch (step.action()) {
-            case "state" -> "ends this step with " + differences(step) + ".";
+            case "state" ->
+                differences(step).isEmpty()
+                        ? "has written another entry " + model.firstWronglyWritten(step)
+                                + " than it has taken. A member writes every entry that it takes."
+                        : "ends this step with " + differences(step) + ".";
             case "request-write" -> "writes another term, vote or log than it may have now. " + memoryOf(server);
             case "survive", "recover-commit" -> "restarts with another term, vote or log than its disk has confirmed.";
             case "sent-vote" -> "sends a vote that is not on its disk. A vote is written before it is sent.";
@@ -89,6 +99,7 @@ final class RefusalText {
             case "receive-round" -> "confirms a round of reads that the leader of its term has not begun.";
             case "pre-vote-without-request" -> "grants a pre-vote in a step that receives no request for it.";
             case "restore", "restore-failed" -> "must end one restore of a snapshot before it begins the next.";
+            case "begin" -> "starts with other voters than an earlier member. All founders have the same voters.";
             case "never-started" -> "takes a step before its line 'start'.";
             case "log-lost" -> "says that it has lost acknowledged entries, but a disk keeps what it has confirmed.";
             default -> "takes the step '" + step.action() + "', which the model cannot take now.";

@@ -1,6 +1,5 @@
 package dev.binnacle.spec.replay;
 
-import dev.binnacle.spec.logic.ProofModel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -16,7 +15,7 @@ import java.util.function.IntFunction;
  * one that the model may have sent, and after each line the state must be that of the member.
  */
 public final class TracePlayer {
-    private static final ProofModel RAFT = ProofModel.load("raft");
+
     private static final int FOLLOWER = 1;
     private static final int PRE_CANDIDATE = 2;
     private static final int CANDIDATE = 3;
@@ -45,10 +44,10 @@ public final class TracePlayer {
     private int position;
     private String remark = ""; // explains why the rest of the current line may be refused
 
-    private TracePlayer(ProofModel model, List<TraceStep> steps, int serverCount) {
+    private TracePlayer(List<TraceStep> steps, int serverCount) {
         this.steps = steps;
-        this.world = new TraceWorld(model, steps, serverCount);
-        this.model = new TracedModel(model, world);
+        this.world = new TraceWorld(TracedModel.RAFT, steps, serverCount);
+        this.model = new TracedModel(world);
         this.disks = new TraceDisks(this.model, steps, serverCount);
     }
 
@@ -60,12 +59,11 @@ public final class TracePlayer {
      * @return the first step that is not possible
      */
     public static Optional<Refusal> play(List<String> steps, int serverCount, IntFunction<String> names) {
-        var player = new TracePlayer(RAFT, steps.stream().map(TraceStep::parse).toList(), serverCount);
+        var player = new TracePlayer(steps.stream().map(TraceStep::parse).toList(), serverCount);
         for (TraceStep step : player.steps) {
             player.model.forgetObstacle();
             if (!player.play(step)) {
-                return Optional.of(
-                        new Refusal(player.position, new RefusalText(player.model, names).of(step) + player.remark));
+                return Optional.of(new Refusal(player.position, player.reasonFor(step, names) + player.remark));
             }
             player.remark = step.action().equals("state") ? "" : player.remark;
             player.position++;
@@ -73,10 +71,24 @@ public final class TracePlayer {
         return Optional.empty();
     }
 
+    /** A commit index that no action explains shows only when the member uses it, which need break no further rule. */
+    private String reasonFor(TraceStep step, IntFunction<String> names) {
+        var text = new RefusalText(model, names);
+        int commit = commitAfterLine(step.server());
+        boolean usesCommit =
+                Set.of("apply", "change", "sent-commit", "sent-snapshot").contains(step.action())
+                        && world.indexOf(step.argument(0)) <= commit;
+        return usesCommit
+                        && commit > model.commitOf(step.server())
+                        && !model.holds("leader", step.server(), model.termOf(step.server()))
+                ? text.ofUnexplainedCommit(step.server(), commit)
+                : text.of(step);
+    }
+
     private boolean play(TraceStep step) {
         int server = step.server();
         return switch (step.action()) {
-            case "begin" -> begin(server, step.arguments().length > 0);
+            case "begin" -> begin(server, step.arguments());
             case "found" -> found(server);
             case "pre-candidate", "step-down" -> model.take("StepDown", "s", server);
             case "candidate" -> becomeCandidate(server);
@@ -108,8 +120,8 @@ public final class TracePlayer {
         };
     }
 
-    private boolean begin(int server, boolean knowsVoters) {
-        return knowsVoters || joining.add(server);
+    private boolean begin(int server, int[] voters) {
+        return voters.length == 0 ? joining.add(server) : world.hasFirstVoters(voters);
     }
 
     /** A founding member starts with the first entries, in term 1. */
@@ -337,7 +349,8 @@ public final class TracePlayer {
                 && term == step.argument(1)
                 && model.voteOf(server) == step.argument(2) - 1
                 && model.commitOf(server) == world.indexOf(step.argument(3))
-                && model.lastIndexOf(server) == world.indexOf(step.argument(4));
+                && model.lastIndexOf(server) == world.indexOf(step.argument(4))
+                && model.firstWronglyWritten(step) == TracedModel.NONE;
     }
 
     /** A sent message must be possible in the model. */

@@ -1,6 +1,7 @@
 package dev.binnacle.spec.replay;
 
 import dev.binnacle.spec.logic.ProofModel;
+import dev.binnacle.spec.observed.MemberStep;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -58,6 +59,19 @@ final class TraceWorld {
         state.setSize("term", termMax + 2);
         state.setSize("index", indexMax + 2);
         state.setSize("read", readCount + 1);
+        entryAt(firstIndex, firstTerm, 0);
+    }
+
+    /** The world of an observed run, whose first servers are its voters throughout. */
+    TraceWorld(ProofModel model, int voterCount, List<MemberStep> steps) {
+        this.state = new Interpretation(model.vocabulary());
+        this.firstIndex = steps.get(0).log().lastIndex();
+        this.firstTerm = steps.get(0).log().termAt(firstIndex);
+        new Configurations(state).add(IntStream.range(0, voterCount).toArray());
+        state.setSize("server", steps.stream().mapToInt(MemberStep::member).reduce(voterCount, Math::max));
+        state.setSize("term", steps.stream().mapToInt(MemberStep::term).reduce(0, Math::max) + 2);
+        state.setSize(
+                "index", steps.stream().mapToInt(step -> step.log().lastIndex()).reduce(0, Math::max) + 2);
         entryAt(firstIndex, firstTerm, 0);
     }
 
@@ -126,6 +140,14 @@ final class TraceWorld {
         return known.getValue().equals(voters)
                 && changeCount == configOf(entry)
                 && (earlier == null || differenceOf(earlier.getValue(), voters) <= 1);
+    }
+
+    /** Whether the first member to start with voters had these. */
+    boolean hasFirstVoters(int... servers) {
+        return differenceOf(
+                        votersFrom.getOrDefault(0, List.of()),
+                        Arrays.stream(servers).map(server -> server - 1).boxed().toList())
+                == 0;
     }
 
     private static int differenceOf(List<Integer> one, List<Integer> other) {

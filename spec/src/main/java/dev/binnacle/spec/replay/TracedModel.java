@@ -10,6 +10,11 @@ import java.util.function.Supplier;
 /** The model of Raft in the state of a trace, with the variables of each server by their names. */
 final class TracedModel {
     static final int NONE = -1;
+    static final ProofModel RAFT = ProofModel.load("raft");
+
+    /** Compiling the actions takes longer than playing a short run. */
+    private static final ModelInterpreter COMPILED =
+            new ModelInterpreter(RAFT, new Interpretation(RAFT.vocabulary()), ModelInterpreter.relationsOfGuards(RAFT));
 
     private final TraceWorld world;
     private final ModelInterpreter interpreter;
@@ -17,9 +22,9 @@ final class TracedModel {
 
     private Supplier<Optional<ModelInterpreter.Obstacle>> obstacle = Optional::empty;
 
-    TracedModel(ProofModel model, TraceWorld world) {
+    TracedModel(TraceWorld world) {
         this.world = world;
-        this.interpreter = new ModelInterpreter(model, world.state(), ModelInterpreter.relationsOfGuards(model));
+        this.interpreter = new ModelInterpreter(COMPILED, world.state());
     }
 
     TraceWorld world() {
@@ -121,5 +126,16 @@ final class TracedModel {
                         "appendRequest", name -> world.state().facts(name).indexBy(0b1001))
                 .find(term, index);
         return requests.isEmpty() ? NONE : requests.iterator().next().column(4);
+    }
+
+    /** The step "state" ends with pairs of an index and the term written there. Returns an index that memory contradicts. */
+    int firstWronglyWritten(TraceStep state) {
+        for (int i = 5; i < state.arguments().length; i += 2) {
+            if (state.argument(i) > 0
+                    && logTermAt(state.server(), world.indexOf(state.argument(i))) != state.argument(i + 1)) {
+                return state.argument(i);
+            }
+        }
+        return NONE;
     }
 }

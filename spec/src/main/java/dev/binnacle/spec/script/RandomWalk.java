@@ -2,6 +2,7 @@ package dev.binnacle.spec.script;
 
 import dev.binnacle.spec.script.ScriptedNetwork.Packet;
 import dev.binnacle.spec.script.Step.Verb;
+import dev.binnacle.spec.script.Trial.Move;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -27,7 +28,7 @@ final class RandomWalk {
             List.of(Verb.ADD_VOTER, Verb.ADD_LEARNER, Verb.PROMOTE, Verb.REMOVE));
 
     private final Trial trial;
-    private final ScriptedCluster cluster;
+    private final DrivenCluster cluster;
     private final SplittableRandom random;
     private final List<Verb> verbs = new ArrayList<>(List.of(Verb.TIMEOUT, Verb.TIMEOUT, Verb.PROPOSE));
     private final BitSet cutOff = new BitSet();
@@ -43,11 +44,13 @@ final class RandomWalk {
         this.stepsPerSync = random.nextInt(3, 20);
         this.stepsPerEvent = random.nextInt(3, 10);
         FEATURES.stream().filter(feature -> random.nextInt(5) < 2).forEach(verbs::addAll);
+        verbs.removeIf(verb -> !cluster.raft().offers(verb));
     }
 
-    static ClusterSettings settings(SplittableRandom random) {
+    static ClusterSettings settings(DrivenRaft raft, SplittableRandom random) {
+        int voterCount = VOTER_COUNTS.get(random.nextInt(VOTER_COUNTS.size()));
         return new ClusterSettings(
-                VOTER_COUNTS.get(random.nextInt(VOTER_COUNTS.size())),
+                raft.allows(voterCount) ? voterCount : voterCount + 1,
                 random.nextInt(4) == 0,
                 random.nextInt(8) == 0,
                 false,
@@ -57,18 +60,32 @@ final class RandomWalk {
     /** Tries so many steps, or fewer if one violates a property. */
     Trial walk(int stepCount) {
         for (int i = 0; i < stepCount && trial.violation().isEmpty(); i++) {
-            int electionCount = cluster.invariants().electionCount();
+            long leaderCount = leaderCount();
             trial.tryStep(nextStep());
             // A leader that is cut off at once leaves entries that conflict with those of its successor.
-            if (oneIn(cluster.invariants().electionCount() > electionCount ? 4 : stepsPerGroup)) {
+            if (oneIn(leaderCount() > leaderCount ? 4 : stepsPerGroup)) {
                 regroup();
             }
         }
         return trial;
     }
 
+    /** Tries so many steps among the members that take no part in these moves. */
+    void walkWithout(List<Move> moves, int stepCount) {
+        moves.forEach(move -> move.step().members().forEach(cutOff::set));
+        if (cluster.members().stream().anyMatch(member -> !cutOff.get(member.number()))) {
+            for (int i = 0; i < stepCount; i++) {
+                trial.tryStep(nextStep());
+            }
+        }
+    }
+
+    private long leaderCount() {
+        return cluster.members().stream().filter(DrivenMember::isLeader).count();
+    }
+
     private void regroup() {
-        List<ScriptedMember> all = List.copyOf(cluster.members());
+        List<DrivenMember> all = List.copyOf(cluster.members());
         cutOff.clear();
         int count = oneIn(4) ? random.nextInt(all.size()) : (all.size() - 1) / 2;
         while (cutOff.cardinality() < count) {
@@ -80,12 +97,12 @@ final class RandomWalk {
     }
 
     private Step nextStep() {
-        List<ScriptedMember> group = new ArrayList<>(cluster.members());
+        List<DrivenMember> group = new ArrayList<>(cluster.members());
         group.removeIf(member -> cutOff.get(member.number()));
         List<Packet> all = cluster.network().packets();
         List<Packet> packets = new ArrayList<>(all.subList(Math.max(0, all.size() - PACKET_COUNT_MAX), all.size()));
         packets.removeIf(packet -> cutOff.get(packet.from()) || cutOff.get(packet.to()));
-        for (ScriptedMember member : group) {
+        for (DrivenMember member : group) {
             if (member.hasUnwritten() && oneIn(stepsPerSync)) {
                 return new Step(Verb.SYNC, List.of(member.number()), oneIn(2) ? List.of("1") : List.of());
             }
@@ -93,14 +110,20 @@ final class RandomWalk {
         Verb verb = packets.isEmpty() || oneIn(stepsPerEvent) ? pick(verbs) : Verb.DELIVER;
         if (verb.namesMessage() && !packets.isEmpty()) {
             int first = oneIn(4) ? 0 : Math.max(0, packets.size() - RECENT_PACKET_COUNT);
-            return cluster.network().stepFor(verb, pick(packets.subList(first, packets.size())));
+            Packet packet = pick(packets.subList(first, packets.size()));
+            if (cluster.raft().needsOrder() && !oneIn(4)) { // otherwise the older messages of its link are lost
+                packet = cluster.network()
+                        .between(packet.from(), packet.to(), "")
+                        .get(0);
+            }
+            return cluster.network().stepFor(verb, packet);
         }
         return stepOfMember(verb, group);
     }
 
-    private Step stepOfMember(Verb verb, List<ScriptedMember> group) {
-        List<ScriptedMember> leaders =
-                group.stream().filter(ScriptedMember::isLeader).toList();
+    private Step stepOfMember(Verb verb, List<DrivenMember> group) {
+        List<DrivenMember> leaders =
+                group.stream().filter(DrivenMember::isLeader).toList();
         int any = pick(group).number();
         int mostlyLeader = leaders.isEmpty() || oneIn(5) ? any : pick(leaders).number();
         int founderCount = cluster.settings().voterCount();

@@ -1,36 +1,44 @@
 package dev.binnacle.spec.script;
 
+import dev.binnacle.spec.observed.RunCounts;
+import dev.binnacle.spec.script.Trial.Move;
+import dev.binnacle.spec.trace.ForbiddenStep;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for a short run in which the core of the class path is unsafe. It plays the shipped scripts, and then random
- * runs. A step that the model forbids is far more common than the harm that it does, so once a run has such a step,
- * half of the further runs continue from there. The same code always gives the same result.
+ * Looks for short runs in which a Raft is unsafe. It plays the shipped scripts, and then random runs. A step that the
+ * model forbids is far more common than the harm that it does, so further runs vary those that have such a step. The
+ * same code always gives the same result.
  */
 public final class RunSearch {
+    public static final int STEPS_PER_RUN = 200;
+
     private static final int RUN_COUNT = 6_000;
-    private static final int STEPS_PER_RUN = 200;
-    private static final int RUNS_PER_MODEL_CHECK = 20;
+    private static final int RUNS_PER_MODEL_CHECK = 5;
     private static final int RUNS_PER_REPORT = 1_000;
+    private static final int RUNS_PER_REPETITION = 50;
+    private static final int FINDING_COUNT_MAX = 20;
+    private static final int POSTPONED_COUNT_MAX = 4;
 
-    /** Shrinking finds only a local minimum, so a few more violations are tried unless the result is this short. */
-    private static final int SHORT_STEP_COUNT = 24;
-
-    private static final int VIOLATION_COUNT_MAX = 4;
-
+    private final DrivenRaft raft;
     private final Consumer<String> progress;
-    private @Nullable Trial leavingModel;
-    private @Nullable Trial violating;
-    private int violationCount;
+    private final Map<String, Finding> findings = new LinkedHashMap<>();
+    private final RunCounts counts = new RunCounts();
+    private long walkCount;
+    private long variationCount;
 
-    private RunSearch(Consumer<String> progress) {
+    public RunSearch(DrivenRaft raft, Consumer<String> progress) {
+        this.raft = raft;
         this.progress = progress;
     }
 
-    /** Returns a run that violates a property, or else one with a step that the model forbids. */
+    /** Returns a run of the core that violates a property, or else one with a step that the model forbids. */
     public static Optional<ScriptRun> find(Consumer<String> progress) {
         progress.accept("looking for a short run of the core that fails, among " + extent() + " ...");
         return find(RUN_COUNT, progress);
@@ -42,55 +50,136 @@ public final class RunSearch {
     }
 
     static Optional<ScriptRun> find(int runCount, Consumer<String> progress) {
-        var search = new RunSearch(progress);
-        for (String name : Script.SHIPPED) {
-            if (!search.isDone()) {
-                search.judge(ScriptRun.of(Script.shipped(name)).trial());
-            }
-        }
-        for (int run = 1; run <= runCount && !search.isDone(); run++) {
-            search.judge(search.walk(run));
+        var search = new RunSearch(DrivenRaft.CORE, progress);
+        search.playShippedScripts();
+        for (int run = 1; run <= runCount && search.findings().stream().allMatch(Finding::wantsViolation); run++) {
+            search.judge(search.walk(run, run % RUNS_PER_MODEL_CHECK == 0));
+            search.varyFindings(run);
             if (run % RUNS_PER_REPORT == 0) {
                 progress.accept("  " + run + " of " + runCount + " runs");
             }
         }
-        return Optional.ofNullable(search.violating == null ? search.leavingModel : search.violating)
-                .map(trial -> ScriptRun.of(trial.script()));
+        return search.findings().stream().findFirst().map(Finding::shortestRun);
     }
 
-    private boolean isDone() {
-        return violating != null
-                && (violating.moves().size() <= SHORT_STEP_COUNT || violationCount >= VIOLATION_COUNT_MAX);
-    }
-
-    private Trial walk(int run) {
-        var random = new SplittableRandom(run);
-        if (leavingModel != null && run % 2 == 1) {
-            return new RandomWalk(Trial.replay(leavingModel.settings(), leavingModel.moves(), false), random)
-                    .walk(STEPS_PER_RUN / 2);
-        }
-        boolean isRecorded = leavingModel == null && run % RUNS_PER_MODEL_CHECK == 0;
-        return new RandomWalk(new Trial(RandomWalk.settings(random), isRecorded), random).walk(STEPS_PER_RUN);
-    }
-
-    private void judge(Trial trial) {
-        if (trial.violation().isPresent()) {
-            violationCount++;
-            Trial small = ScriptShrinker.shrink(trial);
-            if (violating == null || small.moves().size() < violating.moves().size()) {
-                violating = small;
-                report(trial, "fails with " + trial.property(), small);
+    /** Their expectations are about Binnacle's core, and do not count here. */
+    public void playShippedScripts() {
+        for (String name : Script.SHIPPED) {
+            Script script = Script.shipped(name);
+            if (raft.allows(script.settings().voterCount())) {
+                judge(ScriptRun.of(raft, script).trial());
             }
-        } else if (leavingModel == null
-                && trial.cluster().recorder().isOn()
-                && trial.forbiddenStep().isPresent()) {
-            leavingModel = ScriptShrinker.shrink(trial);
-            report(trial, "leaves the model", leavingModel);
         }
     }
 
-    private void report(Trial found, String failure, Trial small) {
-        progress.accept("  a run of " + found.moves().size() + " steps " + failure + ", and shrinks to "
-                + small.moves().size());
+    /** Judges the random run of this seed, and one more if a forbidden step has shown no harm yet. */
+    public void run(long seed) {
+        Trial trial = walk(seed, true);
+        if (walkCount++ % RUNS_PER_REPETITION == 0) {
+            trial.repeated();
+        }
+        counts.add(trial.cluster().observedSteps());
+        judge(trial).ifPresent(Finding::countRun);
+        varyFindings(seed);
+    }
+
+    /** After the last run. A forbidden step that came late gets as many further runs as an early one. */
+    public void finish() {
+        for (long left = Math.min(walkCount - variationCount, RUN_COUNT); left > 0; left--) {
+            varyFindings(-left);
+        }
+    }
+
+    /** The random run of a seed, for its page. */
+    public ScriptRun runOf(long seed) {
+        return ScriptRun.of(raft, walk(seed, false).script());
+    }
+
+    /** The worst first. */
+    public List<Finding> findings() {
+        return findings.values().stream()
+                .filter(Finding::isShown)
+                .sorted(Comparator.comparing(Finding::verdict))
+                .toList();
+    }
+
+    public RunCounts counts() {
+        return counts;
+    }
+
+    /** How many further runs have looked for the harm of a forbidden step. */
+    public long variationCount() {
+        return variationCount;
+    }
+
+    private Trial walk(long seed, boolean isRecorded) {
+        var random = new SplittableRandom(seed);
+        return new RandomWalk(new Trial(raft, RandomWalk.settings(raft, random), isRecorded), random)
+                .walk(STEPS_PER_RUN);
+    }
+
+    private void varyFindings(long seed) {
+        List<Trial> leads = findings.values().stream()
+                .filter(Finding::wantsViolation)
+                .flatMap(finding -> finding.leads().stream())
+                .toList();
+        if (!leads.isEmpty()) {
+            var random = new SplittableRandom(seed).split();
+            variationCount++;
+            judge(vary(leads.get(random.nextInt(leads.size())), random));
+        }
+    }
+
+    /** Harm may follow the forbidden step, or may need something to happen among the other members before it. */
+    private Trial vary(Trial lead, SplittableRandom random) {
+        List<Move> moves = lead.moves();
+        int cut = Math.max(0, moves.size() - (random.nextBoolean() ? 0 : 1 + random.nextInt(POSTPONED_COUNT_MAX)));
+        Trial trial = Trial.replay(raft, lead.settings(), moves.subList(0, cut), false);
+        List<Move> postponed = moves.subList(cut, moves.size());
+        if (!postponed.isEmpty()) {
+            new RandomWalk(trial, random).walkWithout(postponed, STEPS_PER_RUN / 5);
+            postponed.forEach(trial::tryAgain);
+        }
+        return new RandomWalk(trial, random).walk(STEPS_PER_RUN / 2);
+    }
+
+    private Optional<Finding> judge(Trial trial) {
+        boolean isRecorded = trial.cluster().recorder().isOn();
+        if (trial.violation().isEmpty() && (!isRecorded || trial.forbiddenStep().isEmpty())) {
+            return Optional.empty();
+        }
+        Trial recorded = isRecorded ? trial : trial.repeated();
+        if (trial.violation().isEmpty()
+                && findings.size() >= FINDING_COUNT_MAX
+                && !findings.containsKey(recorded.rule())) {
+            return Optional.empty();
+        }
+        Finding finding = findingOf(recorded);
+        if (recorded.forbiddenStep().isPresent() && (trial.violation().isEmpty() || !finding.isShown())) {
+            addLeads(finding, recorded);
+        }
+        if (trial.violation().isPresent() && finding.wantsViolation()) {
+            finding.countViolation();
+            // Shrinking may remove a forbidden step that has no part in the harm.
+            Trial small = ScriptShrinker.shrink(recorded.repeated()).repeated();
+            if (findingOf(small).addViolation(small)) {
+                progress.accept("  a run of " + trial.moves().size() + " steps fails with " + trial.property()
+                        + ", and shrinks to " + small.moves().size());
+            }
+        }
+        return Optional.of(finding);
+    }
+
+    private void addLeads(Finding finding, Trial trial) {
+        if (!finding.isShown()) {
+            progress.accept("  a run leaves the model: " + finding.rule());
+        }
+        finding.addLead(trial);
+    }
+
+    private Finding findingOf(Trial recorded) {
+        boolean isUnmodelled =
+                recorded.forbiddenStep().filter(ForbiddenStep::isUnmodelled).isPresent();
+        return findings.computeIfAbsent(recorded.rule(), rule -> new Finding(rule, isUnmodelled));
     }
 }

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A script that was played on the core, and judged by Raft's properties, the model and its own expectations. */
+/** A script that was played on a Raft, and judged by Raft's properties, the model and its own expectations. */
 public final class ScriptRun {
     /** Members that exchange more messages than this, without a timeout, never settle. */
     private static final int DELIVERY_COUNT_MAX = 10_000;
@@ -26,9 +26,9 @@ public final class ScriptRun {
     private String impossible = "";
 
     /** The run goes on after an unmet expectation, so that it shows the harm that follows. */
-    private ScriptRun(Script script) {
+    private ScriptRun(DrivenRaft raft, Script script) {
         this.script = script;
-        this.trial = new Trial(script.settings(), true);
+        this.trial = new Trial(raft, script.settings(), true);
         for (int i = 0;
                 i < script.steps().size()
                         && impossible.isEmpty()
@@ -40,7 +40,11 @@ public final class ScriptRun {
     }
 
     public static ScriptRun of(Script script) {
-        return new ScriptRun(script);
+        return of(DrivenRaft.CORE, script);
+    }
+
+    public static ScriptRun of(DrivenRaft raft, Script script) {
+        return new ScriptRun(raft, script);
     }
 
     private void take(Step step, String place) {
@@ -84,9 +88,17 @@ public final class ScriptRun {
             if (oldest.isEmpty() || trial.violation().isPresent()) {
                 return;
             }
-            trial.tryStep(network.stepFor(verb, oldest.get()));
+            Step step = network.stepFor(verb, oldest.get());
+            if (!trial.cluster().obstacleTo(step).isEmpty()) {
+                return;
+            }
+            trial.tryStep(step);
         }
         addUnmet(place + " expects the members to settle, but they have exchanged " + DELIVERY_COUNT_MAX + " messages");
+    }
+
+    public List<String> trace() {
+        return trial.cluster().recorder().trace();
     }
 
     Trial trial() {
@@ -96,6 +108,13 @@ public final class ScriptRun {
     /** Whether it violates a property, or takes a step that the model forbids. */
     boolean isUnsafe() {
         return trial.violation().isPresent() || forbidden.isPresent();
+    }
+
+    /** Whether all that is wrong with it is a step that the model lacks. */
+    public boolean isUndecided() {
+        return trial.violation().isEmpty()
+                && unmet.isEmpty()
+                && forbidden.filter(ForbiddenStep::isUnmodelled).isPresent();
     }
 
     public boolean hasFailed() {
@@ -109,7 +128,9 @@ public final class ScriptRun {
 
     /** The shortest run found that is unsafe in the same way; this one if it is safe. */
     public ScriptRun shrunk() {
-        return isUnsafe() ? of(ScriptShrinker.shrink(trial).script()) : this;
+        return isUnsafe()
+                ? of(trial.cluster().raft(), ScriptShrinker.shrink(trial).script())
+                : this;
     }
 
     public RunPage page() {
@@ -135,6 +156,7 @@ public final class ScriptRun {
         if (trial.violation().isPresent()) {
             return switch (trial.property()) {
                 case "LeaderCompleteness" -> "loses a write";
+                case "NoException" -> "ends with an exception";
                 case "ReadsLinearizable" -> "reads stale data";
                 default ->
                     trial.violation().get() instanceof InvariantViolation
@@ -151,13 +173,24 @@ public final class ScriptRun {
 
     /** Writes the page, and the script beside it. Returns the lines for the console. */
     public List<String> report(Path pageFile) throws IOException {
+        return report(pageFile, "");
+    }
+
+    /** @param options that the command needs to replay the script, each after a space */
+    public List<String> report(Path pageFile, String options) throws IOException {
         Path scriptFile =
                 pageFile.resolveSibling(pageFile.getFileName().toString().replaceFirst("\\.html$", "") + ".script");
         Files.writeString(pageFile, page().html());
         Files.writeString(scriptFile, script.text());
         List<String> lines = sentences();
         lines.add("page: " + pageFile);
-        lines.add("replay: ./binnacle simulate --script " + scriptFile);
+        String launcher = System.getProperty("binnacle.archive") == null ? "./binnacle" : "binnacle";
+        lines.add("replay: " + launcher + " simulate" + options + " --script " + forShell(scriptFile.toString()));
         return lines;
+    }
+
+    /** The text as one word of a shell command. */
+    public static String forShell(String text) {
+        return text.matches("[\\w./=-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

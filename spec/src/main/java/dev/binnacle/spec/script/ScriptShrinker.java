@@ -13,7 +13,7 @@ final class ScriptShrinker {
     private static final int RUN_COUNT_MAX = 6_000;
 
     /** A run that the model follows takes as long as so many others. */
-    private static final int COST_OF_RECORDING = 10;
+    private static final int COST_OF_RECORDING = 4;
 
     private final Predicate<Trial> fails;
     private final boolean isRecorded;
@@ -30,7 +30,14 @@ final class ScriptShrinker {
     static Trial shrink(Trial failing) {
         return failing.violation().isPresent()
                 ? shrink(failing, false, trial -> trial.property().equals(failing.property()))
-                : shrink(failing, true, trial -> trial.forbiddenStep().isPresent());
+                : shrink(failing, true, trial -> trial.rule().equals(failing.rule()));
+    }
+
+    /** Makes one pass over a recorded run with a forbidden step. */
+    static Trial shrinkQuickly(Trial failing) {
+        var shrinker = new ScriptShrinker(failing, true, trial -> trial.rule().equals(failing.rule()));
+        shrinker.removeRanges();
+        return shrinker.smallest;
     }
 
     static Trial shrink(Trial failing, boolean isRecorded, Predicate<Trial> fails) {
@@ -53,6 +60,9 @@ final class ScriptShrinker {
 
     private void removeFeatures() {
         SIMPLER_SETTINGS.forEach(setting -> tryRun(smallest.settings().with(setting), smallest.moves()));
+        for (int count = 3; count < smallest.settings().voterCount(); count++) {
+            tryRun(smallest.settings().with("voters=" + count), smallest.moves());
+        }
         for (Step.Verb verb : Step.Verb.values()) {
             tryWithout(move -> move.step().verb() == verb);
         }
@@ -99,9 +109,9 @@ final class ScriptShrinker {
     }
 
     private void tryRun(ClusterSettings settings, List<Move> moves) {
-        if (runCount < RUN_COUNT_MAX) {
+        if (runCount < RUN_COUNT_MAX && smallest.cluster().raft().allows(settings.voterCount())) {
             runCount += isRecorded ? COST_OF_RECORDING : 1;
-            Trial candidate = Trial.replay(settings, moves, isRecorded);
+            Trial candidate = Trial.replay(smallest.cluster().raft(), settings, moves, isRecorded);
             smallest = fails.test(candidate) ? candidate : smallest;
         }
     }

@@ -9,36 +9,34 @@ import dev.binnacle.raft.Message;
 import dev.binnacle.spec.invariant.CheckedInvariants;
 import dev.binnacle.spec.invariant.InvariantChecker;
 import dev.binnacle.spec.invariant.InvariantViolation;
+import dev.binnacle.spec.observed.MemberStep;
 import dev.binnacle.spec.page.RunEvent;
 import dev.binnacle.spec.page.RunRecorder;
 import dev.binnacle.spec.script.ScriptedNetwork.Packet;
-import dev.binnacle.spec.script.Step.Verb;
+import dev.binnacle.spec.trace.ForbiddenStep;
+import dev.binnacle.spec.trace.ObservedTrace;
+import dev.binnacle.spec.trace.TraceMerger;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /** A cluster of shipped cores in which nothing happens unless a step says so. Each step checks Raft's properties. */
-public final class ScriptedCluster {
-    private final ClusterSettings settings;
-    private final RunRecorder recorder;
+public final class ScriptedCluster extends DrivenCluster {
     private final Map<Integer, ScriptedMember> members = new TreeMap<>();
-    private final ScriptedNetwork network = new ScriptedNetwork();
+
     private final InvariantChecker invariants =
             new InvariantChecker(id -> members.get((int) id), CheckedInvariants.PROPERTIES);
     private final Map<Integer, Long> indexOfProposal = new HashMap<>();
     private final Map<Message.Header, Long> acknowledged = new HashMap<>();
-    private final int[] counts = new int[Verb.values().length];
 
     public ScriptedCluster(ClusterSettings settings, RunRecorder recorder) {
-        this.settings = settings;
-        this.recorder = recorder;
+        super(DrivenRaft.CORE, settings, recorder);
         var founders = new Membership(
                 LongStream.rangeClosed(1, settings.voterCount()).boxed().toList(), List.of());
         for (int number = 1; number <= settings.voterCount(); number++) {
@@ -46,50 +44,23 @@ public final class ScriptedCluster {
         }
     }
 
-    ClusterSettings settings() {
-        return settings;
-    }
-
-    RunRecorder recorder() {
-        return recorder;
-    }
-
     public InvariantChecker invariants() {
         return invariants;
     }
 
-    public ScriptedNetwork network() {
-        return network;
-    }
-
+    @Override
     public Collection<ScriptedMember> members() {
         return members.values();
     }
 
-    ScriptedMember member(int number) {
+    @Override
+    protected ScriptedMember member(int number) {
         return Objects.requireNonNull(members.get(number));
     }
 
-    /** How many steps of this kind it has taken. */
-    public int countOf(Verb verb) {
-        return counts[verb.ordinal()];
-    }
-
-    /** Why the step is impossible now; empty if it is possible. */
-    String obstacleTo(Step step) {
-        boolean adds = step.verb() == Verb.ADD_VOTER || step.verb() == Verb.ADD_LEARNER;
-        for (int number : adds ? List.of(step.member()) : step.members()) {
-            if (!members.containsKey(number)) {
-                return "there is no member m" + number;
-            }
-        }
+    @Override
+    protected String obstacleOfMembers(Step step) {
         return switch (step.verb()) {
-            case DELIVER, REPEAT, DROP ->
-                network.namedBy(step)
-                        .map(packet -> step.verb() == Verb.REPEAT && packet.isProposal()
-                                ? "no transport repeats a proposal"
-                                : "")
-                        .orElse("no such message is under way");
             case SYNC ->
                 member(step.member()).unwrittenCount() < step.numberOr(1) ? "too few writes wait for this disk" : "";
             case HOLD -> member(step.member()).isHeld() ? "this disk is held already" : "";
@@ -101,34 +72,21 @@ public final class ScriptedCluster {
         };
     }
 
-    /** The steps that are possible now, for the author of a script. */
-    List<String> possibleSteps() {
-        List<String> lines = new ArrayList<>();
-        network.packets().forEach(packet -> lines.add(network.stepFor(Verb.DELIVER, packet) + " (or drop)"));
-        for (Verb verb : List.of(
-                Verb.TIMEOUT, Verb.PROPOSE, Verb.READ, Verb.CRASH, Verb.HOLD, Verb.SYNC, Verb.RELEASE, Verb.COMPACT)) {
-            lines.add(members.keySet().stream()
-                    .map(number -> Step.of(verb, number))
-                    .filter(step -> obstacleTo(step).isEmpty())
-                    .map(Step::toString)
-                    .collect(Collectors.joining(", ")));
-        }
-        lines.removeIf(String::isEmpty);
-        return lines;
+    @Override
+    protected Optional<ForbiddenStep> forbiddenStep() {
+        return ForbiddenStep.firstIn(recorder().trace(), id -> "m" + id);
     }
 
-    /**
-     * Takes a possible step of one member or one message.
-     *
-     * @throws InvariantViolation if it violates a property; whatever the core throws passes through as well
-     */
-    public void execute(Step step) {
-        int count = ++counts[step.verb().ordinal()];
+    @Override
+    protected List<MemberStep> observedSteps() {
+        return new ObservedTrace(TraceMerger.parse("trace", recorder().trace()), id -> "m" + id).steps();
+    }
+
+    @Override
+    protected void perform(Step step, int count) {
         ScriptedMember member = member(step.member());
-        recorder.beginStep();
         switch (step.verb()) {
             case TIMEOUT -> member.timeOut();
-            case DELIVER, REPEAT, DROP -> move(step);
             case DISCONNECT -> member.step(new Input.PeerUnreachable(step.other()));
             case PROPOSE ->
                 member.step(new Input.Proposed(
@@ -136,32 +94,29 @@ public final class ScriptedCluster {
             case READ -> member.read(count);
             case CRASH -> member.crash(count);
             case HOLD -> {
-                recorder.add(RunEvent.Kind.FAULT, step.member(), () -> "has a slow disk from now on");
+                recorder().add(RunEvent.Kind.FAULT, step.member(), () -> "has a slow disk from now on");
                 member.hold();
             }
             case SYNC -> member.sync(step.numberOr(member.unwrittenCount()));
             case RELEASE -> {
                 if (!member.hasUnwritten()) {
-                    recorder.add(RunEvent.Kind.FAULT, step.member(), () -> "has a fast disk again");
+                    recorder().add(RunEvent.Kind.FAULT, step.member(), () -> "has a fast disk again");
                 }
                 member.release();
             }
             case COMPACT -> member.compact();
             case TRANSFER -> member.step(new Input.TransferRequested(step.other()));
             case ADD_VOTER, ADD_LEARNER, PROMOTE, REMOVE -> change(member, step);
-            case SETTLE, CLEAR, EXPECT -> throw new IllegalArgumentException(step + " is not a single step");
+            case DELIVER, REPEAT, DROP, SETTLE, CLEAR, EXPECT ->
+                throw new IllegalArgumentException(step + " is not a step of one member");
         }
-        checkMatchIndexes(member(step.verb().namesMessage() ? step.other() : step.member()));
+        checkMatchIndexes(member);
     }
 
-    private void move(Step step) {
-        Packet packet = network.namedBy(step).orElseThrow();
-        if (step.verb() != Verb.REPEAT) {
-            network.packets().removeIf(packet::isSame);
-        }
-        if (step.verb() != Verb.DROP) {
-            member(packet.to()).receive(packet.message());
-        }
+    @Override
+    protected void deliver(Packet packet) {
+        member(packet.to()).receive((Message) packet.message());
+        checkMatchIndexes(member(packet.to()));
     }
 
     private void change(ScriptedMember member, Step step) {
@@ -176,7 +131,7 @@ public final class ScriptedCluster {
         } else if (message instanceof Message.SnapshotReply reply && reply.isRestored()) {
             acknowledged.merge(reply.header(), reply.snapshotIndex(), Math::max);
         }
-        network.send(message);
+        network().send(message);
     }
 
     /** MatchIsAcknowledged: a trace lacks the match indexes, so the model would notice a wrong one only later. */

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * A member in a script: the shipped core, a disk that writes at once unless it is held, and a state machine that
  * applies at once.
  */
-public final class ScriptedMember implements Output.Handler, MemberView {
+public final class ScriptedMember implements Output.Handler, MemberView, DrivenMember {
     /** The longest election timeout is shorter. */
     private static final int TICK_COUNT_MAX = 16;
 
@@ -176,14 +176,17 @@ public final class ScriptedMember implements Output.Handler, MemberView {
 
     // ---- state ----
 
+    @Override
     public int number() {
         return number;
     }
 
+    @Override
     public boolean isLeader() {
         return status().role() == RoleName.LEADER;
     }
 
+    @Override
     public boolean hasUnwritten() {
         return !unwritten.isEmpty();
     }
@@ -201,8 +204,8 @@ public final class ScriptedMember implements Output.Handler, MemberView {
                 && unwritten.stream().allMatch(Output.Persist.class::isInstance);
     }
 
-    /** A part of the state in the words of the step {@code expect}. */
-    String valueOf(String subject) {
+    @Override
+    public String valueOf(String subject) {
         RaftStatus status = status();
         Stream<?> values = switch (subject) {
             case "role" -> Stream.of(Step.wordOf(status.role()));

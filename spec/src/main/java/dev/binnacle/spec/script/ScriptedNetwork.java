@@ -11,10 +11,11 @@ public final class ScriptedNetwork {
     /**
      * A message that is under way.
      *
+     * @param message which only the members understand
      * @param origin identifies the step that sent it, also when other steps are removed from the run
      * @param rank among the messages of that step
      */
-    public record Packet(Message message, int from, int to, String kind, int origin, int rank) {
+    public record Packet(Object message, int from, int to, String kind, int origin, int rank) {
         boolean isSame(Packet other) {
             return origin == other.origin && rank == other.rank;
         }
@@ -33,7 +34,8 @@ public final class ScriptedNetwork {
     };
 
     private final List<Packet> packets = new ArrayList<>();
-    private int origin;
+    private int origin = -1; // members may send when they first start
+
     private int rank;
 
     ScriptedNetwork() {}
@@ -49,7 +51,11 @@ public final class ScriptedNetwork {
     }
 
     void send(Message message) {
-        packets.add(new Packet(message, (int) message.from(), (int) message.to(), kindOf(message), origin, rank++));
+        send(message, (int) message.from(), (int) message.to(), kindOf(message));
+    }
+
+    public void send(Object message, int from, int to, String kind) {
+        packets.add(new Packet(message, from, to, kind, origin, rank++));
     }
 
     private static String kindOf(Message message) {

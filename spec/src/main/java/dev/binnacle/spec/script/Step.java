@@ -99,7 +99,7 @@ public record Step(Verb verb, List<Integer> members, List<String> words) {
         return new Step(verb, members, all.subList(1 + members.size(), all.size()));
     }
 
-    static String wordOf(Enum<?> constant) {
+    public static String wordOf(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

@@ -1,7 +1,7 @@
 package dev.binnacle.spec.trace;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Terms of consecutive entries in the format of a trace: {@code 3x2,1x4} is three entries of term 2 and one of term 4.
@@ -11,9 +11,13 @@ import java.util.stream.Stream;
 public record TermRuns(long count, long lastTerm) {
     /** One for each term. */
     public static List<TermRuns> split(String text) {
-        return text.equals("-")
-                ? List.of()
-                : Stream.of(text.split(",", -1)).map(TermRuns::of).toList();
+        List<TermRuns> runs = new ArrayList<>();
+        for (String part : text.equals("-") ? new String[0] : text.split(",", -1)) {
+            TermRuns run = of(part);
+            boolean continues = !runs.isEmpty() && runs.get(runs.size() - 1).lastTerm == run.lastTerm;
+            runs.add(continues ? new TermRuns(runs.remove(runs.size() - 1).count + run.count, run.lastTerm) : run);
+        }
+        return runs;
     }
 
     static TermRuns of(String text) {

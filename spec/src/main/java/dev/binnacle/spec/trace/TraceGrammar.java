@@ -59,6 +59,7 @@ final class TraceGrammar {
             forwarded-change term from to change member
             read-index-request term from to id
             read-index-reply term from to id read-index
+            other term from to name
             """);
 
     private static final List<String> STATE = List.of("role", "term", "vote", "commit-index", "last-index", "leader");
@@ -84,6 +85,16 @@ final class TraceGrammar {
         checkPart("input", INPUTS, first.subList(1, first.size()));
         outputs.forEach(output -> checkPart("output", OUTPUTS, output));
         checkFields("the state", STATE, state);
+    }
+
+    /** A pre-vote has the term in which its sender would campaign, and forwarded proposals are valid in any term. */
+    static boolean needsOwnTerm(List<String> message) {
+        return switch (message.get(0)) {
+            case "vote-request" -> !Boolean.parseBoolean(message.get(6));
+            case "vote-reply" -> !Boolean.parseBoolean(message.get(5));
+            case "forwarded-proposals", "forwarded-change", "other" -> false;
+            default -> true;
+        };
     }
 
     private static void checkPart(String sort, Map<String, List<String>> table, List<String> words) {
@@ -126,7 +137,7 @@ final class TraceGrammar {
             case "role" ->
                 Stream.of(RoleName.values()).anyMatch(role -> role.name().equals(value));
             case "applied" -> value.equals(field);
-            case "change", "id" -> !value.isEmpty();
+            case "change", "id", "name" -> !value.isEmpty();
             case "entries" ->
                 isNone
                         || Stream.of(value.split(",", -1))

@@ -1,5 +1,6 @@
 package dev.binnacle.spec.trace;
 
+import dev.binnacle.spec.observed.LogTerms;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,6 +15,8 @@ import java.util.List;
  */
 public record TraceLine(
         String source, long member, List<String> input, List<List<String>> outputs, List<String> state) {
+    private static final int NUMBER_MAX = 1_000_000_000;
+
     /** @throws IllegalArgumentException if the text is not a valid line, with its source and the reason */
     public static TraceLine parse(String source, String text) {
         int equals = text.lastIndexOf(" = ");
@@ -37,6 +40,32 @@ public record TraceLine(
                 first.subList(1, first.size()),
                 parts.subList(1, parts.size()),
                 state);
+    }
+
+    /** @throws IllegalArgumentException if the term or index is too large for the models */
+    int number(String word) {
+        return checked(Long.parseLong(word));
+    }
+
+    private int checked(long number) {
+        if (Math.abs(number) > NUMBER_MAX) {
+            throw new IllegalArgumentException(
+                    source + ": the models count only up to " + NUMBER_MAX + ", not to " + number);
+        }
+        return (int) number;
+    }
+
+    LogTerms entries(String baseIndex, String baseTerm, String runs) {
+        return extended(LogTerms.after(number(baseIndex), number(baseTerm)), runs);
+    }
+
+    LogTerms extended(LogTerms log, String runs) {
+        LogTerms longer = log;
+        for (TermRuns run : TermRuns.split(runs)) {
+            longer = longer.plus(checked(run.count()), checked(run.lastTerm()));
+            checked(longer.lastIndex());
+        }
+        return longer;
     }
 
     public String kind() {

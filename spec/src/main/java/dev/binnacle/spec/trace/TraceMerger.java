@@ -1,7 +1,6 @@
 package dev.binnacle.spec.trace;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,7 +27,8 @@ public final class TraceMerger {
     public static MergedTrace read(List<Path> files) throws IOException {
         List<List<TraceLine>> traces = new ArrayList<>();
         for (Path file : files) {
-            traces.add(parse(file.getFileName().toString(), Files.readAllLines(file)));
+            traces.add(parse(
+                    file.getFileName().toString(), SavedText.read(file).lines().toList()));
         }
         return merge(traces);
     }
@@ -36,7 +36,9 @@ public final class TraceMerger {
     public static List<TraceLine> parse(String source, List<String> texts) {
         List<TraceLine> lines = new ArrayList<>();
         for (int i = 0; i < texts.size(); i++) {
-            lines.add(TraceLine.parse(source + ":" + (i + 1), texts.get(i)));
+            if (!texts.get(i).isBlank()) {
+                lines.add(TraceLine.parse(source + ":" + (i + 1), texts.get(i).strip()));
+            }
         }
         return lines;
     }

@@ -1,5 +1,6 @@
 package dev.binnacle.spec.trace;
 
+import dev.binnacle.spec.observed.LogTerms;
 import dev.binnacle.spec.replay.TracePlayer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,12 +23,12 @@ public final class TraceTranslator {
     /** Outputs without a counterpart in Raft.tla, which does not model rejected requests. */
     private static final Set<String> IGNORED_OUTPUTS = Set.of("read-failed", "proposals-dropped", "change-dropped");
 
-    private static final int NUMBER_MAX = 1_000_000_000;
     private static final String ROLE_CANDIDATE = "CANDIDATE";
     private static final String ROLE_LEADER = "LEADER";
 
     /** The state of a member after a line. */
     private static final class MemberState {
+        final WrittenState written = new WrittenState();
         boolean hasStarted;
         String role = "FOLLOWER";
         long term;
@@ -47,6 +48,9 @@ public final class TraceTranslator {
     private long termMax;
     private boolean usesPreVote;
     private int lineIndex;
+    private int problemLine = Integer.MAX_VALUE;
+    private long problemMember;
+    private String problem = ""; // of the first line that disagrees with itself or with earlier ones
 
     public TraceTranslator(List<TraceLine> lines) {
         lines.forEach(this::addServers);
@@ -110,9 +114,14 @@ public final class TraceTranslator {
      *
      * @param names of the members, by the ids of their servers
      */
-    public Optional<TracePlayer.Refusal> play(LongFunction<String> names) {
+    Optional<ForbiddenStep> play(LongFunction<String> names) {
         List<Long> ids = List.copyOf(servers.keySet());
-        return TracePlayer.play(steps, ids.size(), server -> names.apply(ids.get(server)));
+        return TracePlayer.play(steps, ids.size(), server -> names.apply(ids.get(server)))
+                .map(refusal -> new ForbiddenStep(lineOf(refusal.position()), refusal.reason()))
+                .filter(step -> step.line() <= problemLine)
+                .or(() -> problem.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new ForbiddenStep(problemLine, names.apply(problemMember) + " " + problem)));
     }
 
     // ---- lines
@@ -129,11 +138,7 @@ public final class TraceTranslator {
     private String text(TraceLine line, String action, Object... arguments) {
         StringBuilder text = new StringBuilder(action).append(' ').append(serverOf(line.member()));
         for (Object argument : arguments) {
-            if (Math.abs(Long.parseLong(argument.toString())) > NUMBER_MAX) {
-                throw new IllegalArgumentException(
-                        line.source() + ": the models count only up to " + NUMBER_MAX + ", not to " + argument);
-            }
-            text.append(' ').append(argument);
+            text.append(' ').append(line.number(argument.toString()));
         }
         return text.toString();
     }
@@ -171,7 +176,24 @@ public final class TraceTranslator {
         member.commit = Long.parseLong(state.get(3));
         member.last = Long.parseLong(state.get(4));
         termMax = Math.max(termMax, member.term);
-        step(line, "state", roleNumber(member.role), member.term, serverOf(member.vote), member.commit, member.last);
+        List<Object> fields = new ArrayList<>(
+                List.of(roleNumber(member.role), member.term, serverOf(member.vote), member.commit, member.last));
+        LogTerms before = member.written.log();
+        note(line, member.written.follow(line));
+        LogTerms log = member.written.log();
+        if (problem.isEmpty()) {
+            (log.equals(before) ? List.of(log.lastIndex()) : log.edges())
+                    .forEach(index -> fields.addAll(List.of(index, log.termAt(index))));
+        }
+        step(line, "state", fields.toArray());
+    }
+
+    private void note(TraceLine line, String found) {
+        if (problem.isEmpty() && !found.isEmpty()) {
+            problem = found;
+            problemLine = lineIndex;
+            problemMember = line.member();
+        }
     }
 
     private static int roleNumber(String role) {
@@ -455,6 +477,9 @@ public final class TraceTranslator {
     }
 
     private void send(TraceLine line, MemberState member, List<String> message) {
+        if (termOf(message) != member.term && TraceGrammar.needsOwnTerm(message)) {
+            note(line, "sends a message of term " + termOf(message) + ". A message has the term of its sender.");
+        }
         switch (message.get(0)) {
             case "vote-request" -> {
                 int isPreVote = Boolean.parseBoolean(message.get(6)) ? 1 : 0;

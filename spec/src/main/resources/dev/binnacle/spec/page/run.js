@@ -112,7 +112,7 @@ function addRow(step, previous) {
   row.classList.toggle("after-gap", previous !== undefined && previous.number + 1 < step.number);
   add(row, "span", { class: "place", style: `width: ${textX}px` }, step.number + (step.ms < 0 ? "" : `   ${step.ms} ms`));
   const text = add(row, "span", { class: "text" });
-  if (row.classList.toggle("forbidden", step.number === run.forbiddenStep)) add(text, "b", { class: "tag model" }, "forbidden");
+  if (row.classList.toggle("forbidden", step.number === run.forbiddenStep)) add(text, "b", { class: "tag model" }, run.isUnmodelled ? "not modelled" : "forbidden");
   if (row.classList.toggle("violation", step.number === run.violationStep)) add(text, "b", { class: "tag" }, "violation");
   text.append(sentenceOf(step));
   if (step.kind === "core" && step.states[step.member]?.isVoteUnwritten) {
@@ -210,7 +210,7 @@ function findNext(text) {
 }
 
 function drawHeader() {
-  const verdict = run.violation || (run.forbidden ? "This run takes a step that the model forbids" : "No property is violated");
+  const verdict = run.violation || (run.forbidden ? `This run takes a step that the model ${run.isUnmodelled ? "lacks" : "forbids"}` : "No property is violated");
   document.title = byId("verdict").textContent = verdict.replace(/\.?$/, ".");
   byId("verdict").classList.toggle("failed", Boolean(run.violation || run.forbidden));
   byId("verdict").classList.toggle("long", verdict.length > 250);

@@ -3,6 +3,8 @@ package dev.binnacle.spec.trace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.spec.script.Script;
+import dev.binnacle.spec.script.ScriptRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,5 +77,34 @@ class TraceGrammarTest {
 
         assertThat(play(withoutEntry).orElseThrow().reason())
                 .contains("the last index '0', where the model has '1'", "appends one empty entry");
+    }
+
+    private static String committingRun() {
+        return String.join(
+                "\n", ScriptRun.of(Script.parse("timeout m1\nsettle m1 m2")).trace());
+    }
+
+    @Test
+    void an_entry_that_is_applied_twice_is_refused() {
+        assertThat(play(committingRun().replaceFirst(" ; apply 1 1x1", "$0$0")))
+                .get()
+                .asString()
+                .contains("m1 applies entry 1 after entry 1");
+    }
+
+    @Test
+    void a_commit_that_is_learned_in_a_new_way_is_not_blamed_on_the_rule_for_applying() {
+        String trace = committingRun().replaceFirst("(?s)(; apply [^\n]*\n).*", "$1")
+                + "2 tick ; apply 1 1x1 = FOLLOWER 1 1 1 1 1";
+
+        assertThat(play(trace).orElseThrow().reason()).startsWith("m2 raises its commit index to 1.");
+        assertThat(new ObservedTrace(TraceMerger.parse("trace", trace.lines().toList()), id -> "m" + id)
+                        .forbiddenStep())
+                .isEmpty();
+    }
+
+    @Test
+    void neighbours_of_one_term_are_one_range() {
+        assertThat(TermRuns.split("1x1,1x1,4x1,1x2")).containsExactly(new TermRuns(6, 1), new TermRuns(1, 2));
     }
 }

@@ -1,0 +1,210 @@
+package dev.binnacle.spec.adapter;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * An adapter around the Raft of figure 2 of the paper, with none of the habits of Binnacle's core. Its leader has no
+ * empty entry, and its follower deletes a conflicting previous entry at once.
+ */
+final class PaperRaft implements AdapterLines {
+    enum Bug {
+        NONE,
+        VOTE_NOT_STORED,
+        LAST_ENTRY_NOT_STORED,
+        ALWAYS_TRUNCATES,
+        COUNTS_OLD_REPLIES,
+        APPLIES_ONLY_NEWEST,
+        IGNORES_WRITES
+    }
+
+    private record Entry(int term, String value) {}
+
+    private record Call(int term, Consumer<Server> effect) {}
+
+    private final Bug bug;
+    private final Deque<String> output = new ArrayDeque<>();
+    private final List<Server> servers = new ArrayList<>();
+    private final List<Call> calls = new ArrayList<>();
+
+    PaperRaft(Bug bug) {
+        this.bug = bug;
+    }
+
+    @Override
+    public void write(String line) {
+        String[] words = line.split("[ =]", -1);
+        if (words[0].equals("cluster")) {
+            servers.clear();
+            calls.clear();
+            IntStream.rangeClosed(1, Integer.parseInt(words[2])).forEach(id -> servers.add(new Server(id)));
+            output.add("ready");
+        } else {
+            servers.get(Integer.parseInt(words[1]) - 1).step(words[0], words[words.length - 1]);
+        }
+    }
+
+    @Override
+    public String read(Duration waitMax) {
+        return output.remove();
+    }
+
+    @Override
+    public String remarks() {
+        return "";
+    }
+
+    @Override
+    public void close() {}
+
+    private static String termsOf(List<Entry> entries) {
+        return entries.stream().map(entry -> " " + entry.term()).collect(Collectors.joining());
+    }
+
+    private final class Server {
+        final int id;
+        final List<Entry> log = new ArrayList<>(List.of(new Entry(0, "")));
+        final Set<Integer> voters = new HashSet<>();
+        final int[] next = new int[10];
+        final int[] match = new int[10];
+        String role = "follower";
+        int term;
+        int vote;
+        int commit;
+        int applied;
+
+        Server(int id) {
+            this.id = id;
+        }
+
+        void step(String verb, String argument) {
+            if (verb.equals("start")) {
+                role = "follower";
+                commit = 0;
+                applied = 0;
+                vote = bug == Bug.VOTE_NOT_STORED ? 0 : vote;
+                truncate(bug == Bug.LAST_ENTRY_NOT_STORED ? Math.max(1, last()) : log.size());
+            } else if (verb.equals("deliver")) {
+                Call call = calls.get(Integer.parseInt(argument));
+                if (call.term() > term) {
+                    term = call.term();
+                    vote = 0;
+                    role = "follower";
+                }
+                if (call.term() == term || call.term() < 0) {
+                    call.effect().accept(this);
+                }
+            } else if (role.equals("leader")) {
+                if (verb.equals("propose") && bug != Bug.IGNORES_WRITES) {
+                    log.add(new Entry(term, argument));
+                }
+                peers().forEach(this::replicate);
+            } else if (verb.equals("timeout")) {
+                campaign();
+            }
+            while (applied < Math.min(commit, last())) {
+                applied = bug == Bug.APPLIES_ONLY_NEWEST ? commit : applied + 1;
+                output.add("apply " + applied + " " + log.get(applied).value());
+            }
+            output.add("state " + role + " " + term + " " + vote + " " + commit + " 0" + termsOf(log));
+        }
+
+        int last() {
+            return log.size() - 1;
+        }
+
+        void truncate(int index) {
+            log.subList(index, log.size()).clear();
+        }
+
+        IntStream peers() {
+            return IntStream.rangeClosed(1, servers.size()).filter(peer -> peer != id);
+        }
+
+        void send(int to, String words, Consumer<Server> effect) {
+            output.add("send " + calls.size() + " " + to + " " + term + " " + words);
+            calls.add(new Call(bug == Bug.COUNTS_OLD_REPLIES && words.startsWith("vote-reply") ? -1 : term, effect));
+        }
+
+        void campaign() {
+            term++;
+            vote = id;
+            role = "candidate";
+            voters.clear();
+            int index = last();
+            int lastTerm = log.get(index).term();
+            peers().forEach(peer -> send(
+                    peer, "vote-request " + index + " " + lastTerm, voter -> voter.onVoteRequest(id, index, lastTerm)));
+        }
+
+        void onVoteRequest(int candidate, int index, int lastTerm) {
+            int own = log.get(last()).term();
+            if ((vote == 0 || vote == candidate) && (lastTerm > own || (lastTerm == own && index >= last()))) {
+                vote = candidate;
+                send(candidate, "vote-reply true", server -> server.onVote(id));
+            }
+        }
+
+        void onVote(int voter) {
+            if (role.equals("candidate") && voters.add(voter) && voters.size() >= servers.size() / 2) {
+                role = "leader";
+                Arrays.fill(next, log.size());
+                Arrays.fill(match, 0);
+            }
+        }
+
+        void replicate(int peer) {
+            int previous = next[peer] - 1;
+            int known = commit;
+            List<Entry> entries = List.copyOf(log.subList(previous, log.size()));
+            send(
+                    peer,
+                    "append-request " + known + " " + previous + termsOf(entries),
+                    follower -> follower.onAppend(id, previous, entries, known));
+        }
+
+        /** @param entries begin with the previous one */
+        void onAppend(int leader, int previous, List<Entry> entries, int leaderCommit) {
+            role = "follower";
+            if (previous > last() || !log.get(previous).equals(entries.get(0))) {
+                truncate(Math.min(previous, log.size()));
+                send(leader, "append-reply false 0", server -> server.onReply(id, previous, 0));
+                return;
+            }
+            int end = previous + entries.size() - 1;
+            for (int index = previous + 1; index <= end; index++) {
+                Entry entry = entries.get(index - previous);
+                if (index > last() || !log.get(index).equals(entry) || bug == Bug.ALWAYS_TRUNCATES) {
+                    truncate(index);
+                    log.add(entry);
+                }
+            }
+            commit = Math.max(commit, Math.min(leaderCommit, end));
+            send(leader, "append-reply true " + end, server -> server.onReply(id, end + 1, end));
+        }
+
+        void onReply(int peer, int nextIndex, int matchIndex) {
+            if (!role.equals("leader")) {
+                return;
+            }
+            next[peer] = nextIndex;
+            match[peer] = Math.max(match[peer], matchIndex);
+            if (log.get(matchIndex).term() == term
+                    && peers().filter(each -> match[each] >= matchIndex).count() >= servers.size() / 2) {
+                commit = Math.max(commit, matchIndex);
+            }
+            if (nextIndex <= last()) {
+                replicate(peer);
+            }
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package dev.binnacle.spec.trace;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.spec.script.Script;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SavedTextTest {
+    private static final String LINE = "1 start 0 0 0 0 - 1,2,3 - applied 0 1,2,3 = FOLLOWER 0 0 0 0 0";
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void a_trace_is_read_with_or_without_a_mark_and_with_blank_lines(String charset, @TempDir Path folder)
+            throws IOException {
+        for (String mark : List.of("", "\uFEFF")) {
+            Path file = Files.writeString(
+                    folder.resolve("t"), mark + "\r\n" + LINE + " \r\n\r\n", Charset.forName(charset));
+
+            assertThat(TraceMerger.read(List.of(file)).lines()).containsExactly(TraceLine.parse("t:2", LINE));
+        }
+    }
+
+    @Test
+    void a_comment_of_a_script_may_have_another_encoding(@TempDir Path folder) throws IOException {
+        Path file =
+                Files.writeString(folder.resolve("s"), "timeout m1 # caf\u00e9\nsettle", StandardCharsets.ISO_8859_1);
+
+        assertThat(Script.parse(SavedText.read(file)).steps()).hasSize(2);
+    }
+}
