@@ -21,15 +21,16 @@
   </properties>
 
   <dependencies>
-    <!-- What is provided goes only into lib/tools of the archives: campaign, bench and report. -->
+    <!-- What is provided goes only into lib/tools of the archives: campaign, bench, report and simulate. -->
     <dependency>
       <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-fault-injection</artifactId>
       <scope>provided</scope>
       <exclusions>
         <exclusion>
-          <groupId>dev.binnacle</groupId>
-          <artifactId>binnacle-simulation</artifactId>
+          <!-- Only the proof of the code needs it. -->
+          <groupId>org.ow2.asm</groupId>
+          <artifactId>asm-tree</artifactId>
         </exclusion>
         <exclusion>
           <groupId>org.testcontainers</groupId>

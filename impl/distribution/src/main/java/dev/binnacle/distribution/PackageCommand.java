@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -14,6 +15,13 @@ import java.util.stream.Stream;
  * target/packages-ARCH}. The same sources and the same JDK give the same bytes, except for the AOT cache.
  */
 public final class PackageCommand {
+    private static final List<String> EXAMPLES = List.of(
+            "three-members.sh",
+            "raft-adapters/pysyncobj_adapter.py",
+            "raft-adapters/etcd/main.go",
+            "raft-adapters/etcd/go.mod",
+            "raft-adapters/etcd/go.sum");
+
     private PackageCommand() {}
 
     /**
@@ -35,10 +43,12 @@ public final class PackageCommand {
         TarWriter.Contents archive = tar -> {
             tar.addTree(application.root(), name);
             tar.addTree(tools, name + "/lib/tools");
-            tar.addFile(
-                    name + "/examples/three-members.sh",
-                    module.resolve("../../docs/examples/three-members.sh"),
-                    TarWriter.READABLE);
+            for (String example : EXAMPLES) {
+                tar.addFile(
+                        name + "/examples/" + example,
+                        module.resolve("../../docs/examples/" + example),
+                        TarWriter.READABLE);
+            }
         };
         if (system.isBuildMachine()) {
             TarWriter.write(packages.resolve(name + "-no-runtime.tar.gz"), info, archive);
