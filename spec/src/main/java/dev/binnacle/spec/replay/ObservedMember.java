@@ -108,12 +108,17 @@ final class ObservedMember {
                 && vote != TracedModel.NONE
                 && step.vote() != vote + 1
                 && !isUnchanged;
-        if (step.term() < model.diskTermOf(server) || losesVote) {
+        int term = Math.max(
+                model.diskTermOf(server),
+                at(step.log().lastIndex()) == 0
+                        ? 0
+                        : step.log().termAt(step.log().lastIndex()));
+        if (step.term() < term || losesVote) {
             throw forbidden(
                     "restarts in term " + step.term()
                             + (losesVote
                                     ? " without its vote for " + names.apply(vote)
-                                    : ", although it has voted or acknowledged in term " + model.diskTermOf(server)),
+                                    : ", although it has taken part in term " + term),
                     "The term and the vote must be on disk before a message relies on them.");
         }
         if (!isLogOnDisk(step.log()) && step.restores(before.log())) {

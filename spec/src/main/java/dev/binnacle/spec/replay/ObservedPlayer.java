@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.IntFunction;
 
 /**
- * Plays the run of any Raft with the actions of the proof's model. Unlike {@link TracePlayer}, it expects no reaction to
+ * Plays the run of any Raft in the proof's model. Unlike {@link TracePlayer}, it expects no reaction to
  * an input: it takes the actions that explain a member's change of state and its messages. The model may know more to
  * be committed than a member does, and its leaders send all that they have.
  */

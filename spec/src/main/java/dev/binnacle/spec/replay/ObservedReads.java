@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The reads of an observed run. Implementations confirm a leader in many ways, so the model completes each read as early
+ * The reads of an observed run. Libraries confirm a leader in many ways, so the model completes each read as early
  * as it can. An answer must come no earlier, and must have no lower index.
  */
 final class ObservedReads {

@@ -128,7 +128,7 @@ final class TracedModel {
         return requests.isEmpty() ? NONE : requests.iterator().next().column(4);
     }
 
-    /** The step "state" ends with pairs of an index and the term written there. Returns an index that memory contradicts. */
+    /** The step "state" ends with pairs of an index and the term written there. Returns a wrong index. */
     int firstWronglyWritten(TraceStep state) {
         for (int i = 5; i < state.arguments().length; i += 2) {
             if (state.argument(i) > 0

@@ -13,6 +13,7 @@ public final class Finding {
     private static final int SHORT_STEP_COUNT = 24;
 
     private static final int VIOLATION_COUNT_MAX = 6;
+    private static final int GROWN_VOTER_COUNT_MAX = 5;
     private static final int LEADS_PER_SIZE = 6;
 
     /** From the worst to the mildest. */
@@ -75,6 +76,20 @@ public final class Finding {
         if (ofSize.size() < LEADS_PER_SIZE && wantsViolation()) {
             Trial lead = trial.repeated().upToForbiddenStep();
             ofSize.add(ofSize.size() % 2 == 0 ? ScriptShrinker.shrinkQuickly(lead) : lead);
+            addLarger(ofSize.get(ofSize.size() - 1));
+        }
+    }
+
+    /** Random runs of larger clusters reach a rare step less often. */
+    private void addLarger(Trial lead) {
+        int voterCount = lead.settings().voterCount() + 1;
+        if (voterCount <= GROWN_VOTER_COUNT_MAX
+                && lead.cluster().raft().allows(voterCount)
+                && leads.getOrDefault(voterCount, List.of()).size() < LEADS_PER_SIZE / 2) {
+            Trial larger = lead.withFurtherVoter();
+            if (larger.rule().equals(rule)) {
+                addLead(larger);
+            }
         }
     }
 

@@ -20,6 +20,8 @@ final class Trial {
      */
     record Move(int id, Step step, @Nullable Packet packet) {}
 
+    private static final int DELIVERIES_PER_MOVE_MAX = 10;
+
     private final DrivenCluster cluster;
     private final List<Move> moves = new ArrayList<>();
     private final List<Integer> firstEvents = new ArrayList<>(); // of each move
@@ -73,6 +75,23 @@ final class Trial {
                     "the adapter is not deterministic: the same steps gave '" + first + "', and then '" + second
                             + "'. Look for a real clock, random numbers, threads, or state that outlasts the line 'cluster'.");
         }
+    }
+
+    /** This run, recorded, with one more voter whose messages all arrive at once. */
+    Trial withFurtherVoter() {
+        int added = settings().voterCount() + 1;
+        var larger = new Trial(cluster.raft(), settings().with("voters=" + added), true);
+        ScriptedNetwork network = larger.cluster.network();
+        for (Move move : moves) {
+            larger.tryAgain(move);
+            for (int count = 0; count < DELIVERIES_PER_MOVE_MAX; count++) {
+                network.packets().stream()
+                        .filter(packet -> packet.from() == added || packet.to() == added)
+                        .findFirst()
+                        .ifPresent(packet -> larger.tryStep(network.stepFor(Step.Verb.DELIVER, packet)));
+            }
+        }
+        return larger;
     }
 
     /** The start of this recorded run, which ends with its forbidden step. */
