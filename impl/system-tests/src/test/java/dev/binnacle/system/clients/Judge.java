@@ -1,0 +1,108 @@
+package dev.binnacle.system.clients;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares what the clients of one case have noticed with what they should. */
+final class Judge {
+    /** A client that has reported nothing for this long is silent. */
+    private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("binnacle.patienceSeconds", 45));
+
+    /** The time in which a client may still do better, or worse, than its known limit. */
+    private static final Duration GRACE = Duration.ofSeconds(1);
+
+    /** A client that waits between its attempts stays below a hundred. One that does not reaches thousands. */
+    private static final int SENDS_PER_SECOND_MAX = 250;
+
+    record Observation(Link link, Supplier<Outcome> current, Supplier<String> detail) {
+        Outcome outcome() {
+            return link.hasCrashed() ? Outcome.CRASH : current.get();
+        }
+    }
+
+    private final String caseName;
+    private final KnownLimits limits;
+    private final List<String> notes = new ArrayList<>();
+    private int judgedCount;
+    private boolean hasFailed;
+    private boolean isAborted;
+
+    Judge(String caseName, KnownLimits limits) {
+        this.caseName = caseName;
+        this.limits = limits;
+    }
+
+    /** Waits until each client has one of the wanted outcomes, or that of its known limit. */
+    void expect(String subject, String name, List<Observation> all, Set<Outcome> wanted) throws Exception {
+        Predicate<Observation> isWanted = each -> wanted.contains(each.outcome());
+        Predicate<Observation> isSettled =
+                isWanted.or(each -> each.link.hasCrashed() || isKnown(subject, each, each.outcome()));
+        Waits.atMost(PATIENCE, () -> all.stream().allMatch(isSettled));
+        Waits.atMost(GRACE, () -> all.stream().allMatch(isWanted));
+        all.forEach(each -> record(subject, name, each, wanted));
+    }
+
+    /** Measures one second in which the programs start nothing new. */
+    void expectNoSpinning(List<Link> links) throws InterruptedException {
+        List<Long> before = links.stream().map(Link::sentCount).toList();
+        Thread.sleep(1000);
+        for (int i = 0; i < links.size(); i++) {
+            long count = links.get(i).sentCount() - before.get(i);
+            Outcome outcome = count > SENDS_PER_SECOND_MAX ? Outcome.SPINS : Outcome.GOES_ON;
+            record(
+                    "traffic",
+                    "of a second",
+                    new Observation(links.get(i), () -> outcome, () -> count + " sends"),
+                    Set.of(Outcome.GOES_ON));
+        }
+    }
+
+    private boolean isKnown(String subject, Observation observation, Outcome outcome) {
+        return limits.names(observation.link.driver.client, caseName, subject, outcome);
+    }
+
+    private void record(String subject, String name, Observation observation, Set<Outcome> wanted) {
+        judgedCount++;
+        Outcome outcome = observation.outcome();
+        if (!wanted.contains(outcome)) {
+            boolean isKnown = isKnown(subject, observation, outcome);
+            hasFailed |= !isKnown;
+            notes.add("%s %s, %s %s: %s %.220s"
+                    .formatted(
+                            isKnown ? "known:" : "WRONG:",
+                            observation.link.driver.client,
+                            subject,
+                            name,
+                            outcome.label(),
+                            isKnown ? "" : observation.detail.get()));
+        }
+    }
+
+    void fail(Exception cause) {
+        isAborted = true;
+        notes.add("WRONG: " + cause);
+        Stream.of(cause.getStackTrace())
+                .filter(frame -> frame.getClassName().endsWith("Cases"))
+                .forEach(frame -> notes.add("  at " + frame));
+    }
+
+    boolean isAborted() {
+        return isAborted;
+    }
+
+    boolean hasPassed() {
+        return !hasFailed && !isAborted && judgedCount > 0;
+    }
+
+    String report(Duration duration) {
+        return "%s %s: %d outcomes in %d s"
+                        .formatted(hasPassed() ? "passed" : "FAILED", caseName, judgedCount, duration.toSeconds())
+                + notes.stream().map(note -> "\n    " + note).collect(Collectors.joining());
+    }
+}

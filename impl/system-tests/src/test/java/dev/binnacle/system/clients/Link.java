@@ -1,0 +1,82 @@
+package dev.binnacle.system.clients;
+
+import dev.binnacle.local.FreePort;
+import dev.binnacle.local.ManagedProcess;
+import dev.binnacle.local.TcpRelay;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The way from one client to one member. It counts what the client sends, and can withhold what the member sends. */
+final class Link implements AutoCloseable {
+    final Driver driver;
+    private final TcpRelay relay;
+    private final Optional<ManagedProcess> proxy;
+    private final int port;
+    private final AtomicLong sentCount = new AtomicLong();
+    private volatile boolean isStalled;
+
+    Link(Driver driver, Members members, int member, String etcd) throws Exception {
+        this.driver = driver;
+        var route = new TcpRelay.Route(
+                new TcpRelay.Direction(bytes -> sentCount.incrementAndGet(), (size, readNs) -> true),
+                new TcpRelay.Direction(bytes -> {}, (size, readNs) -> awaitFlow()));
+        relay = new TcpRelay(
+                new ServerSocket(0, 0, InetAddress.getLoopbackAddress()), members.port(member), caller -> route);
+        port = driver.isBehindProxy() ? FreePort.next() : relay.port();
+        proxy = driver.isBehindProxy()
+                ? Optional.of(startProxy(etcd, members.logOf("proxy-" + port)))
+                : Optional.empty();
+    }
+
+    private ManagedProcess startProxy(String etcd, Path log) throws Exception {
+        List<String> command = List.of(
+                etcd,
+                "grpc-proxy",
+                "start",
+                "--endpoints=127.0.0.1:" + relay.port(),
+                "--listen-addr=" + endpoint(),
+                "--advertise-client-url=" + endpoint(),
+                "--max-send-bytes=8000000",
+                "--data-dir=" + log + ".data");
+        ManagedProcess process = ManagedProcess.start(command, Map.of(), log);
+        process.awaitLog(log, Waits.PATIENCE, "started gRPC proxy");
+        return process;
+    }
+
+    private boolean awaitFlow() throws InterruptedException {
+        while (isStalled) {
+            Thread.sleep(100);
+        }
+        return true;
+    }
+
+    String endpoint() {
+        return "127.0.0.1:" + port;
+    }
+
+    /** The number of times that data has arrived from the client. */
+    long sentCount() {
+        return sentCount.get();
+    }
+
+    void setStalled(boolean stalls) {
+        isStalled = stalls;
+    }
+
+    boolean hasCrashed() {
+        return !driver.isAlive()
+                || proxy.filter(ManagedProcess::hasEndedByItself).isPresent();
+    }
+
+    @Override
+    public void close() throws IOException {
+        proxy.ifPresent(ManagedProcess::kill);
+        relay.close();
+    }
+}

@@ -1,0 +1,5 @@
+/** The suite {@code clients}: real clients face each refusal of real members. Begin with {@code Cases}. */
+@NullMarked
+package dev.binnacle.system.clients;
+
+import org.jspecify.annotations.NullMarked;
