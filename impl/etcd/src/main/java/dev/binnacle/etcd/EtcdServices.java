@@ -36,7 +36,6 @@ import dev.binnacle.etcd.service.ResponseMapper;
 import dev.binnacle.etcd.service.ServiceContext;
 import dev.binnacle.etcd.service.ServiceEnvironment;
 import dev.binnacle.etcd.token.AuthenticationConfig;
-import dev.binnacle.etcd.token.TokenProvider;
 import dev.binnacle.etcd.watch.WatchMetrics;
 import dev.binnacle.etcd.watch.WatchResponseMapper;
 import dev.binnacle.etcd.watch.WatchSender;
@@ -58,6 +57,7 @@ public final class EtcdServices implements AutoCloseable {
     private final EndpointMetrics endpointMetrics;
     private final ReadExecutor readExecutor;
     private final PasswordHasher passwordHasher;
+    private final PasswordLogin passwordLogin;
     private final MethodFactory methods;
     private final List<ServerServiceDefinition> definitions;
 
@@ -91,7 +91,8 @@ public final class EtcdServices implements AutoCloseable {
                 streamingCalls,
                 config.limits().messageBytesMax(),
                 environment.memory().of(Share.RESPONSES));
-        this.definitions = createServices(config.limits(), context, methods, authentication.tokenProvider());
+        this.passwordLogin = new PasswordLogin(context, authentication.tokenProvider(), passwordHasher);
+        this.definitions = createServices(config.limits(), context, methods);
         leaderMonitor.start();
         member.onDiskHang(streamingCalls::setDiskHanging);
     }
@@ -109,7 +110,7 @@ public final class EtcdServices implements AutoCloseable {
     }
 
     private List<ServerServiceDefinition> createServices(
-            ServerConfig.ServerLimits limits, ServiceContext context, MethodFactory methods, TokenProvider tokens) {
+            ServerConfig.ServerLimits limits, ServiceContext context, MethodFactory methods) {
         RangeStreamHandler rangeStreamHandler =
                 new RangeStreamHandler(context, readExecutor, methods.responseMemory(), limits.requestBytesMax());
         LargeResponses largeResponses =
@@ -140,9 +141,7 @@ public final class EtcdServices implements AutoCloseable {
                 new LockService(context, keyQueue).definition(methods),
                 new ElectionService(context, keyQueue, new ElectionObserver(context, readExecutor)).definition(methods),
                 HealthService.definition(methods),
-                new AuthService(context, passwordHasher)
-                        .definition(
-                                methods, new AuthQueries(context), new PasswordLogin(context, tokens, passwordHasher)));
+                new AuthService(context, passwordHasher).definition(methods, new AuthQueries(context), passwordLogin));
     }
 
     /** Their calls need the attributes that {@link dev.binnacle.etcd.http.SharedPortNegotiator} names. */
@@ -165,8 +164,9 @@ public final class EtcdServices implements AutoCloseable {
         return readExecutor;
     }
 
-    /** Ends all streams, including those that are opened later. Unary calls go on. */
+    /** Ends all streams, including those that are opened later. Unary calls go on, except logins. */
     public void endStreams() {
+        passwordLogin.stop();
         streamingCalls.closeAll();
     }
 

@@ -35,6 +35,7 @@ public final class PasswordLogin {
     private final TokenProvider tokenProvider;
     private final PasswordHasher passwordHasher;
     private final RandomGenerator random;
+    private volatile boolean isStopping;
 
     public PasswordLogin(ServiceContext context, TokenProvider tokenProvider, PasswordHasher passwordHasher) {
         this.member = context.member();
@@ -43,6 +44,14 @@ public final class PasswordLogin {
         this.commandRunner = context.commandRunner();
         this.tokenProvider = tokenProvider;
         this.passwordHasher = passwordHasher;
+    }
+
+    /**
+     * Hands out no more tokens that a restart forgets. Go's client logs in as soon as its stream ends. It would keep
+     * that token until this member is back, and then lose its watches for good.
+     */
+    public void stop() {
+        isStopping = true;
     }
 
     void authenticate(AuthenticateRequest request, UnaryCall<AuthenticateResponse> call) {
@@ -96,7 +105,9 @@ public final class PasswordLogin {
         commandRunner.run(assignment, 0, call.onResult(storeResponse -> {
             boolean isOutdated = storeResponse.result() instanceof Result.Refused refused
                     && refused.error() == StoreError.AUTH_OLD_REVISION;
-            if (isOutdated && attempt < ATTEMPTS_MAX) {
+            if (isStopping) {
+                call.fail(EtcdErrors.STOPPED);
+            } else if (isOutdated && attempt < ATTEMPTS_MAX) {
                 attempt(request, call, attempt + 1);
             } else {
                 call.handleStoreResponse(

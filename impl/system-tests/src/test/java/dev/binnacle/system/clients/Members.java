@@ -30,7 +30,7 @@ final class Members implements AutoCloseable {
         FOR_USERS(1, 256, 9),
         SMALL_HEAP(1, 96, 9),
         /** Its leases outlast the restart of a member. */
-        THREE(3, 256, 30);
+        THREE(3, 256, 45);
 
         final int count;
         final int heapMib;
