@@ -17,7 +17,7 @@ final class FlatBackend implements StorageBackend {
     private static final int RECORD_COUNT_MAX = 1 << 15;
 
     private final MemoryBackend tables = new MemoryBackend();
-    private final ByteBuffer heads = ByteBuffer.allocate(12 << 20);
+    private final ByteBuffer heads = ByteBuffer.allocate(16 << 20);
     private final long[] positions = new long[RECORD_COUNT_MAX];
     private final int[] offsets = new int[RECORD_COUNT_MAX];
     private final BitSet removed = new BitSet(RECORD_COUNT_MAX);

@@ -29,6 +29,13 @@ public final class GeneratedShapesTest {
         }
     }
 
+    /** In these two, paused readers on eight connections took each part that another client's list had freed. */
+    @Test
+    void paused_readers_delay_another_list_only_once() throws ReflectiveOperationException {
+        assertNoViolation(Seeds.fixed(111), Seeds.fixed(111));
+        assertNoViolation(Seeds.fixed(180), Seeds.fixed(180));
+    }
+
     private void assertNoViolation(long firstSeed, long lastSeed) throws ReflectiveOperationException {
         Class<?> counted = new StepCounter().loadClass(getClass().getName());
 
@@ -46,6 +53,7 @@ public final class GeneratedShapesTest {
         for (long seed = firstSeed; seed <= lastSeed; seed++) {
             Shape shape = Shape.of(seed);
             ShapeMeter small = new ShapeRun(shape).run(false);
+            new ServicesRun(seed, small).run();
             List<String> violations = new ShapeRun(shape.grown()).run(true).violationsBeside(small);
             if (!violations.isEmpty()) {
                 return String.join("; ", violations) + " with seed " + seed + ", " + shape;

@@ -1,6 +1,8 @@
 package dev.binnacle.simulation.scenario;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The complete definition of a run: equal scenarios give equal runs, event by event.
@@ -38,8 +40,9 @@ public record SimulationScenario(
     /** Generates the scenario of a seed. Its remainder decides the kind of the run. */
     public static SimulationScenario generate(long seed) {
         SimulationScenario scenario = switch ((int) (seed % 16)) {
-            case 2, 10 -> LeaseScenarios.generate(seed);
-            case 5, 13 -> PhysicalScenarios.generate(seed);
+            case 2, 10 -> sometimesWithUsers(LeaseScenarios.generate(seed), 1_400);
+            case 5, 13 -> sometimesWithUsers(PhysicalScenarios.generate(seed), 4_000);
+            case 7, 15 -> sometimesWithUsers(generateForModels(seed), 2_000);
             case 12 -> aged(generateMixed(seed));
             default -> generateForModels(seed);
         };
@@ -66,6 +69,22 @@ public record SimulationScenario(
     private static SimulationScenario aged(SimulationScenario young) {
         return young.withConfig(young.config.with(
                 ClusterAge.nearOverflow(new SimulationRandom(young.seed).split().split())));
+    }
+
+    /** Authentication must weaken no promise of progress or of leases, so every third such run turns it on. */
+    private static SimulationScenario sometimesWithUsers(SimulationScenario plain, long atMs) {
+        if (plain.seed % 3 != 0) {
+            return plain;
+        }
+        ScenarioAction enable = ScenarioAction.of(atMs, ActionType.ADMINISTER_USERS, ScenarioAction.LEADER, 0);
+        return new SimulationScenario(
+                plain.seed,
+                plain.config,
+                plain.faultsMs,
+                Stream.concat(Stream.of(enable), plain.actions.stream())
+                        .sorted(Comparator.comparingLong(ScenarioAction::atMs))
+                        .toList(),
+                plain.ending);
     }
 
     private static SimulationScenario generateMixed(long seed) {
