@@ -204,17 +204,17 @@ final class Campaign {
         if (system == null) {
             system = options.system().equals("etcd")
                     ? SystemUnderTest.etcd(options.etcd(), options.memberFlags())
-                    : options.patched(
-                            options.memoryMib() > 0
-                                    ? SystemUnderTest.binnacleWithMemory(
-                                            checkout, options.memberFlags(), options.memoryMib())
-                                    : SystemUnderTest.binnacle(checkout, options.memberFlags()));
+                    : options.patched(binnacle(checkout, options.memberFlags()));
             Path root = previousRoot == null && options.hasPatchedClasses() && hasUpgrade() ? checkout : previousRoot;
-            previous = root == null
-                    ? null
-                    : new TestEnvironment.PreviousBuild(root, SystemUnderTest.binnacle(root, List.of()));
+            previous = root == null ? null : new TestEnvironment.PreviousBuild(root, binnacle(root, List.of()));
         }
         return new TestEnvironment(system, backend, checkout, previous, options.memoryMib());
+    }
+
+    private SystemUnderTest binnacle(Path root, List<String> flags) throws IOException {
+        return options.memoryMib() > 0
+                ? SystemUnderTest.binnacleWithMemory(root, flags, options.memoryMib())
+                : SystemUnderTest.binnacle(root, flags);
     }
 
     /** For a planted bug, the previous build is the same one without the bug. */

@@ -125,13 +125,12 @@ final class CampaignPlan {
                 && scenario.faults().isEmpty()
                 && scenario.restored().isEmpty()
                 && scenario.goneBack().isEmpty()
-                && !options.hasBackup()
-                && environment.previous() == null;
+                && !options.hasBackup();
         if (scenario.neighbours().isEmpty() && options.memoryMib() > 0) {
             throw new IllegalArgumentException("--memory needs generated clients; add --workloads neighbours");
         } else if (!scenario.neighbours().isEmpty() && !isAlone) {
             throw new IllegalArgumentException(
-                    "generated clients run alone; leave out other workloads, faults, restores, --backup and --previous");
+                    "generated clients run alone; leave out other workloads, faults, restores and --backup");
         }
     }
 

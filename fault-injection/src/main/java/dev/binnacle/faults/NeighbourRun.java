@@ -8,6 +8,7 @@ import dev.binnacle.faults.host.ClusterReservation;
 import dev.binnacle.faults.host.MachineLoad;
 import dev.binnacle.faults.neighbour.MemoryPeak;
 import dev.binnacle.faults.neighbour.NeighbourKind;
+import dev.binnacle.faults.neighbour.NeighbourOutcome;
 import dev.binnacle.faults.neighbour.NeighbourTrials;
 import dev.binnacle.faults.nemesis.CampaignScenario;
 import dev.binnacle.faults.recording.OperationStatistics;
@@ -15,6 +16,7 @@ import dev.binnacle.faults.recording.RunClock;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,13 +57,9 @@ final class NeighbourRun {
         MachineLoad load = MachineLoad.fromNow();
         new RunClock().waitMs(LOAD_SAMPLE_MS);
         boolean isBusy = load.isOverloaded();
-        var config = new CampaignClusterConfig(
-                scenario.memberCount(), DEFAULT_SNAPSHOT_COUNT, false, false, directory.resolve("logs"));
-        try (CampaignCluster cluster = new CampaignCluster(
-                        environment.system().withScenarioFlags(scenario.memberFlags()),
-                        environment.open(reservation, scenario.seed()),
-                        config,
-                        reservation.directory());
+        List<NeighbourOutcome> ofPrevious = runOnPreviousRelease(reservation);
+        Path logs = directory.resolve("logs");
+        try (CampaignCluster cluster = newCluster(reservation, reservation.directory(), logs);
                 MemoryPeak memory = new MemoryPeak()) {
             cluster.start();
             memory.start(cluster, this::progress);
@@ -69,13 +67,16 @@ final class NeighbourRun {
             var header =
                     new RunFileWriter.RunHeader(id, title, Instant.now(), scenario, environment, cluster.members());
             RunClock clock = new RunClock();
-            runNeighbours(cluster, clock);
+            List<NeighbourOutcome> outcomes = runNeighbours(cluster, clock);
             if (isBusy) {
                 results.replaceAll(result -> RunChecks.excused(result, RunChecks.BUSY));
             }
+            if (environment.previous() != null) {
+                results.add(NeighbourOutcome.compare(ofPrevious, outcomes, environment.memoryMib()));
+            }
             results.add(restart(cluster));
             results.add(memory.result(environment.memoryMib()));
-            checkMembers(cluster, config.logs());
+            checkMembers(cluster, logs);
             ValidatorResult.notJudged(NOT_JUDGED).ifPresent(results::add);
             new RunFileWriter(directory, header)
                     .write(
@@ -88,7 +89,43 @@ final class NeighbourRun {
         }
     }
 
-    private void runNeighbours(CampaignCluster cluster, RunClock clock) {
+    private CampaignCluster newCluster(ClusterReservation reservation, Path data, Path logs) throws IOException {
+        return new CampaignCluster(
+                environment.system().withScenarioFlags(scenario.memberFlags()),
+                environment.open(reservation, scenario.seed()),
+                new CampaignClusterConfig(scenario.memberCount(), DEFAULT_SNAPSHOT_COUNT, false, false, logs),
+                data);
+    }
+
+    /** The same shapes on a cluster of its own. A member that has ended is started again for the next shape. */
+    private List<NeighbourOutcome> runOnPreviousRelease(ClusterReservation reservation) throws IOException {
+        TestEnvironment.PreviousBuild previous = environment.previous();
+        if (previous == null) {
+            return List.of();
+        }
+        List<NeighbourOutcome> outcomes = new ArrayList<>();
+        Path data = Files.createDirectories(reservation.directory().resolve("previous"));
+        try (CampaignCluster cluster = newCluster(reservation, data, directory.resolve("previous-logs"))) {
+            cluster.beginWith(previous.system());
+            cluster.start();
+            for (NeighbourKind kind : scenario.neighbours()) {
+                phase = kind.workload() + " on the previous release";
+                for (String member : cluster.members()) {
+                    if (!cluster.isRunning(member)) {
+                        cluster.restart(member);
+                    }
+                }
+                ClusterStartup.awaitServing(cluster);
+                try (NeighbourTrials trials = new NeighbourTrials(cluster, new RunClock(), new OperationStatistics())) {
+                    trials.run(kind, scenario.seed(), scenario.durationNs());
+                    outcomes.addAll(trials.outcomes());
+                }
+            }
+        }
+        return outcomes;
+    }
+
+    private List<NeighbourOutcome> runNeighbours(CampaignCluster cluster, RunClock clock) {
         try (NeighbourTrials trials = new NeighbourTrials(cluster, clock, statistics)) {
             results.add(trials.warmUp());
             for (NeighbourKind kind : scenario.neighbours()) {
@@ -102,6 +139,7 @@ final class NeighbourRun {
                                         "It did not run, because a member had ended.",
                                         0));
             }
+            return trials.outcomes();
         }
     }
 

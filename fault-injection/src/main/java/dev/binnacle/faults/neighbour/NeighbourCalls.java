@@ -38,6 +38,7 @@ final class NeighbourCalls implements AutoCloseable {
     private static final long POLL_NS = 1_000_000;
     private static final int WINDOW_BYTES = 1 << 20;
     private static final int REASONS_MAX = 5;
+    private static final String LATE = "no response in time";
     /** A larger response is dropped unparsed, which leaves the processors to the members. */
     private static final int PARSED_BYTES_MAX = 8 << 10;
 
@@ -161,7 +162,7 @@ final class NeighbourCalls implements AutoCloseable {
                         if (!status.isOk() && status.getCode() != Status.Code.CANCELLED && !isClosed) {
                             countRefusal(
                                     status.getCode() == Status.Code.DEADLINE_EXCEEDED
-                                            ? "no response in time"
+                                            ? LATE
                                             : String.valueOf(status.getDescription()));
                         }
                         onEnd.run();
@@ -176,6 +177,16 @@ final class NeighbourCalls implements AutoCloseable {
                 refusals.size() < REASONS_MAX || refusals.containsKey(reason) ? reason : "other reasons",
                 1L,
                 Long::sum);
+    }
+
+    Set<String> refusalReasons() {
+        Set<String> reasons = new LinkedHashSet<>(refusals.keySet());
+        reasons.remove(LATE);
+        return reasons;
+    }
+
+    boolean hasEndedInTime() {
+        return unfinishedSteps.isEmpty() && !refusals.containsKey(LATE);
     }
 
     /** Sentences on what the member has let the client do. */

@@ -301,6 +301,9 @@ final class NeighbourClient {
         }
 
         private void onResponse(WatchResponse response) {
+            if (response.getCompactRevision() != 0) {
+                calls.countRefusal("a watch was cancelled by a compaction");
+            }
             if (!response.getCreated()) {
                 readOneMore();
                 return;

@@ -27,6 +27,7 @@ public final class NeighbourTrials implements AutoCloseable {
 
     private final CampaignCluster cluster;
     private final RunClock clock;
+    private final List<NeighbourOutcome> outcomes = new ArrayList<>();
     private final List<WellBehavedClient> clients;
     private final ExecutorService threads =
             Executors.newCachedThreadPool(new DefaultThreadFactory("well-behaved", true));
@@ -78,8 +79,15 @@ public final class NeighbourTrials implements AutoCloseable {
         List<String> sentences = new ArrayList<>(
                 List.of("The neighbour used " + member + role + ". " + shape.describe(), neighbour.describeAccepted()));
         sentences.addAll(calls.describe());
+        boolean isComplete =
+                calls.hasEndedInTime() && cluster.members().stream().allMatch(cluster::isRunning);
+        outcomes.add(new NeighbourOutcome(kind, shape.connectionCount(), calls.refusalReasons(), isComplete));
         return record.result(neighbour.writtenCount(), sentences)
                 .withDuration(TimeUnit.NANOSECONDS.toMillis(clock.nowNs() - startNs));
+    }
+
+    public List<NeighbourOutcome> outcomes() {
+        return List.copyOf(outcomes);
     }
 
     /** Each client ends with a whole round after the action, which shows that it still has its watch and lease. */
