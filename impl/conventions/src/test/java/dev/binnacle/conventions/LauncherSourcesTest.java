@@ -3,6 +3,7 @@ package dev.binnacle.conventions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -23,23 +24,27 @@ class LauncherSourcesTest {
 
         assertThat(commands).isNotEmpty().allSatisfy(command -> {
             List<String> watched = List.of(command.group(2).split(" ", -1));
-            for (String module : SourceTree.modules()) {
-                if (module.equals(command.group(1)) || dependsOn(command.group(1), module)) {
-                    assertThat(watched)
-                            .as("the sources of %s include %s", command.group(1), module)
-                            .anyMatch(Path.of(module)::startsWith);
-                }
+            for (String module : modulesOf(command.group(1))) {
+                assertThat(watched)
+                        .as("the sources of %s include %s", command.group(1), module)
+                        .anyMatch(Path.of(module)::startsWith);
             }
         });
     }
 
-    private static boolean dependsOn(String module, String other) {
-        String pom = SourceTree.read(SourceTree.ROOT.resolve(module).resolve("pom.xml"))
-                .replaceAll(TEST_DEPENDENCY, "");
+    /** A module and all that it uses. Those come before it in the build, so one pass backwards finds them. */
+    private static List<String> modulesOf(String last) {
         List<String> modules = SourceTree.modules();
-        return modules.subList(0, modules.indexOf(module)).stream()
-                .filter(used ->
-                        pom.contains("<artifactId>binnacle-" + Path.of(used).getFileName() + "<"))
-                .anyMatch(used -> used.equals(other) || dependsOn(used, other));
+        List<String> used = new ArrayList<>();
+        StringBuilder poms = new StringBuilder();
+        assertThat(modules).contains(last);
+        for (int i = modules.indexOf(last); i >= 0; i--) {
+            Path module = SourceTree.ROOT.resolve(modules.get(i));
+            if (used.isEmpty() || poms.indexOf("<artifactId>binnacle-" + module.getFileName() + "<") >= 0) {
+                used.add(modules.get(i));
+                poms.append(SourceTree.read(module.resolve("pom.xml")).replaceAll(TEST_DEPENDENCY, ""));
+            }
+        }
+        return used;
     }
 }
