@@ -20,7 +20,8 @@ public final class Purity {
     private static final Pattern READS = Pattern.compile("java/("
             + "nio/ByteBuffer\\.(allocate|wrap|array|remaining|get\\w*)"
             + "|util/stream/Stream\\.(distinct|sorted|toList|concat|of|filter)"
-            + "|lang/(Math\\.(min|max)|Long\\.(valueOf|longValue|compareUnsigned)|String\\.format|\\w+\\.<init>)"
+            + "|lang/(Math\\.(min|max)|Long\\.(valueOf|longValue|compareUnsigned|toHexString)"
+            + "|String\\.format|\\w+\\.<init>)"
             + "|util/(Map\\.(of|getOrDefault)|TreeMap\\.<init>|Set\\.(of|contains)|Iterator\\.(hasNext|next)"
             + "|Objects\\.requireNonNull|List\\.(of|copyOf|get|isEmpty|size|contains|stream|iterator)))");
 
