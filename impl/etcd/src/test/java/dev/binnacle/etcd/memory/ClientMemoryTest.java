@@ -101,4 +101,20 @@ class ClientMemoryTest {
             assertThat(indexBytes + sharesBytes + unborrowedBytes).isLessThan(heapBytes * 15 / 16);
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(longs = {96L << 20, 1L << 30, 16L << 30})
+    void watches_can_fill_their_whole_share_beside_any_index_within_its_limit(long heapBytes) {
+        long borrowedBytes = Share.borrowedBytes(heapBytes, Share.WATCHES.sizeBytes(heapBytes, 0));
+        for (int percent = 0; percent <= 100; percent++) {
+            long indexBytes = Share.indexBytesMax(heapBytes) * percent / 100;
+            long sharesBytes = Stream.of(Share.values())
+                    .filter(share -> share != Share.PARTS)
+                    .mapToLong(share ->
+                            share.sizeBytes(heapBytes, indexBytes + borrowedBytes) + Share.reserveBytes(heapBytes))
+                    .sum();
+
+            assertThat(indexBytes + sharesBytes).isLessThan(heapBytes * 15 / 16);
+        }
+    }
 }
