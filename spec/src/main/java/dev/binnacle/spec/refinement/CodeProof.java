@@ -32,8 +32,11 @@ public final class CodeProof {
     static final String END = "the end";
     private static final String UNKNOWN_CODE = "UNKNOWN CODE";
 
-    /** A member that lost its disk returns as another server, so no code takes this action. */
-    private static final String ACTION_WITHOUT_CODE = "LoseDisk";
+    /**
+     * A member that lost its disk returns as another server. Only other Rafts delete a conflicting entry before they
+     * have its replacement.
+     */
+    private static final Set<String> ACTIONS_WITHOUT_CODE = Set.of("LoseDisk", "DeleteConflict");
 
     /** The largest membership for which the proof holds. Nothing else has a bound. */
     public record Bounds(int voterCountMax, int learnerCountMax) {
@@ -145,7 +148,7 @@ public final class CodeProof {
         }
         List<String> failures = new ArrayList<>(report.failures());
         for (String action : specification.model().actions().keySet()) {
-            if (report.isProved() && !report.reached().contains(action) && !action.equals(ACTION_WITHOUT_CODE)) {
+            if (report.isProved() && !report.reached().contains(action) && !ACTIONS_WITHOUT_CODE.contains(action)) {
                 failures.add("VACUOUS: no step takes the action " + action);
             }
         }
