@@ -97,7 +97,10 @@ class StalledMemberTest {
         List<Object> ofPut = put(follower());
         pass(3_000);
 
-        assertThat(answers).as("etcd's code for too many requests").isNotEmpty().containsOnly(Status.Code.UNKNOWN);
+        assertThat(answers)
+                .as("the code after which clients watch again")
+                .isNotEmpty()
+                .containsOnly(Status.Code.UNAVAILABLE);
         assertThat(ofPut).endsWith(Status.Code.OK);
         assertThat(cluster.machines())
                 .allMatch(machine -> statusOf(machine).hardState().term() == term

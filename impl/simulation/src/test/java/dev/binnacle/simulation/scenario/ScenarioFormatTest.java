@@ -42,7 +42,7 @@ class ScenarioFormatTest {
                 .isEqualTo(RunEnding.REST);
         assertThatThrownBy(() -> parse(CONFIG.replace("seed=4", "seed=4 ending=1")))
                 .hasMessage(
-                        "ending is one of [rest, recovery, export, restore, rebuild, rebuild-empty, founding], not 1");
+                        "ending is one of [rest, recovery, export, restore, rebuild, rebuild-empty, founding, disks-go-back], not 1");
     }
 
     @Test
