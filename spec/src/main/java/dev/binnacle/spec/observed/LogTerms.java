@@ -74,7 +74,7 @@ public final class LogTerms {
     /** The first index, from the base on, at which the other log lacks this one's entry; or the one after the last. */
     public int firstMissingIn(LogTerms other) {
         int index = Math.min(Math.max(baseIndex(), other.baseIndex()), lastIndex + 1);
-        while (index <= lastIndex && termAt(index) == other.termAt(index)) {
+        while (index <= Math.min(lastIndex, other.lastIndex) && termAt(index) == other.termAt(index)) {
             index = Math.min(lastOfRun(index), other.lastOfRun(index)) + 1;
         }
         return index;
