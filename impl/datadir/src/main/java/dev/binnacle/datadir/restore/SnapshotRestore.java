@@ -14,7 +14,7 @@ import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.statemachine.file.DurableFiles;
 import dev.binnacle.statemachine.members.ClusterMember;
-import dev.binnacle.statemachine.storage.RestoreClock;
+import dev.binnacle.statemachine.members.RestoreClock;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.RestoredRevision;

@@ -1,6 +1,6 @@
 package dev.binnacle.replication.membership;
 
-import dev.binnacle.statemachine.storage.RestoreClock;
+import dev.binnacle.statemachine.members.RestoreClock;
 import java.io.IOException;
 import java.time.Instant;
 

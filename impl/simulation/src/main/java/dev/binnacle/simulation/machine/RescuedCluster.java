@@ -7,7 +7,7 @@ import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.spec.invariant.InvariantViolation;
 import dev.binnacle.statemachine.members.ClusterMember;
-import dev.binnacle.statemachine.storage.RestoreClock;
+import dev.binnacle.statemachine.members.RestoreClock;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.storage.MemoryBackend;

@@ -1,6 +1,6 @@
 package dev.binnacle.store.mvcc;
 
-import dev.binnacle.statemachine.storage.RestoreClock;
+import dev.binnacle.statemachine.members.RestoreClock;
 import dev.binnacle.store.cluster.ClusterMembership;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.store.storage.StorageBackend;

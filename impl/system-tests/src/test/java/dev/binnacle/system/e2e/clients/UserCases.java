@@ -1,7 +1,7 @@
-package dev.binnacle.system.clients;
+package dev.binnacle.system.e2e.clients;
 
-import static dev.binnacle.system.clients.Outcome.ERROR;
-import static dev.binnacle.system.clients.Outcome.GOES_ON;
+import static dev.binnacle.system.e2e.clients.Outcome.ERROR;
+import static dev.binnacle.system.e2e.clients.Outcome.GOES_ON;
 
 import dev.binnacle.etcd.api.AuthGrpc;
 import dev.binnacle.etcd.refusal.Refusal;

@@ -1,4 +1,4 @@
-package dev.binnacle.system.clients;
+package dev.binnacle.system.e2e.clients;
 
 import dev.binnacle.local.FreePort;
 import dev.binnacle.local.ManagedProcess;

@@ -1,4 +1,4 @@
-package dev.binnacle.statemachine.storage;
+package dev.binnacle.statemachine.members;
 
 /**
  * The numbers with which a cluster begins after a restore for running clients. No backup knows what clients have seen

@@ -1,4 +1,4 @@
-package dev.binnacle.system.clients;
+package dev.binnacle.system.e2e.clients;
 
 import java.util.Locale;
 
