@@ -18,8 +18,11 @@ import java.util.function.Supplier;
 
 /** Compares the verdicts of the checker with those of a reference, for many histories of one kind. */
 final class Agreement {
+    /** A smaller sample may lack the rarer verdict by chance. */
+    private static final int HISTORIES_MIN = 150;
+
     /** The number of histories of each kind; {@code -Dbinnacle.histories=20000} is the full comparison. */
-    static final int HISTORIES = Integer.getInteger("binnacle.histories", TestSize.of(500));
+    static final int HISTORIES = Integer.getInteger("binnacle.histories", Math.max(HISTORIES_MIN, TestSize.of(500)));
 
     private final String kind;
     private int valid;
