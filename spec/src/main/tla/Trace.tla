@@ -177,8 +177,10 @@ Survive ==
        /\ image.term = A(1) /\ image.vote = ServerOf(A(2))
        /\ Len(image.log) = A(3) /\ LastTerm(image.log) = A(4)
        /\ disk' = [disk EXCEPT ![n] = image]
+       \* As in Write, a vote counts once it is on disk, even if the crash came before the confirmation.
+       /\ votes' = IF image.vote # None THEN votes \cup {<<image.term, n, image.vote>>} ELSE votes
   /\ pendingWrites' = [pendingWrites EXCEPT ![n] = << >>]
-  /\ UNCHANGED <<memory, volatile, synced, elections, sent, replies, history, budget>>
+  /\ UNCHANGED <<memory, volatile, synced, topTerm, requests, preVotes, sent, replies, history, budget>>
 
 Disk ==
   \/ RequestWrite \/ DiskConfirms \/ Restoring \/ Survive
