@@ -34,6 +34,7 @@ import org.objectweb.asm.Type;
  * The executor runs each generated program once, with unknown arguments. Its formulas must then allow what the JVM
  * computes for given arguments. They may allow more, which can only make a proof fail.
  */
+@Tag("full")
 class GeneratedProgramsTest {
     private static final int RUN_COUNT = 6;
 

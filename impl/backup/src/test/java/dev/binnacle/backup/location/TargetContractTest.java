@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What {@link BackupTarget} promises, for each of its implementations. */
+@Tag("full")
 class TargetContractTest {
     private static final byte[] CONTENT = {0, 1, -1};
 
