@@ -28,6 +28,7 @@ final class WatchHistory {
     private final Deque<Batch> kept = new ArrayDeque<>(); // the newest first
     private long keptBytes;
     private long compactRevision;
+    private long keptRevision;
 
     /** The latest batch of positions. It can be large, so there is only this one, or else {@link #unfinished}. */
     private @Nullable Batch positions;
@@ -85,8 +86,10 @@ final class WatchHistory {
     /** Begins a slice: forgets what a compaction has outdated, and goes on with a large revision. */
     void resume(View view, int recordsMax) {
         Reading reading = unfinished;
-        if (view.compactRevision() != compactRevision) {
-            compactRevision = view.compactRevision();
+        // A reading from before a compaction cannot use the history that is kept, so it must begin again.
+        if (hub.compactRevision() != compactRevision || view.compactRevision() != keptRevision) {
+            compactRevision = hub.compactRevision();
+            keptRevision = view.compactRevision();
             clear();
             reading = reading != null && reading.from > compactRevision ? reading : null;
         }
