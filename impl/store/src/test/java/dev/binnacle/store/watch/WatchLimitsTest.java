@@ -16,6 +16,7 @@ import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.storage.MemoryBackend;
 import dev.binnacle.store.watch.WatchResponse.Events;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -208,6 +209,33 @@ class WatchLimitsTest {
 
         assertThat(behind.responses).containsExactly("canceled 3");
         assertThat(atCompaction.responses).containsExactly("[3, 4]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0", "false, 1", "true, 0", "true, 1"})
+    void a_compaction_in_any_slice_of_a_large_revision_loses_no_event_and_needs_no_further_write(
+            boolean wantsPrevious, int laterPutCount) {
+        int keyCount = 20;
+        for (int sliceCount = 0; sliceCount <= keyCount / 2; sliceCount++) {
+            IntStream.range(0, keyCount).forEach(i -> apply(put("key" + i, "")));
+            apply(new TxnOp.DeleteRange(new KeyRange(bytes("key"), bytes("kez")), false));
+            long deletion = store.view().revision();
+            Client client = watch(deletion, new WatchRequest.Options(wantsPrevious, false, true, false));
+            putTimes(laterPutCount);
+            IntStream.range(0, sliceCount).forEach(i -> catchUp(1));
+
+            apply(new Command.Compact(store.view().revision()));
+            for (boolean hasWork = true; hasWork; ) {
+                hasWork = hub.catchUp(store.view(), store.keptRevision(), 1);
+                hasWork |= !hub.needsHistoryOf(store) && store.compactStep(1);
+            }
+
+            assertThat(client.responses)
+                    .as("after %d slices", sliceCount)
+                    .containsExactly(Collections.nCopies(keyCount, deletion).toString());
+            assertThat(store.finishedCompactRevision()).isEqualTo(store.view().revision());
+            client.stream.close();
+        }
     }
 
     @Test
