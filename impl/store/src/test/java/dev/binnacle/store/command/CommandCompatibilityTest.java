@@ -8,10 +8,7 @@ import java.util.HexFormat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Commands encoded by the release before users and roles were added. Logs contain such bytes, so their meaning must not
- * change.
- */
+/** Logs contain such bytes, so their meaning must not change. */
 class CommandCompatibilityTest {
 
     @ParameterizedTest
@@ -29,7 +26,8 @@ class CommandCompatibilityTest {
         "AddMember, 010b10026e31010a687474703a2f2f613a32010a687474703a2f2f613a3101",
         "RemoveMember, 010c10",
         "PromoteMember, 010d10",
-        "UpdateMember, 010e10010a687474703a2f2f613a33"
+        "UpdateMember, 010e10010a687474703a2f2f613a33",
+        "RaiseRevision, 011380808080808004"
     })
     void commands_of_earlier_releases_are_decoded(String kind, String hex) {
         Command command = CommandCodec.decode(HexFormat.of().parseHex(hex), 0);
