@@ -3,6 +3,7 @@ package dev.binnacle.etcd.shapes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.seeds.Seeds;
+import dev.binnacle.seeds.TestSize;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,8 @@ import org.junit.jupiter.api.Test;
 public final class GeneratedShapesTest {
     @Test
     void no_client_costs_more_than_its_job_or_takes_more_than_its_share() throws ReflectiveOperationException {
-        String[] seeds = System.getProperty("binnacle.shapes", "1..24").split("\\.\\.", 2);
+        String[] seeds =
+                System.getProperty("binnacle.shapes", "1.." + TestSize.of(24)).split("\\.\\.", 2);
         assertNoViolation(Seeds.of(Long.parseLong(seeds[0])), Seeds.of(Long.parseLong(seeds[1])));
     }
 
@@ -23,7 +25,7 @@ public final class GeneratedShapesTest {
     void the_events_of_a_hot_key_cost_no_more_than_others() throws ReflectiveOperationException {
         for (long seed : LongStream.iterate(Seeds.of(1), each -> each + 1)
                 .filter(each -> Shape.of(each).watchesHotKey())
-                .limit(2)
+                .limit(TestSize.of(2))
                 .toArray()) {
             assertNoViolation(seed, seed);
         }
