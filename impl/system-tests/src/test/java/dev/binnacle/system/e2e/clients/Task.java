@@ -11,9 +11,9 @@ final class Task {
     final String id;
     private final Set<Long> revisions = ConcurrentHashMap.newKeySet();
     private final AtomicInteger renewalCount = new AtomicInteger();
+    private final Set<String> errorsSinceProgress = ConcurrentHashMap.newKeySet();
     private volatile String lastError = "";
     private volatile boolean hasSucceeded;
-    private volatile boolean isFailing;
 
     Task(String id) {
         this.id = id;
@@ -24,15 +24,15 @@ final class Task {
             case "ok" -> hasSucceeded = true;
             case "event" -> {
                 revisions.add(Long.parseLong(detail));
-                isFailing = false;
+                errorsSinceProgress.clear();
             }
             case "renewed" -> {
                 renewalCount.incrementAndGet();
-                isFailing = false;
+                errorsSinceProgress.clear();
             }
             case "error" -> {
                 lastError = detail;
-                isFailing = true;
+                errorsSinceProgress.add(detail);
             }
             default -> throw new IllegalArgumentException("a driver has reported " + kind);
         }
@@ -48,7 +48,8 @@ final class Task {
 
     /** @param error a pattern for a part of the expected error */
     Outcome asCall(String error) {
-        if (isFailing && !Pattern.compile(error).matcher(lastError).find()) {
+        if (!errorsSinceProgress.isEmpty()
+                && errorsSinceProgress.stream().noneMatch(Pattern.compile(error).asPredicate())) {
             return Outcome.OTHER_ERROR;
         }
         return hasSucceeded ? Outcome.GOES_ON : withoutProgress();
@@ -68,6 +69,6 @@ final class Task {
 
     /** An error from which the client has recovered does not excuse a later silence. */
     private Outcome withoutProgress() {
-        return isFailing ? Outcome.ERROR : Outcome.SILENT;
+        return errorsSinceProgress.isEmpty() ? Outcome.SILENT : Outcome.ERROR;
     }
 }

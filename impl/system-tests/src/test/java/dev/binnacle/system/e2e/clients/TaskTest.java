@@ -26,4 +26,16 @@ class TaskTest {
 
         assertThat(watch.asWatch(List.of(2L, 3L))).isEqualTo(Outcome.SILENT);
     }
+
+    @Test
+    void a_further_error_does_not_hide_the_expected_one_but_progress_does() {
+        Task watch = new Task("watch");
+        watch.onReport("error", "too many watches");
+        watch.onReport("error", "the stream has ended");
+        assertThat(watch.asCall("too many watches")).isEqualTo(Outcome.ERROR);
+
+        watch.onReport("event", "2");
+        watch.onReport("error", "the stream has ended");
+        assertThat(watch.asCall("too many watches")).isEqualTo(Outcome.OTHER_ERROR);
+    }
 }
