@@ -34,6 +34,7 @@ final class OpenWatches {
     private final Map<Long, Integer> extraBytes = new HashMap<>();
 
     private final Set<Long> withFragments = new HashSet<>();
+    private volatile int count;
 
     private record OpenWatch(boolean wantsFragments, int sizeBytes) {}
 
@@ -69,6 +70,7 @@ final class OpenWatches {
             if (created.wantsFragments) {
                 withFragments.add(response.watchId());
             }
+            count = extraBytes.size();
             metrics.watchOpened();
         } else if (response instanceof WatchResponse.Refused) {
             memory.release(requested.remove().sizeBytes);
@@ -77,9 +79,15 @@ final class OpenWatches {
             if (sizeBytes != null) {
                 withFragments.remove(response.watchId());
                 memory.release((long) WATCH_BYTES + sizeBytes);
+                count = extraBytes.size();
                 metrics.watchClosed();
             }
         }
+    }
+
+    /** The watches whose creation the client has been told. Any thread. */
+    int count() {
+        return count;
     }
 
     boolean wantsFragments(long watchId) {

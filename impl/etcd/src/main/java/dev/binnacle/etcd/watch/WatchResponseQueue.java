@@ -37,7 +37,7 @@ final class WatchResponseQueue implements WatchSink {
     /** A compaction does not wait for a client that has taken nothing for this long. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    private final int responsesMax;
+    private final int queuedCountMax;
     private final StreamingCall<WatchResponse> stream;
     private final WatchSender sender;
     private final WatchMetrics metrics;
@@ -49,6 +49,7 @@ final class WatchResponseQueue implements WatchSink {
 
     private final Queue<QueuedResponse> queue = new ConcurrentLinkedQueue<>();
     private final AtomicInteger size = new AtomicInteger();
+    private final AtomicInteger withoutEventsCount = new AtomicInteger();
     private final AtomicBoolean isDrainScheduled = new AtomicBoolean();
     private final AtomicBoolean hasRefused = new AtomicBoolean();
     private volatile boolean awaitsMemory;
@@ -78,7 +79,7 @@ final class WatchResponseQueue implements WatchSink {
             ClientMemory share,
             OpenWatches watches,
             int queuedCountMax) {
-        this.responsesMax = Math.min(RESPONSES_MAX, queuedCountMax);
+        this.queuedCountMax = queuedCountMax;
         this.watches = watches;
         this.stream = stream;
         this.sender = sender;
@@ -106,6 +107,9 @@ final class WatchResponseQueue implements WatchSink {
             }
         }
         size.incrementAndGet();
+        if (sizeBytes == 0) {
+            withoutEventsCount.incrementAndGet();
+        }
         metrics.queued(response);
         queue.add(new QueuedResponse(
                 response,
@@ -126,7 +130,7 @@ final class WatchResponseQueue implements WatchSink {
         long granted = grantedBytes.get() == 0 ? 0 : grantedBytes.getAndSet(0);
         long heldBytes = memory.sizeBytes() - granted;
         boolean mayGrow = heldBytes == 0 || heldBytes + sizeBytes <= bytesMax();
-        boolean fits = size.get() < responsesMax
+        boolean fits = !isFullByCount()
                 && !awaitsMemory
                 && (sizeBytes <= granted || (mayGrow && memory.tryAdd(sizeBytes - granted)));
         if (granted > 0) {
@@ -173,7 +177,17 @@ final class WatchResponseQueue implements WatchSink {
     }
 
     private boolean isFull() {
-        return size.get() >= responsesMax || awaitsMemory || memory.sizeBytes() - grantedBytes.get() > bytesMax() / 2;
+        return isFullByCount() || awaitsMemory || memory.sizeBytes() - grantedBytes.get() > bytesMax() / 2;
+    }
+
+    /**
+     * There is room for one response of each watch. Otherwise, every write would make a client with many watches read the
+     * history. That does not hold for responses without events, because they reserve no memory.
+     */
+    private boolean isFullByCount() {
+        int count = size.get();
+        return count >= queuedCountMax
+                || (count >= RESPONSES_MAX && (count >= watches.count() || withoutEventsCount.get() >= RESPONSES_MAX));
     }
 
     /** Whether a response was refused and there has been no room since. */
@@ -227,6 +241,9 @@ final class WatchResponseQueue implements WatchSink {
         QueuedResponse next = queue.poll();
         if (next != null) {
             size.decrementAndGet();
+            if (next.sizeBytes == 0) {
+                withoutEventsCount.decrementAndGet();
+            }
             sentBytes += next.sizeBytes;
         }
         return next;

@@ -38,6 +38,12 @@ public final class GeneratedShapesTest {
         assertNoViolation(Seeds.fixed(180), Seeds.fixed(180));
     }
 
+    @Test
+    void a_stream_with_hundreds_of_watches_of_one_key_does_not_read_the_history_for_each_write()
+            throws ReflectiveOperationException {
+        assertNoViolation(Seeds.fixed(5182), Seeds.fixed(5182));
+    }
+
     private void assertNoViolation(long firstSeed, long lastSeed) throws ReflectiveOperationException {
         Class<?> counted = new StepCounter().loadClass(getClass().getName());
 

@@ -2,6 +2,7 @@ package dev.binnacle.etcd.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.etcd.api.WatchCreateRequest;
 import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.etcd.api.WatchResponse;
@@ -63,6 +64,28 @@ class WatchResponseQueueTest {
         assertThat(stream.queue.hasRoom()).isFalse();
         assertThat(offer(stream, PROGRESS)).isFalse();
         assertThat(stream.client.responses()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 200", "false, 128"})
+    void only_events_may_take_a_place_for_each_of_200_watches(boolean hasEvents, int expectedCount) {
+        OpenStream stream = openWithoutReading();
+        stream.client.receiveAll();
+        for (int i = 0; i < 200; i++) {
+            stream.client.send(WatchRequest.newBuilder()
+                    .setCreateRequest(WatchCreateRequest.getDefaultInstance())
+                    .build());
+        }
+        stream.client.receive(0);
+        dev.binnacle.store.watch.WatchResponse response = hasEvents ? eventsOf(100) : PROGRESS;
+
+        for (int i = 0; i < expectedCount; i++) {
+            assertThat(offer(stream, response)).isTrue();
+        }
+
+        assertThat(offer(stream, response)).isFalse();
+        stream.client.receive(1);
+        assertThat(offer(stream, response)).isTrue();
     }
 
     @Test
