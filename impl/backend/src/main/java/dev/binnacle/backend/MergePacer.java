@@ -11,7 +11,7 @@ final class MergePacer {
     /** More than one thread can merge. What the limiter has granted stays usable, so this is not larger. */
     static final long FULL_BYTES_PER_SECOND = 1L << 30;
 
-    private static final long IN_TURN_BYTES_PER_SECOND = 16L << 20;
+    private static final long IN_TURN_BYTES_PER_SECOND = 8L << 20;
 
     /** Not 0, because a flush reads the index of its new file through the same limiter, ahead of the merges. */
     private static final long OUT_OF_TURN_BYTES_PER_SECOND = 1L << 20;

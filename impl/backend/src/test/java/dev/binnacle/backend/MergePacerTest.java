@@ -50,7 +50,7 @@ class MergePacerTest {
 
     @Test
     void the_rate_follows_the_pace_unless_somebody_waits() {
-        assertThat(List.of(UpkeepPace.values())).map(this::mebibytesPerSecond).containsExactly(1024L, 16L, 1L);
+        assertThat(List.of(UpkeepPace.values())).map(this::mebibytesPerSecond).containsExactly(1024L, 8L, 1L);
         pacer.addWaiter();
         assertThat(mebibytesPerSecond(UpkeepPace.OUT_OF_TURN)).isEqualTo(1024);
         pacer.removeWaiter();

@@ -39,6 +39,9 @@ public final class RevisionCompactor implements StoreObserver {
     /** A slice ends after this part of the interval, because writes wait for it. */
     private static final int INTERVAL_DIVISOR = 8;
 
+    /** While members take turns, slices are shorter by this factor, because requests need the processor. */
+    private static final int PACED_DIVISOR = 4;
+
     /** A put adds one record, and the deletion of its key another. */
     private static final int RECORDS_PER_OPERATION = 2;
 
@@ -130,8 +133,11 @@ public final class RevisionCompactor implements StoreObserver {
 
     private void runSlice() {
         isSliceScheduled = false;
-        boolean isOutOfTurn = isRunning && waiters.isEmpty() && pace.get() == UpkeepPace.OUT_OF_TURN;
-        if (isOutOfTurn && RECORDS_PER_OPERATION * operationsSinceSlice < Math.min(RECORDS_PER_STEP, recordsPerSlice)) {
+        UpkeepPace slicePace = isRunning && waiters.isEmpty() ? pace.get() : UpkeepPace.FULL;
+        boolean isOutOfTurn = slicePace == UpkeepPace.OUT_OF_TURN;
+        int divisor = slicePace == UpkeepPace.FULL ? 1 : PACED_DIVISOR;
+        int recordsPerStep = RECORDS_PER_STEP / divisor;
+        if (isOutOfTurn && RECORDS_PER_OPERATION * operationsSinceSlice < Math.min(recordsPerStep, recordsPerSlice)) {
             scheduleSlice(TURN_CHECK_INTERVAL);
             return;
         }
@@ -147,7 +153,8 @@ public final class RevisionCompactor implements StoreObserver {
             isRunning = true;
             startNs = nowNs;
         }
-        boolean hasWork = compactUntil(isOutOfTurn ? nowNs - 1 : nowNs + pause.toNanos() / INTERVAL_DIVISOR);
+        long endNs = isOutOfTurn ? nowNs - 1 : nowNs + pause.toNanos() / INTERVAL_DIVISOR / divisor;
+        boolean hasWork = compactUntil(endNs, recordsPerStep);
         boolean isFinished = keySpace.finishedCompactRevision() != finishedBefore;
         if (hasWork || isFinished) {
             metrics.recordSlice(clock.nowNs() - nowNs, keySpace.removedRecordCount() - removedBefore);
@@ -184,12 +191,12 @@ public final class RevisionCompactor implements StoreObserver {
     }
 
     /** Goes on beyond {@code endNs} until it has kept up with the writes. Returns whether work is left. */
-    private boolean compactUntil(long endNs) {
+    private boolean compactUntil(long endNs, int recordsPerStep) {
         KeySpace keySpace = store.keySpace();
         long finishedBefore = keySpace.finishedCompactRevision();
         int visitedCount = 0;
         do {
-            int count = Math.min(RECORDS_PER_STEP, recordsPerSlice - visitedCount);
+            int count = Math.min(recordsPerStep, recordsPerSlice - visitedCount);
             if (!keySpace.compactStep(count)) {
                 return false;
             }

@@ -75,10 +75,18 @@ class RevisionCompactorTest {
 
     /** With the default limit of 1,000 records. A slow slice needs 2 ms for its first record. */
     @ParameterizedTest
-    @CsvSource({"false, 1, 1000", "true, 1, 100", "true, 150, 300", "true, 600, 1000"})
-    void a_slow_slice_ends_early_once_it_has_kept_up_with_the_writes(boolean isSlow, int putCount, int expectedCount) {
+    @CsvSource({
+        "FULL, false, 1, 1000",
+        "FULL, true, 1, 100",
+        "FULL, true, 150, 300",
+        "FULL, true, 600, 1000",
+        "IN_TURN, true, 1, 25",
+        "IN_TURN, true, 150, 300"
+    })
+    void a_slow_slice_ends_early_once_it_has_kept_up_with_the_writes(
+            UpkeepPace pace, boolean isSlow, int putCount, int expectedCount) {
         BareNode large = new BareNode();
-        var unused = new RevisionCompactor(large.context);
+        new RevisionCompactor(large.context).paceBy(() -> pace);
         large.start();
         large.put(2_500);
         large.apply(new Command.Compact(2_500));
@@ -218,8 +226,10 @@ class RevisionCompactorTest {
         large.put(2_500);
         large.apply(new Command.Compact(2_500));
 
-        for (int i = 0; i < 15; i++) {
-            large.put(10);
+        for (int i = 0; i < 6; i++) {
+            large.put(12);
+            large.clock.advanceMs(10);
+            large.put(13);
             large.clock.advanceMs(10);
         }
 
