@@ -181,8 +181,8 @@ final class WatchResponseQueue implements WatchSink {
     }
 
     /**
-     * There is room for one response of each watch. Otherwise, every write would make a client with many watches read the
-     * history. That does not hold for responses without events, because they reserve no memory.
+     * There is room for one response of each watch. Otherwise, every write would make a client with many watches read
+     * the history. That does not hold for responses without events, because they reserve no memory.
      */
     private boolean isFullByCount() {
         int count = size.get();
