@@ -2,7 +2,10 @@ package dev.binnacle.system.e2e.clients;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -17,8 +20,14 @@ final class Judge {
     /** The time in which a client may still do better, or worse, than its known limit. */
     private static final Duration GRACE = Duration.ofSeconds(1);
 
-    /** A client that waits between its attempts stays below a hundred. One that does not reaches thousands. */
-    private static final int SENDS_PER_SECOND_MAX = 250;
+    /**
+     * Go's client makes ten attempts a second for each stream, and the proxy has two. A client without pauses makes
+     * hundreds, but far fewer on a busy machine.
+     */
+    private static final int ATTEMPTS_PER_SECOND_MAX = 35;
+
+    /** The first pauses of a client are short, so it spins only if it is too quick in each of these seconds. */
+    private static final int SPINNING_SECONDS = 2;
 
     record Observation(Link link, Supplier<Outcome> current, Supplier<String> detail) {
         Outcome outcome() {
@@ -48,19 +57,30 @@ final class Judge {
         all.forEach(each -> record(subject, name, each, wanted));
     }
 
-    /** Measures one second in which the programs start nothing new. */
+    /** The programs must start nothing new meanwhile. */
     void expectNoSpinning(List<Link> links) throws InterruptedException {
-        List<Long> before = links.stream().map(Link::sentCount).toList();
-        Thread.sleep(1000);
-        for (int i = 0; i < links.size(); i++) {
-            long count = links.get(i).sentCount() - before.get(i);
-            Outcome outcome = count > SENDS_PER_SECOND_MAX ? Outcome.SPINS : Outcome.GOES_ON;
-            record(
-                    "traffic",
-                    "of a second",
-                    new Observation(links.get(i), () -> outcome, () -> count + " sends"),
-                    Set.of(Outcome.GOES_ON));
+        Map<Link, Long> tooQuick = tooQuickAmong(links);
+        for (int second = 1; second < SPINNING_SECONDS && !tooQuick.isEmpty(); second++) {
+            tooQuick = tooQuickAmong(tooQuick.keySet());
         }
+        for (Link link : links) {
+            Long rate = tooQuick.get(link);
+            Outcome outcome = rate == null ? Outcome.GOES_ON : Outcome.SPINS;
+            var observation = new Observation(link, () -> outcome, () -> rate + " attempts");
+            record("traffic", "of a second", observation, Set.of(Outcome.GOES_ON));
+        }
+    }
+
+    /** Measures one second, and returns the attempts of each client that has made too many. */
+    private static Map<Link, Long> tooQuickAmong(Collection<Link> links) throws InterruptedException {
+        Map<Link, Long> counts = new HashMap<>();
+        links.forEach(link -> counts.put(link, link.attemptCount()));
+        long startNs = System.nanoTime();
+        Thread.sleep(1000);
+        counts.replaceAll(
+                (link, before) -> Math.round((link.attemptCount() - before) * 1e9 / (System.nanoTime() - startNs)));
+        counts.values().removeIf(count -> count <= ATTEMPTS_PER_SECOND_MAX);
+        return counts;
     }
 
     private boolean isKnown(String subject, Observation observation, Outcome outcome) {

@@ -12,26 +12,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The way from one client to one member. It counts what the client sends, and can withhold what the member sends. */
+/** The way from one client to one member. It counts the client's calls, and can withhold what the member sends. */
 final class Link implements AutoCloseable {
     final Driver driver;
     private final TcpRelay relay;
     private final Optional<ManagedProcess> proxy;
     private final int port;
-    private final AtomicLong sentCount = new AtomicLong();
+    private final AtomicLong attemptCount = new AtomicLong();
     private volatile boolean isStalled;
 
     Link(Driver driver, Members members, int member, String etcd) throws Exception {
         this.driver = driver;
-        var route = new TcpRelay.Route(
-                new TcpRelay.Direction(bytes -> sentCount.incrementAndGet(), (size, readNs) -> true),
-                new TcpRelay.Direction(bytes -> {}, (size, readNs) -> awaitFlow()));
         relay = new TcpRelay(
-                new ServerSocket(0, 0, InetAddress.getLoopbackAddress()), members.port(member), caller -> route);
+                new ServerSocket(0, 0, InetAddress.getLoopbackAddress()), members.port(member), caller -> newRoute());
         port = driver.isBehindProxy() ? FreePort.next() : relay.port();
         proxy = driver.isBehindProxy()
                 ? Optional.of(startProxy(etcd, members.logOf("proxy-" + port)))
                 : Optional.empty();
+    }
+
+    private TcpRelay.Route newRoute() {
+        attemptCount.incrementAndGet();
+        return new TcpRelay.Route(
+                new TcpRelay.Direction(new CallCounter(attemptCount::incrementAndGet), (size, readNs) -> true),
+                new TcpRelay.Direction(bytes -> {}, (size, readNs) -> awaitFlow()));
     }
 
     private ManagedProcess startProxy(String etcd, Path log) throws Exception {
@@ -60,9 +64,9 @@ final class Link implements AutoCloseable {
         return "127.0.0.1:" + port;
     }
 
-    /** The number of times that data has arrived from the client. */
-    long sentCount() {
-        return sentCount.get();
+    /** The connections and calls that the client has begun. */
+    long attemptCount() {
+        return attemptCount.get();
     }
 
     void setStalled(boolean stalls) {
