@@ -18,7 +18,6 @@ import io.netty.handler.codec.http2.Http2FrameListener;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,11 +63,7 @@ final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
     }
 
     private boolean tryCount(Http2Stream stream, Http2Headers headers) {
-        int sizeBytes = 0;
-        for (Map.Entry<CharSequence, CharSequence> header : headers) {
-            sizeBytes += header.getKey().length() + header.getValue().length();
-        }
-        Runnable release = openCalls.tryOpen(headers.path(), sizeBytes);
+        Runnable release = openCalls.tryOpen(headers.path(), OpenCalls.sizeBytesOf(headers));
         if (release != null) {
             stream.setProperty(call, new OpenCall(headers.path(), release));
         }

@@ -4,6 +4,8 @@ import dev.binnacle.etcd.direct.CallReset;
 import dev.binnacle.etcd.direct.DirectCallHandler;
 import dev.binnacle.etcd.direct.DirectMethods;
 import dev.binnacle.etcd.direct.Http2CallReset;
+import dev.binnacle.etcd.memory.ClientConnection;
+import dev.binnacle.etcd.memory.MemoryAccount;
 import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.tls.AlertDelivery;
 import dev.binnacle.tls.ClientCommonName;
@@ -130,11 +132,14 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
         Http2CallReset callReset =
                 new Http2CallReset(grpcHandler, grpcHandler.decoder().frameListener(), directMethods.byteCounter());
         Attributes attributes = attributes(context, callReset);
-        GrpcRequestLimiter calls = new GrpcRequestLimiter(
+        MemoryAccount memory = httpService.requestMemory();
+        ClientConnection connection = ClientConnections.of(context.channel());
+        var limiter = new GrpcRequestLimiter(
                 grpcHandler,
                 new DirectCallHandler(grpcHandler, callReset, directMethods, attributes),
-                httpService.requestMemory(),
-                ClientConnections.of(context.channel()));
+                memory,
+                connection);
+        var calls = new EmptyStreamDelay(grpcHandler, limiter, memory.of(Share.CALLS), connection);
         grpcHandler.decoder().frameListener(calls);
         if (protocols != SharedPortNegotiator.PortProtocols.GRPC) {
             boolean handlesAllStreams = protocols == SharedPortNegotiator.PortProtocols.HTTP;

@@ -6,8 +6,10 @@ import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.etcd.refusal.Refusal;
 import io.grpc.Status;
+import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.util.AsciiString;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +21,7 @@ public final class OpenCalls {
     private static final int UNCOUNTED_BYTES = 8 << 10;
 
     /** Measured for a stream with a deadline, without its headers. */
-    private static final int CALL_BYTES = 2 << 10;
+    static final int CALL_BYTES = 2 << 10;
 
     private static final AsciiString WATCH = AsciiString.of("/etcdserverpb.Watch/Watch");
     private static final List<AsciiString> LASTING = List.of(
@@ -44,18 +46,30 @@ public final class OpenCalls {
         return groupOf(path).tryAdd(CALL_BYTES + headerBytes);
     }
 
+    static int sizeBytesOf(Http2Headers headers) {
+        int sizeBytes = 0;
+        for (Map.Entry<CharSequence, CharSequence> header : headers) {
+            sizeBytes += header.getKey().length() + header.getValue().length();
+        }
+        return sizeBytes;
+    }
+
+    static boolean isWatch(@Nullable CharSequence path) {
+        return WATCH.contentEquals(path);
+    }
+
     private Group groupOf(@Nullable CharSequence path) {
         for (AsciiString each : LASTING) {
             if (each.contentEquals(path)) {
                 return lasting;
             }
         }
-        return WATCH.contentEquals(path) ? watches : others;
+        return isWatch(path) ? watches : others;
     }
 
     /** For a call that {@link #tryOpen} has refused. */
     static Status refusalOf(@Nullable CharSequence path) {
-        return WATCH.contentEquals(path) ? Refusal.TOO_MANY_WATCHES.status() : overloadOf(path);
+        return isWatch(path) ? Refusal.TOO_MANY_WATCHES.status() : overloadOf(path);
     }
 
     static Status overloadOf(@Nullable CharSequence path) {
