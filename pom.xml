@@ -119,6 +119,8 @@
     <jvm.args.newer/>
     <!-- Most tests end before the optimizing compiler has saved the time that it takes. -->
     <jvm.args.compiler>-XX:TieredStopAtLevel=1</jvm.args.compiler>
+    <!-- In a virtual machine, the first use of small pages is slow. Only Linux knows this option. -->
+    <jvm.args.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</jvm.args.pages>
     <!-- A module may add its own, such as -Xmx. -->
     <jvm.args.module/>
     <!-- A module that ./binnacle runs sets this to false and gets its run-time jars in target/lib. -->
@@ -127,8 +129,6 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- Set this to true to build without the packages for users. -->
     <packages.skip>false</packages.skip>
-    <!-- Error Prone checks a module switches off, with its reason beside it. -->
-    <errorprone.module/>
   </properties>
 
   <dependencyManagement>
@@ -553,7 +553,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${jvm.args} ${jvm.args.newer} ${jvm.args.compiler} -XX:+UseSerialGC ${jvm.args.module}</argLine>
+            <argLine>${jvm.args} ${jvm.args.newer} ${jvm.args.compiler} ${jvm.args.pages} -XX:+UseSerialGC -XX:MetaspaceSize=256m ${jvm.args.module}</argLine>
             <includes>
               <include>**/*Test.java</include>
               <include>**/*Properties.java</include>
@@ -838,7 +838,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- The format, and Error Prone and NullAway, which triple the time of the compiler. CI builds with them. -->
+      <!-- The format, and Error Prone and NullAway, which triple the time of the compiler. -->
       <id>lint</id>
       <build>
         <plugins>
@@ -852,6 +852,25 @@
                 <goals>
                   <goal>check</goal>
                 </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <!-- For `impl/system-tests/run lint`, which collects the sources and the libraries. -->
+                <id>all-modules</id>
+                <configuration>
+                  <compileSourceRoots>${project.build.directory}/lint/sources</compileSourceRoots>
+                  <outputDirectory>${project.build.directory}/lint/classes</outputDirectory>
+                  <useIncrementalCompilation>false</useIncrementalCompilation>
+                  <compilerArgs combine.children="append">
+                    <arg>--class-path=${lint.libraries}</arg>
+                  </compilerArgs>
+                </configuration>
               </execution>
             </executions>
           </plugin>
@@ -873,7 +892,7 @@
                        EnumOrdinal: enums whose ordinal is written to files are documented and tested.
                        MissingSummary: the components of a record may be its whole documentation.
                        DoNotCallSuggester: an implementation may always throw. -->
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:DoNotCallSuggester:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true ${errorprone.module}</arg>
+                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:DoNotCallSuggester:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>

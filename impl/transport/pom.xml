@@ -12,11 +12,6 @@
   <name>Binnacle :: transport</name>
   <description>Messages between members</description>
 
-  <properties>
-    <!-- A failed Netty write or close closes its channel, which the channel's handlers notice. -->
-    <errorprone.module>-Xep:FutureReturnValueIgnored:OFF</errorprone.module>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.binnacle</groupId>

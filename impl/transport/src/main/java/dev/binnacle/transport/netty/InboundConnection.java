@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** A connection that another member opened. It receives messages and requests, and sends only responses. */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the channel, which its handlers notice
 final class InboundConnection extends FrameDecoder {
     private final TransportContext transportContext;
     private final PeerServer server;

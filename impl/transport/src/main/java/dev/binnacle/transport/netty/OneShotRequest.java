@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A single request on a connection of its own, to a member whose id is unknown. */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the channel, which its handlers notice
 final class OneShotRequest implements OutboundConnection.Listener {
     private final PendingRequest request;
     private final int pingIntervalMs;

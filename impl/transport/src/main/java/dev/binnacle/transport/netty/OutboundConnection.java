@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * A connection that this member opens to another one. Its listener is always notified with {@link Listener#onClosed},
  * exactly once. All methods run on the event loop.
  */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the channel, which its handlers notice
 final class OutboundConnection extends FrameDecoder {
     interface Listener {
         /** The other member has accepted the handshake. */

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Checks after the TLS handshake of an inbound connection that the names in the client's certificate match its address,
  * as etcd does. It buffers received data until then, and is finally replaced by a {@link PeerProtocolDetector}.
  */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the channel, which its handlers notice
 final class PeerAddressVerifier extends ByteToMessageDecoder {
     private final TransportContext transportContext;
     private final PeerServer server;

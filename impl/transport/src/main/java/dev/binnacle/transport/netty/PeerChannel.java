@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * buffers and flushes once. While the member is unreachable the queue accepts nothing: Raft sends again what is still
  * relevant.
  */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the channel, which its handlers notice
 final class PeerChannel implements OutboundConnection.Listener {
     enum Purpose {
         MESSAGES,

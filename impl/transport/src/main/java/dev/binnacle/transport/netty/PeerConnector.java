@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Opens connections to other members: DNS lookup, TCP, TLS and handshake. */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the channel, which its handlers notice
 final class PeerConnector {
     /** Frames beyond these limits stay in the queue of their {@link PeerChannel}, where they can still be dropped. */
     static final WriteBufferWaterMark WRITE_BUFFER_LIMITS = new WriteBufferWaterMark(1 << 20, 4 << 20);

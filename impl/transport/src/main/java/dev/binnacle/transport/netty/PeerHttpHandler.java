@@ -22,6 +22,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.timeout.IdleStateEvent;
 
 /** Answers HTTP/1.1 requests on the peer port, such as {@code GET /version}. */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the channel, which its handlers notice
 final class PeerHttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     private static final int BODY_BYTES_MAX = 1 << 20;
     private static final int HEADER_BYTES_MAX = 1 << 20; // as in etcd

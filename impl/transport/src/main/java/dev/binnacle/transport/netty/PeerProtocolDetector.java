@@ -15,6 +15,7 @@ import java.util.Set;
  * Recognizes the protocol of an inbound connection by its first four bytes: that of members, HTTP, or an unsupported
  * one.
  */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the channel, which its handlers notice
 final class PeerProtocolDetector extends ByteToMessageDecoder {
     private static final Set<String> HTTP_PREFIXES =
             Set.of("GET ", "HEAD", "POST", "PUT ", "DELE", "OPTI", "PATC", "TRAC", "CONN");

@@ -28,6 +28,7 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.TimeUnit;
 
 /** Listens on the peer port and accepts connections from other members and HTTP clients. */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the channel, which its handlers notice
 final class PeerServer {
     /** An inbound connection is closed when it has received nothing for this many idle timeouts. */
     private static final int IDLE_TIMEOUTS_MAX = 3;

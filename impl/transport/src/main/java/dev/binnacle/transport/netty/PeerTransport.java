@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Every frame has a checksum; an invalid frame closes only its own connection. All methods are thread-safe and,
  * except for {@link #start} and {@link #close}, do not block.
  */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the channel, which its handlers notice
 public final class PeerTransport implements Transport {
     private final TransportContext transportContext;
     private final EventLoopGroup group;

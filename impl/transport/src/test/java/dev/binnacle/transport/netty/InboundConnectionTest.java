@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A connection that member 2 opens to member 1, without a socket and under a clock that the test moves. */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write or close ends the channel, which its handlers notice
 class InboundConnectionTest {
     private final MockTicker clock = Ticker.newMockTicker();
     private final NotingHandler handler = new NotingHandler();
