@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the driver, which implements HTTP/2 itself, against a real gRPC server. */
@@ -83,6 +84,7 @@ class LoadDriverTest {
     }
 
     @Test
+    @Tag("full")
     void an_unanswered_request_fails_and_its_latency_lasts_to_the_end() throws IOException {
         keys.isSilent = true;
 

@@ -44,6 +44,7 @@ class CrashSystemTest {
     }
 
     @Test
+    @Tag("full")
     void a_killed_writer_leaves_whole_entries_and_every_durable_one() throws IOException {
         killWriter(3);
     }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +98,7 @@ class ExactStateTest {
         "86400, 60, true",
         "-45, 60, true"
     })
+    @Tag("full")
     void around_a_wrong_clock_each_time_is_exact_or_refused(long errorSeconds, int seconds, boolean hasTargetClock) {
         target = new TestTarget(time, hasTargetClock);
         TestStore store = production();

@@ -57,11 +57,13 @@ class RequestCountTest {
     }
 
     @Test
+    @Tag("full")
     void an_idle_cluster_sends_fewer_than_100_000_requests_a_month() {
         assertThat(print("idle, a month", run(Duration.ofDays(1), false))).isLessThan(100_000);
     }
 
     @Test
+    @Tag("full")
     void a_busy_cluster_sends_fewer_than_3_million_requests_a_month() {
         assertThat(print("busy, a month", run(Duration.ofHours(1), true))).isLessThan(3_000_000);
         assertThat(members).allMatch(member -> member.status().ageSeconds() <= 2);

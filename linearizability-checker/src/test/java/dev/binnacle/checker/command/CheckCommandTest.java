@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -248,6 +249,7 @@ class CheckCommandTest {
     }
 
     @Test
+    @Tag("full")
     void a_heap_that_is_too_small_is_undecided() throws Exception {
         Path history = directory.resolve("etcd.jsonl");
         EtcdHistoryGenerator.write(history, new EtcdHistoryGenerator.WorkloadOptions(5, 60_000, 10, 0, true, 1));

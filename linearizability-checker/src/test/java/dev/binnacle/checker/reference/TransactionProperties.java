@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /** Transactions get the verdict of the reference under every consistency model, in every format. */
 class TransactionProperties {
     @Property(tries = 1)
+    @Tag("full")
     void small_histories_of_lists_agree_with_the_reference(@ForAll Random random) {
         compareAll(random, "list-append");
     }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,6 +131,7 @@ class RunDirectoryTest {
                 "latency.hlog | Tag=put | Tag put | latency.hlog:4: expected Tag=NAME,start,length,max,histogram",
                 "latency.hlog | ,HISTFAAA | ,HISTFBBB | latency.hlog:4: the histogram is malformed",
             })
+    @Tag("full")
     void a_malformed_file_is_named_with_line_and_reason(String file, String from, String to, String message)
             throws IOException {
         Path malformed = campaign.resolve(file);

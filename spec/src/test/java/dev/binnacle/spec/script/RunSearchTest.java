@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 /** The catalogue of planted bugs runs this test on changed cores, and requires the explanation in its failure. */
 class RunSearchTest {
     @Test
+    @Tag("full")
     void no_run_of_the_core_fails() {
         assertNoFailure(RunSearch.find(300, line -> {}));
     }

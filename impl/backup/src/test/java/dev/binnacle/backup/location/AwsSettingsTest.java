@@ -17,6 +17,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,7 @@ class AwsSettingsTest {
     }
 
     @Test
+    @Tag("full")
     void a_private_authority_is_trusted_only_if_it_is_named()
             throws IOException, InterruptedException, GeneralSecurityException {
         FakeS3 server = server(privateCertificate());

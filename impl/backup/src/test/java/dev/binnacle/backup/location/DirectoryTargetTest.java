@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -176,6 +177,7 @@ class DirectoryTargetTest {
     }
 
     @Test
+    @Tag("full")
     void a_large_folder_is_listed_in_order_and_read_in_pages_of_32768_names() throws IOException {
         BackupTarget target = open();
         target.put("a", new byte[0]);
@@ -218,6 +220,7 @@ class DirectoryTargetTest {
     }
 
     @Test
+    @Tag("full")
     void a_folder_with_more_files_than_are_sorted_at_once_is_listed_in_order() throws IOException {
         Path file = Files.createFile(directory.resolve("file"));
         Files.createDirectory(root());

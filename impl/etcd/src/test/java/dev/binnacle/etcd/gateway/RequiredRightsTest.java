@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -109,6 +110,7 @@ class RequiredRightsTest {
 
     @ParameterizedTest
     @MethodSource("methods")
+    @Tag("full")
     void a_method_serves_exactly_those_who_have_its_right(Row row) throws IOException {
         for (String right : RIGHTS) {
             boolean isAllowed = RIGHTS.indexOf(right) >= RIGHTS.indexOf(row.right)

@@ -6,6 +6,7 @@ import dev.binnacle.seeds.Seeds;
 import dev.binnacle.seeds.TestSize;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,12 +34,14 @@ public final class GeneratedShapesTest {
 
     /** In these two, paused readers on eight connections took each part that another client's list had freed. */
     @Test
+    @Tag("full")
     void paused_readers_delay_another_list_only_once() throws ReflectiveOperationException {
         assertNoViolation(Seeds.fixed(111), Seeds.fixed(111));
         assertNoViolation(Seeds.fixed(180), Seeds.fixed(180));
     }
 
     @Test
+    @Tag("full")
     void a_stream_with_hundreds_of_watches_of_one_key_does_not_read_the_history_for_each_write()
             throws ReflectiveOperationException {
         assertNoViolation(Seeds.fixed(5182), Seeds.fixed(5182));

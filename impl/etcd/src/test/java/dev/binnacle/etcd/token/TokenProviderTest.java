@@ -33,6 +33,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -225,6 +226,7 @@ class TokenProviderTest {
     }
 
     @Test
+    @Tag("full")
     void invalid_keys_are_reported() throws IOException, GeneralSecurityException {
         Path privateFile = write("PRIVATE KEY", pair("RSA", "2048").getPrivate());
         Path otherPublicFile = write("PUBLIC KEY", pair("RSA", "1024").getPublic());

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WatchServiceTest {
@@ -87,6 +88,7 @@ class WatchServiceTest {
     }
 
     @Test
+    @Tag("full")
     void a_client_that_does_not_read_cannot_keep_the_memory_that_others_need() {
         ServerLimits defaults = ServerLimits.DEFAULT;
         ServerLimits limits = new ServerLimits(

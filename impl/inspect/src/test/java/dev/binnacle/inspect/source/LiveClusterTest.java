@@ -36,6 +36,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -197,6 +198,7 @@ class LiveClusterTest {
     }
 
     @Test
+    @Tag("full")
     void certificates_are_given_as_to_etcdctl() throws Exception {
         TestCertificateAuthority authority = new TestCertificateAuthority(directory, "authority");
         KeyPairFiles member = authority.sign("member");

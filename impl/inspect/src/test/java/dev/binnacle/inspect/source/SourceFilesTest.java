@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -119,6 +120,7 @@ class SourceFilesTest {
     }
 
     @Test
+    @Tag("full")
     void a_changed_byte_is_detected_anywhere() throws IOException {
         byte[] whole = Files.readAllBytes(snapshot());
         Random random = new Random(Seeds.of(18));

@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,6 +28,7 @@ class ChangingLinksTest {
     /** A few late runs are bad luck. The manual says how rare they must be. */
     @ParameterizedTest
     @CsvSource({"3, 0", "5, 1"})
+    @Tag("full")
     void a_healthy_majority_commits_in_time_after_any_earlier_faults(int voterCount, int latePerThousand) {
         List<Double> pauses = Seeds.stream(0, RUN_COUNT)
                 .mapToObj(seed -> longestPause(voterCount, seed))

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The start of {@code backup run}, with members whose first reads fail. */
@@ -99,6 +100,7 @@ class EtcdSourceTest {
     }
 
     @Test
+    @Tag("full")
     void the_third_timeout_ends_the_start_and_each_endpoint_is_named_once() throws IOException {
         String first = startMember(TIMEOUT, TIMEOUT, TIMEOUT);
         String second = startMember(TIMEOUT, TIMEOUT, TIMEOUT);

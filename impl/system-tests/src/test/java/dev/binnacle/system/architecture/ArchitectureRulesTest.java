@@ -12,12 +12,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compiles small classes that violate a rule, and checks that the rule finds them. */
+@Tag("full")
 class ArchitectureRulesTest {
     /** Opening all jars of the class path would take most of the time. */
     private static final String STORE_CLASSES =

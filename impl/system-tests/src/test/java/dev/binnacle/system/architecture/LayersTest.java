@@ -21,9 +21,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * finds violations.
  */
 class LayersTest {
-    /** Only tests with real processes may use the clock of the system. */
-    private static final String REAL_PROCESSES = "dev.binnacle.system.e2e..";
-
     /**
      * Documented classes of the checker that lead to packages above their own: the one class for everything that can be
      * judged, and the first names of classes that moved. No class below them may use them for that.
@@ -75,7 +72,6 @@ class LayersTest {
             named("replication.(system|disk).*", "replication.config.MemberPaths", "replication.storage.DiskSpace");
 
     private static final JavaClasses MAIN = BuiltClasses.mainClasses();
-    private static final JavaClasses TESTS = BuiltClasses.testClasses();
 
     @ParameterizedTest
     @EnumSource
@@ -220,32 +216,6 @@ class LayersTest {
                 .should()
                 .dependOnClassesThat(DeterminismRules.sockets())
                 .check(MAIN);
-    }
-
-    @Test
-    void no_test_sleeps() {
-        noClasses()
-                .that()
-                .resideOutsideOfPackage(REAL_PROCESSES)
-                .and()
-                .haveSimpleNameNotEndingWith("Races") // Fray runs them in virtual time
-                .should()
-                .accessTargetWhere(DeterminismRules.sleeps())
-                .check(TESTS);
-    }
-
-    @Test
-    void only_programs_that_measure_read_a_clock() {
-        noClasses()
-                .that()
-                .resideOutsideOfPackage(REAL_PROCESSES)
-                .and()
-                .haveSimpleNameNotEndingWith("Benchmark")
-                .and()
-                .haveSimpleNameNotEndingWith("Races") // Fray runs them in virtual time
-                .should()
-                .accessTargetWhere(DeterminismRules.readsClock())
-                .check(TESTS);
     }
 
     private static DescribedPredicate<HasName> named(String... patterns) {

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ class LogFormatTest {
     }
 
     @Test
+    @Tag("full")
     void a_power_loss_in_any_call_of_the_change_to_version_2_loses_nothing() throws IOException {
         boolean isComplete = false;
         for (int operations = 0; !isComplete; operations++) {

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,6 +73,7 @@ class RecordScannerTest {
     }
 
     @Test
+    @Tag("full")
     void a_record_is_found_at_any_position_in_the_read_chunks() throws IOException {
         byte[] first = payload(CHUNK_BYTES - 3 * RecordCodec.HEADER_BYTES);
         for (int gap = 0; gap < 4 * RecordCodec.HEADER_BYTES; gap += RecordCodec.ALIGNMENT_BYTES) {
