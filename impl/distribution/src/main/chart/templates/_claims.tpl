@@ -83,10 +83,14 @@ it is named after one of the new pods, as those of a former etcd are, and no oth
 
 {{/* Empty for the default class, and "-" for none. A global class is a default for new StatefulSets only. */}}
 {{- define "binnacle.storageClass" -}}
-{{- $class := (.Values.global).storageClass | default (.Values.global).defaultStorageClass | default "" -}}
+{{- $class := include "binnacle.globalStorageClass" . -}}
 {{- $installed := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "binnacle.name" .) -}}
 {{- range dig "spec" "volumeClaimTemplates" list $installed }}{{ $class = include "binnacle.classOf" . }}{{ end -}}
 {{- .Values.persistence.storageClass | default $class -}}
+{{- end -}}
+
+{{- define "binnacle.globalStorageClass" -}}
+{{- (.Values.global).storageClass | default (.Values.global).defaultStorageClass | default "" -}}
 {{- end -}}
 
 {{- define "binnacle.classOf" -}}
