@@ -12,6 +12,7 @@ tls:
   # TLS for clients and between members. Between members, it cannot be switched on or off later.
   enabled: false
   # A Secret with tls.crt, tls.key and ca.crt. Without one, the chart creates certificates that last ten years.
+  # It refuses that where it cannot see the cluster, as under Argo CD.
   # The certificate must be valid for servers and clients, and have the names of the Service for clients,
   # *.PEER_SERVICE.NAMESPACE.svc.cluster.local and localhost.
   existingSecret: ""

@@ -14,6 +14,29 @@
 {{- toYaml $tls -}}
 {{- end -}}
 
+{{/*
+Precedes whatever is random. Without a cluster, every lookup is empty, so a Secret that exists looks absent and would be
+replaced. With one, even a list without items is not empty. These two lookups need no right that the chart does not use.
+*/}}
+{{- define "binnacle.checkThatClusterIsVisible" -}}
+{{- $name := include "binnacle.name" . -}}
+{{- if not (lookup "apps/v1" "StatefulSet" .Release.Namespace $name) -}}
+  {{- if not (lookup "apps/v1" "StatefulSet" .Release.Namespace "") -}}
+    {{- fail (include "binnacle.waysToCertificates" (dict "secret" (print $name "-tls") "namespace" .Release.Namespace)) -}}
+  {{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{- define "binnacle.waysToCertificates" -}}
+the chart creates no certificates here: it cannot see whether the Secret {{ .secret }} exists, and a new authority would lock out all clients. These ways work:
+- Use helm install or helm upgrade, or let helm template see the cluster, with --dry-run=server --take-ownership.
+- Under Argo CD, set tls.existingSecret to a Secret of your own, such as one of cert-manager.
+- Or set tls.existingSecret={{ .secret }}. If an earlier run has created that Secret, first keep Argo CD from deleting it:
+    kubectl --namespace {{ .namespace }} annotate secret {{ .secret }} argocd.argoproj.io/sync-options=Prune=false
+  Otherwise create it once, with the present release name and values:
+    helm template ... --dry-run=server | kubectl create --selector binnacle.dev/certificates --filename -
+{{- end -}}
+
 {{/* The certificates of an entry of a Secret, as sorted lines of base64. */}}
 {{- define "binnacle.certificates" -}}
 {{- regexSplit "-----[A-Z]+-----" (b64dec . | nospace) -1 | compact | uniq | sortAlpha | join "\n" -}}

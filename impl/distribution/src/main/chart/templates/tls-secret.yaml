@@ -6,11 +6,15 @@ metadata:
   name: {{ $name }}-tls
   namespace: {{ .Release.Namespace | quote }}
   labels: {{- include "binnacle.labels" . | nindent 4 }}
-  annotations: {helm.sh/resource-policy: keep} # as the volumes are, because clients trust its authority
+    binnacle.dev/certificates: generated
+  annotations: # it stays as the volumes do, because clients trust its authority
+    helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false
 type: kubernetes.io/tls
 {{- with lookup "v1" "Secret" .Release.Namespace (print $name "-tls") }}
 data: {{ toJson .data }}
 {{- else }}
+{{- include "binnacle.checkThatClusterIsVisible" . }}
 {{- $hosts := list }}
 {{- range until 5 }}
   {{- $hosts = append $hosts (printf "%s-%d.%s" $name . (include "binnacle.peerDomain" $)) }}
