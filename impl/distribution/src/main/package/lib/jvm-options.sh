@@ -31,12 +31,9 @@ find_data_dir() { # arguments of the member
     data_dir=${data_dir:-${member_name:-default}.etcd}
     [ -f "$config_file" ] && [ -r "$config_file" ] || return 0
     # Only the plainest line is read here, which saves the start of a JVM. The member's own parser reads all else.
-    while IFS= read -r line; do
-        case $line in
-            'data-dir: '*[!/A-Za-z0-9._-]*) ;;
-            'data-dir: /'*) data_dir=${line#* } && return 0 ;;
-        esac
-    done <"$config_file"
+    # The shell itself would read a byte at a time, which takes long in a large file.
+    data_dir=$(LC_ALL=C sed -n '\,^data-dir: /[/A-Za-z0-9._-]*$,{s/^data-dir: //p;q;}' <"$config_file") || data_dir=
+    [ -z "$data_dir" ] || return 0
     data_dir=$(run_class dev.binnacle.server.DataDirQuery "$config_file" 2>/dev/null) || data_dir=
 }
 

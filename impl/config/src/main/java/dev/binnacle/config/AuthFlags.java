@@ -4,6 +4,8 @@ import dev.binnacle.config.MemberConfig.AuthSettings;
 import dev.binnacle.config.MemberConfig.AuthSettings.SignedTokens;
 import dev.binnacle.etcd.auth.PasswordHasher;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +20,7 @@ final class AuthFlags {
     private static final int BCRYPT_COST_MIN = 4;
     private static final int BCRYPT_COST_MAX = 31;
     private static final int BCRYPT_COST_DEFAULT = 10;
+    private static final int PASSWORD_FILE_BYTES_MAX = 1 << 20;
     private static final String SIMPLE = "simple";
     private static final String JWT = "jwt";
     private static final List<String> OPTIONS = List.of("sign-method", "pub-key", "priv-key", "ttl");
@@ -39,9 +42,7 @@ final class AuthFlags {
         String file = values.text("root-password-file");
         String password;
         try {
-            password = file.isEmpty()
-                    ? values.text("root-password")
-                    : Files.readString(Path.of(file)).replaceFirst("[\\r\\n]+\\z", "");
+            password = file.isEmpty() ? values.text("root-password") : readPassword(Path.of(file));
         } catch (IOException e) {
             throw ConfigException.invalid("--root-password-file: cannot read " + file + " ("
                     + e.getClass().getSimpleName() + ")");
@@ -53,6 +54,24 @@ final class AuthFlags {
             throw ConfigException.invalid("the password of root is longer than " + PasswordHasher.BYTES_MAX + " bytes");
         }
         return password;
+    }
+
+    private static String readPassword(Path file) throws IOException, ConfigException {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(PASSWORD_FILE_BYTES_MAX + 1);
+            if (bytes.length > PASSWORD_FILE_BYTES_MAX) {
+                throw ConfigException.invalid("--root-password-file: " + file + " is larger than the limit of "
+                        + (PASSWORD_FILE_BYTES_MAX >> 20) + " MiB");
+            }
+            int length = bytes.length;
+            while (length > 0 && (bytes[length - 1] == '\n' || bytes[length - 1] == '\r')) {
+                length--;
+            }
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes, 0, length))
+                    .toString();
+        }
     }
 
     /** Returns nothing for simple tokens. */

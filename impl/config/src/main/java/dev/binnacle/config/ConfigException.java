@@ -13,7 +13,7 @@ public final class ConfigException extends Exception {
     private final int exitCode;
 
     public ConfigException(int exitCode, String message) {
-        super(message);
+        super(InvisibleCharacters.pointedOutIn(message));
         this.exitCode = exitCode;
     }
 

@@ -36,7 +36,7 @@ public final class ConfigLoader {
         String file = fileFlag.isEmpty() ? environment.getOrDefault(FILE_VARIABLE, "") : fileFlag;
         FlagValues values = file.isEmpty()
                 ? new FlagValues(normalized(mergeEnvironment(flags, environment, warnings)), false)
-                : new FlagValues(normalized(readFile(Path.of(file), flags, environment, warnings)), true);
+                : readFile(Path.of(file), flags, environment, warnings);
         MemberConfig config = MemberConfigBuilder.build(values, warnings);
         if (file.isEmpty()) {
             rejectV2Bootstrap(flags, config);
@@ -58,7 +58,7 @@ public final class ConfigLoader {
         }
     }
 
-    private static Map<String, String> readFile(
+    private static FlagValues readFile(
             Path file, Map<String, String> flags, Map<String, String> environment, List<String> warnings)
             throws ConfigException {
         boolean hasVariables = FlagTable.FLAGS.all().stream()
@@ -68,7 +68,8 @@ public final class ConfigLoader {
         if (hasVariables || flags.keySet().stream().anyMatch(name -> !name.equals("config-file"))) {
             warnings.add("a config file is given: all other flags and variables are ignored");
         }
-        Map<String, String> values = new HashMap<>(YamlSource.read(file, warnings));
+        YamlSource.FileSettings settings = YamlSource.read(file, warnings);
+        Map<String, String> values = new HashMap<>(settings.values());
         // Ignoring these would leave a new store open to all.
         for (String name : List.of("root-password", "root-password-file")) {
             String value = flags.getOrDefault(
@@ -77,7 +78,7 @@ public final class ConfigLoader {
                 values.putIfAbsent(name, value);
             }
         }
-        return values;
+        return new FlagValues(normalized(values), true, settings.formerTokens());
     }
 
     private static Map<String, String> mergeEnvironment(

@@ -1,26 +1,26 @@
 package dev.binnacle.config;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.math.BigDecimal;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
-import org.yaml.snakeyaml.error.MarkedYAMLException;
-import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.DumperOptions.FlowStyle;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * The config file: YAML or JSON with the names of flags as keys, except for those in {@link #KEYS}. Durations are text
- * or, as etcd writes them, nanoseconds. The file may have a byte order mark and then be in UTF-16.
+ * The settings of a config file, with the names of flags as keys, except for those in {@link #KEYS}. Text counts as it
+ * was typed; numbers and booleans may have any notation of YAML. Durations are text or, as etcd writes them,
+ * nanoseconds.
  */
 final class YamlSource {
     /** Keys within maps, and their flags. */
@@ -37,12 +37,28 @@ final class YamlSource {
                     "The certificate of the discovery service must be valid for the host of its endpoint.",
             "discovery-config.client.auth.token", "A member logs in with username and password."));
 
+    /** Flags of text that may also be a number. */
+    private static final Set<String> COUNTS =
+            Set.of("auto-compaction-retention", "backup-keep-daily", "backup-keep-weekly", "backup-keep-monthly");
+
+    /** Flags of text in which square brackets are characters like any other. */
+    private static final Set<String> SECRETS = Set.of("root-password", "discovery-password");
+
     private final Path file;
+    private final ConfigDocument document;
     private final List<String> warnings;
     private final Map<String, String> values = new HashMap<>();
+    private final FormerReadings formerReadings = new FormerReadings();
 
-    private YamlSource(Path file, List<String> warnings) {
+    /**
+     * @param values by the name of their flag
+     * @param formerTokens see {@link FormerReadings#tokens}
+     */
+    record FileSettings(Map<String, String> values, List<String> formerTokens) {}
+
+    private YamlSource(Path file, List<String> warnings) throws ConfigException {
         this.file = file;
+        this.document = ConfigDocument.read(file);
         this.warnings = warnings;
     }
 
@@ -82,76 +98,92 @@ final class YamlSource {
         return keys;
     }
 
-    /**
-     * Returns the values by the name of their flag.
-     *
-     * @param warnings receives the keys that are unknown and therefore ignored, as in etcd
-     */
-    static Map<String, String> read(Path file, List<String> warnings) throws ConfigException {
+    /** @param warnings receives the keys that are unknown and therefore ignored, as in etcd */
+    static FileSettings read(Path file, List<String> warnings) throws ConfigException {
         YamlSource source = new YamlSource(file, warnings);
-        try (InputStream in = Files.newInputStream(file)) {
-            Object document = new Yaml(new SafeConstructor(new LoaderOptions())).load(in);
-            if (document instanceof Map<?, ?> map) {
-                source.putAll("", map);
-            } else if (document != null) {
-                throw source.invalid("it is not a map of settings; write one 'flag-name: value' per line");
-            }
-            return source.values;
-        } catch (MarkedYAMLException e) {
-            String line = e.getProblemMark() == null
-                    ? ""
-                    : " in line " + (e.getProblemMark().getLine() + 1);
-            throw source.invalid("not YAML: " + e.getProblem() + line);
-        } catch (YAMLException e) {
-            throw source.invalid("not YAML: "
-                    + String.valueOf(e.getMessage()).lines().findFirst().orElse("unreadable"));
-        } catch (NoSuchFileException e) {
-            throw source.invalid("there is no such file");
-        } catch (IOException e) {
-            throw source.invalid("cannot read it (" + e.getMessage() + ")");
+        source.putAll("", source.document.settings());
+        source.formerReadings.applyTo(source.values, warnings);
+        return new FileSettings(source.values, source.formerReadings.tokens());
+    }
+
+    private void putAll(String prefix, List<NodeTuple> entries) throws ConfigException {
+        for (NodeTuple each : entries) {
+            put(prefix + document.typed(each.getKeyNode()).toLowerCase(Locale.ROOT), each.getValueNode());
         }
     }
 
-    private ConfigException invalid(String reason) {
-        return ConfigException.invalid("error loading config file " + file + ": " + reason);
-    }
-
-    private void putAll(String prefix, Map<?, ?> map) throws ConfigException {
-        for (Map.Entry<?, ?> each : map.entrySet()) {
-            put(prefix + String.valueOf(each.getKey()).toLowerCase(Locale.ROOT), each.getValue());
-        }
-    }
-
-    private void put(String key, @Nullable Object value) throws ConfigException {
+    private void put(String key, Node value) throws ConfigException {
         boolean isSection = KEYS.keySet().stream().anyMatch(known -> known.startsWith(key + "."));
         String name = KEYS.getOrDefault(key, key);
-        if (value == null || value.equals("")) {
+        boolean isNull = value.getTag().equals(Tag.NULL);
+        if (isNull && name.equals("root-password")) {
+            warnings.add("root-password in " + file + " has no value. A password that YAML takes for a comment, an"
+                    + " anchor or null, such as #a, &a or ~, needs quotes");
+        }
+        if (isNull || (value instanceof ScalarNode scalar && scalar.getValue().isEmpty())) {
             return; // as if the key was not there
         }
-        if (isSection && value instanceof Map<?, ?> map) {
-            putAll(key + ".", map);
+        if (isSection && value instanceof MappingNode map) {
+            putAll(key + ".", document.entriesOf(map));
         } else if (isSection) {
-            throw invalid(key + " has no keys of its own, such as cert-file; write them indented below it");
+            throw document.malformed(key + " has no keys of its own, such as cert-file; write them indented below it");
         } else if (KEYS_WITHOUT_EFFECT.containsKey(key)) {
             warnings.add("the key " + key + " has no effect: " + KEYS_WITHOUT_EFFECT.get(key));
         } else if (FlagTable.FLAGS.contains(name)) {
             values.put(name, text(FlagTable.FLAGS.get(name), value));
         } else {
-            warnings.add("unknown key " + key + " in " + file + " is ignored");
+            warnings.add(InvisibleCharacters.pointedOutIn("unknown key " + key + " in " + file + " is ignored"));
         }
     }
 
-    private static String text(Flag flag, Object value) {
-        if (value instanceof List<?> list) {
-            return String.join(",", list.stream().map(String::valueOf).toList());
+    private String text(Flag flag, Node value) throws ConfigException {
+        if (value instanceof SequenceNode list) {
+            return listText(flag, list);
         }
-        boolean isBareDuration = flag.resolved().kind() == Flag.Kind.DURATION && value instanceof Number;
-        // Helm writes large whole numbers as in 8e+09.
-        String text = value instanceof Double number
-                        && Double.isFinite(number)
-                        && flag.resolved().kind() != Flag.Kind.TEXT
+        String typed = document.typed(value);
+        if (!(value instanceof ScalarNode scalar)) {
+            return typed;
+        }
+        Object reading = document.valueOf(scalar);
+        return switch (flag.resolved().kind()) {
+            case BOOL, INT, SIZE, ANYTHING, ALIAS -> plain(reading);
+            case DURATION -> plain(reading) + (reading instanceof Number ? "ns" : "");
+            case CHOICE, URLS -> typed;
+            case TEXT, LIST -> {
+                if (COUNTS.contains(flag.resolved().name())) {
+                    yield reading instanceof Number ? plain(reading) : typed;
+                }
+                formerReadings.add(flag.name(), typed, reading);
+                yield typed;
+            }
+        };
+    }
+
+    private String listText(Flag flag, SequenceNode list) throws ConfigException {
+        List<String> items = new ArrayList<>();
+        List<String> readings = new ArrayList<>();
+        for (Node item : list.getValue()) {
+            if (!(item instanceof ScalarNode scalar)) {
+                if (flag.hasNoEffect() || SECRETS.contains(flag.name())) {
+                    return document.typed(list);
+                }
+                throw document.malformed(flag.name() + " has a list or a map within its list, in line "
+                        + ConfigDocument.lineOf(item) + "; put text with brackets or colons in quotes");
+            }
+            items.add(scalar.getValue());
+            readings.add(String.valueOf(document.valueOf(scalar)));
+        }
+        String typed = SECRETS.contains(flag.name()) && list.getFlowStyle() == FlowStyle.FLOW
+                ? document.typed(list)
+                : String.join(",", items);
+        formerReadings.add(flag.name(), typed, String.join(",", readings));
+        return typed;
+    }
+
+    /** Helm writes large whole numbers as in 8e+09. */
+    private static String plain(Object value) {
+        return value instanceof Double number && Double.isFinite(number)
                 ? BigDecimal.valueOf(number).stripTrailingZeros().toPlainString()
-                : String.valueOf(value);
-        return isBareDuration ? text + "ns" : text;
+                : value.toString();
     }
 }

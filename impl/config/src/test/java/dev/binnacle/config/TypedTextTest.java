@@ -1,0 +1,226 @@
+package dev.binnacle.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.binnacle.config.ConfigLoader.LoadedConfig;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A config file as people write it, and as earlier releases have read it. */
+class TypedTextTest {
+    @TempDir
+    Path directory = Path.of("set by JUnit");
+
+    private LoadedConfig load(String yaml) throws IOException, ConfigException {
+        return load(Files.writeString(directory.resolve("member.yaml"), yaml));
+    }
+
+    private static LoadedConfig load(Path file) throws ConfigException {
+        return ConfigLoader.load(Map.of("config-file", file.toString()), Map.of());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "01234567",
+                "0x1F",
+                "0x_",
+                "1_000",
+                "+1",
+                "1.10",
+                "1e3",
+                "12e45678",
+                ".inf",
+                "1:30",
+                "no",
+                "On",
+                "TRUE",
+                "2027-01-03",
+                "2027-01-03T10:00:00Z",
+                "2027-13-45",
+                "123456789012345678901234567890",
+                "{a}"
+            })
+    void text_counts_as_it_was_typed(String text) throws IOException, ConfigException {
+        MemberConfig config = load("""
+                        name: TEXT
+                        initial-cluster-token: TEXT
+                        root-password: TEXT
+                        peer-transport-security:
+                          allowed-cn:
+                          - TEXT
+                        """.replace("- TEXT", text.startsWith("{") ? "- '{a}'" : "- TEXT")
+                        .replace("TEXT", text))
+                .config();
+
+        assertThat(config.cluster().memberName()).isEqualTo(text);
+        assertThat(config.directories().dataDir()).hasToString(text + ".etcd");
+        assertThat(config.cluster().token()).isEqualTo(text);
+        assertThat(config.auth().rootPassword()).isEqualTo(text);
+        assertThat(config.peerTls().trust().allowedCommonNames()).containsExactly(text);
+    }
+
+    @Test
+    void a_password_keeps_its_brackets_and_is_in_no_warning() throws IOException, ConfigException {
+        assertThat(load("root-password: [a, b]").config().auth().rootPassword()).isEqualTo("[a, b]");
+        assertThat(load("root-password: 01234567").warnings())
+                .singleElement()
+                .asString()
+                .contains("keeps the changed password")
+                .doesNotContain("1234567", "342391");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"#secret", "&secret", "~"})
+    void a_password_that_yaml_drops_gives_a_warning(String text) throws IOException, ConfigException {
+        assertThat(load("root-password: " + text).warnings())
+                .singleElement()
+                .asString()
+                .contains("needs quotes");
+    }
+
+    @Test
+    void numbers_and_booleans_keep_the_notations_of_yaml() throws IOException, ConfigException {
+        LoadedConfig loaded = load("""
+                <<: {heartbeat-interval: 0x10, election-timeout: 2_000}
+                pre-vote: no
+                auto-compaction-mode: revision
+                auto-compaction-retention: 1e+06
+                """);
+
+        assertThat(loaded.config().timing().heartbeatMs()).isEqualTo(16);
+        assertThat(loaded.config().timing().electionMs()).isEqualTo(2_000);
+        assertThat(loaded.config().timing().usesPreVote()).isFalse();
+        assertThat(loaded.config().autoCompaction())
+                .isEqualTo(new MemberConfig.AutoCompactionSettings(false, 0, 1_000_000));
+        assertThat(loaded.warnings()).isEmpty();
+    }
+
+    private List<String> formerTokens(String token) throws IOException, ConfigException {
+        return load("initial-cluster-token: " + token)
+                .config()
+                .replica()
+                .cluster()
+                .formerTokens();
+    }
+
+    @Test
+    void only_a_token_that_earlier_releases_have_changed_has_former_readings() throws IOException, ConfigException {
+        assertThat(formerTokens("0123")).containsExactly("83");
+        assertThat(formerTokens("'0123'")).isEmpty();
+        assertThat(formerTokens("123")).isEmpty();
+    }
+
+    @Test
+    void a_date_has_a_former_reading_for_each_time_zone() throws IOException, ConfigException {
+        assertThat(formerTokens("2027-01-03"))
+                .contains(
+                        "Sun Jan 03 00:00:00 UTC 2027",
+                        "Sun Jan 03 00:00:00 GMT 2027",
+                        "Sun Jan 03 01:00:00 CET 2027",
+                        "Sun Jan 03 01:00:00 GMT+01:00 2027",
+                        "Sat Jan 02 16:00:00 PST 2027");
+    }
+
+    @Test
+    void a_name_stays_changed_if_the_initial_cluster_has_only_that() throws IOException, ConfigException {
+        String file = "name: 007\ninitial-cluster: %s=http://localhost:2380";
+
+        assertThat(load(file.formatted("7")).config().cluster().memberName()).isEqualTo("7");
+        assertThat(load(file.formatted("007")).config().cluster().memberName()).isEqualTo("007");
+    }
+
+    /** The readings are relative paths in real files. Absolute ones keep the test out of the working directory. */
+    private String dataDirFor(String flag) {
+        FormerReadings readings = new FormerReadings();
+        readings.add(flag, directory + "/007", directory + "/7");
+        Map<String, String> values = new HashMap<>(Map.of(flag, directory + "/007"));
+        readings.applyTo(values, new ArrayList<>());
+        return values.getOrDefault("data-dir", "default").replace(directory + "/", "");
+    }
+
+    @Test
+    void a_data_dir_that_an_earlier_release_has_named_stays_in_use() throws IOException {
+        assertThat(dataDirFor("data-dir")).isEqualTo("007");
+
+        Files.createDirectory(directory.resolve("7"));
+        assertThat(dataDirFor("data-dir")).as("an emptied volume").isEqualTo("7");
+
+        Files.createDirectories(directory.resolve("007/member"));
+        assertThat(dataDirFor("data-dir")).as("the only one with data").isEqualTo("007");
+
+        Files.createDirectory(directory.resolve("7/member"));
+        assertThat(dataDirFor("data-dir")).as("as in the earlier release").isEqualTo("7");
+    }
+
+    @Test
+    void so_does_one_that_it_has_derived_from_the_name() throws IOException {
+        assertThat(dataDirFor("name")).isEqualTo("default");
+
+        Files.createDirectories(directory.resolve("7.etcd/member"));
+        assertThat(dataDirFor("name")).isEqualTo("7.etcd");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"name: a\n---", "---\nname: a\n---\n# end\n", "---\n---\nname: a\n...\n", "name: a\r\n---\r\n"})
+    void empty_documents_around_the_settings_are_ignored(String yaml) throws IOException, ConfigException {
+        assertThat(load(yaml).config().cluster().memberName()).isEqualTo("a");
+    }
+
+    @Test
+    void a_second_document_with_settings_is_refused() {
+        assertThatThrownBy(() -> load("name: a\n---\nname: b\n"))
+                .hasMessageContaining("a second document begins in line 3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "name:\u00a0a",
+                "name:\u00a0a\ndata-dir: b",
+                "data-dir: b\nname:\u00a0a\nwal-dir: c",
+                "snapshot-count: 10\u00a0000",
+                "pre-vote: true\u202f",
+                "listen-peer-urls: \u00a0http://127.0.0.1:2380"
+            })
+    void a_refusal_names_a_non_breaking_space(String yaml) {
+        assertThatThrownBy(() -> load(yaml)).hasMessageContaining("a non-breaking space (U+");
+    }
+
+    @Test
+    void so_does_the_warning_of_an_unknown_key() throws IOException, ConfigException {
+        assertThat(load("client-transport-security:\n\u00a0\u00a0cert-file: a").warnings())
+                .singleElement()
+                .asString()
+                .contains("unknown key", "a non-breaking space (U+00A0)");
+    }
+
+    @Test
+    void a_refusal_names_the_encoding() throws IOException {
+        Path file = Files.writeString(directory.resolve("latin"), "name: späti", StandardCharsets.ISO_8859_1);
+
+        assertThatThrownBy(() -> load(file)).hasMessageContaining("not text in UTF-8");
+    }
+
+    @Test
+    void a_refusal_of_a_huge_file_names_the_limit() throws IOException {
+        assertThatThrownBy(() -> load("#".repeat(ConfigDocument.SIZE_BYTES_MAX + 1)))
+                .hasMessageContaining("the limit of 16 MiB");
+        assertThatThrownBy(() -> load("name: " + "a".repeat(ConfigDocument.CHARACTERS_MAX)))
+                .hasMessageContaining("the limit of 3145728 characters");
+        Path password = Files.write(directory.resolve("password"), new byte[2 << 20]);
+        assertThatThrownBy(() -> load("root-password-file: " + password)).hasMessageContaining("the limit of 1 MiB");
+    }
+}
