@@ -1,6 +1,7 @@
 package dev.binnacle.history;
 
 import dev.binnacle.history.input.EscapedText;
+import dev.binnacle.history.input.LineLimit;
 import dev.binnacle.history.input.Numbers;
 import dev.binnacle.history.input.SmallMap;
 import dev.binnacle.history.input.TextCache;
@@ -28,6 +29,7 @@ public final class JsonReader {
 
     private final InputStream in;
     private final byte[] buffer = new byte[BUFFER_BYTES];
+    private final LineLimit lineLimit = new LineLimit();
     private int position;
     private int limit;
     private int current;
@@ -67,6 +69,7 @@ public final class JsonReader {
     public Optional<Object> next() throws IOException {
         skipBetweenValues();
         valueLine = line;
+        lineLimit.startOperation();
         boolean isAtEnd = current == END || (isInArray && current == ']');
         return isAtEnd ? Optional.empty() : Optional.of(value());
     }
@@ -174,6 +177,9 @@ public final class JsonReader {
                 throw new IOException("the input ends in a string");
             }
             if (length == text.length) {
+                if (length >= LineLimit.BYTES_MAX) {
+                    throw LineLimit.exceeded("a string");
+                }
                 text = Arrays.copyOf(text, length * 2);
             }
             text[length++] = (byte) current;
@@ -291,7 +297,7 @@ public final class JsonReader {
         if (isPartOfDecimal()) {
             return decimal(isNegative, text.toString());
         }
-        BigInteger number = new BigInteger(text.toString());
+        BigInteger number = new BigInteger(shortEnough(text));
         if (number.bitLength() <= Long.SIZE) {
             return isNegative ? -number.longValue() : number.longValue();
         }
@@ -308,11 +314,18 @@ public final class JsonReader {
             text.append((char) current);
             advance();
         }
-        Object number = Numbers.parse(text.toString());
+        Object number = Numbers.parse(shortEnough(text));
         if (number == null) {
             throw new IOException("'" + text + "' is not a number");
         }
         return number;
+    }
+
+    private static String shortEnough(StringBuilder number) throws IOException {
+        if (number.length() > Numbers.DIGITS_MAX) {
+            throw new IOException("a number exceeds the limit of " + Numbers.DIGITS_MAX + " digits");
+        }
+        return number.toString();
     }
 
     private IOException unexpected(String wanted) {
@@ -331,6 +344,7 @@ public final class JsonReader {
             line++;
         }
         if (position == limit) {
+            lineLimit.count(limit, line);
             limit = in.read(buffer, 0, buffer.length);
             position = 0;
             if (limit <= 0) {

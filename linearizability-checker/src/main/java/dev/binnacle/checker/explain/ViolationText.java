@@ -132,14 +132,19 @@ final class ViolationText<S> {
     private String failedValue() {
         return new FailedWrites<>(part, operation)
                 .ofReturnedValue()
-                .map(call -> "It returned the value of " + describe(call))
+                .map(suspect -> "It returned the value of " + describe(suspect))
                 .orElse("");
     }
 
-    private String describe(FailedCall call) {
+    private String describe(FailedWrites.Suspect suspect) {
+        FailedCall call = suspect.call();
         return "'" + shorten(call.shape().call()) + "' by " + history.clientName(call)
                 + (call.line() > 0 ? " in line " + call.line() : "")
-                + ". That call is reported as failed; if it may have taken effect, record its outcome as unknown.";
+                + (suspect.isEnough()
+                        ? ". That call is reported as failed; if it may have taken effect, record its outcome as"
+                                + " unknown."
+                        : ". That call and others are reported as failed; if they may have taken effect, record their"
+                                + " outcomes as unknown.");
     }
 
     /** A register that nobody wrote may have had the value from the start. */
@@ -214,7 +219,7 @@ final class ViolationText<S> {
         }
         String needed = "It needed the state " + shorten(specification.describe(wanted));
         if (!isWritten) {
-            Optional<FailedCall> failed = new FailedWrites<>(part, operation).leadingTo(wanted);
+            Optional<FailedWrites.Suspect> failed = new FailedWrites<>(part, operation).leadingTo(wanted);
             if (failed.isPresent()) {
                 return needed + ", which is the effect of " + describe(failed.get());
             }

@@ -9,7 +9,7 @@ final class AbsenceObservations {
 
     private final Map<String, SortedRevisions> byKey = new HashMap<>();
 
-    void add(String key, int revision) {
+    void add(String key, long revision) {
         byKey.computeIfAbsent(key, each -> new SortedRevisions()).add(revision);
     }
 
@@ -23,12 +23,12 @@ final class AbsenceObservations {
     }
 
     /**
-     * Returns the first revision at or after {@code revision} at which the key was absent, {@code Integer.MAX_VALUE} if
+     * Returns the first revision at or after {@code revision} at which the key was absent, {@code Long.MAX_VALUE} if
      * there is none.
      */
-    int firstFrom(String key, int revision) {
+    long firstFrom(String key, long revision) {
         SortedRevisions revisions = of(key);
         int index = revisions.firstAfter(revision - 1);
-        return index == revisions.size() ? Integer.MAX_VALUE : revisions.get(index);
+        return index == revisions.size() ? Long.MAX_VALUE : revisions.get(index);
     }
 }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * The possible writers of a gap, a revision that no response claims: writes without a response, revocations, and
@@ -32,7 +32,7 @@ final class GapCandidates {
     private final Map<String, IndeterminateWrites> writesOfKey = new HashMap<>(); // writes of only this key
     private final List<Integer> otherWrites = new ArrayList<>(); // of several keys, or with a lease
     private final Map<KeyAndValue, List<Integer>> unknownPuts = new HashMap<>();
-    private final Map<Integer, List<Integer>> revokesAt = new HashMap<>();
+    private final Map<Long, List<Integer>> revokesAt = new HashMap<>();
     private final GapWriters writers;
     private final int[] expiries;
     private final Leases leases;
@@ -57,7 +57,7 @@ final class GapCandidates {
                 indexPuts(operation, txn);
             } else if (operations.kind(operation) == EtcdOperations.OperationKind.REVOKE) {
                 revokesAt
-                        .computeIfAbsent((int) operations.revision(operation), each -> new ArrayList<>())
+                        .computeIfAbsent(operations.revision(operation), each -> new ArrayList<>())
                         .add(operation);
             }
         }
@@ -96,15 +96,15 @@ final class GapCandidates {
         }
     }
 
-    private int[] unobservedGaps() {
-        return IntStream.rangeClosed(claims.first() + 1, claims.last())
+    private long[] unobservedGaps() {
+        return LongStream.rangeClosed(claims.first() + 1, claims.last())
                 .filter(revision -> claims.writer(revision) == RevisionClaims.NONE
                         && !evidence.isObserved(revision)
                         && evidence.deletedAt(revision).isEmpty())
                 .toArray();
     }
 
-    private boolean isPossible(GapPlan.MissingChange missing, int revision) {
+    private boolean isPossible(GapPlan.MissingChange missing, long revision) {
         IndeterminateWrites writes = writesOfKey.get(missing.key());
         return writes != null
                 && !operations.isLeased(missing.key())
@@ -136,7 +136,7 @@ final class GapCandidates {
     }
 
     /** Returns the successful revocations whose response has the revision. */
-    List<Integer> revokesAt(int revision) {
+    List<Integer> revokesAt(long revision) {
         return revokesAt.getOrDefault(revision, List.of());
     }
 
@@ -162,7 +162,7 @@ final class GapCandidates {
      * Returns the candidates to try first, for the state just before the gap: those for the change that the plan has
      * there, or else a change that no response restricts, or else all.
      */
-    CandidateSelection select(int gap, EtcdState state) {
+    CandidateSelection select(long gap, EtcdState state) {
         if (evidence.isObserved(gap) || revokesAt.containsKey(gap)) {
             return new CandidateSelection(all(gap, state), false);
         }
@@ -176,7 +176,7 @@ final class GapCandidates {
                 : new CandidateSelection(planned, true);
     }
 
-    private int[] planned(int gap, EtcdState state, GapPlan.MissingChange missing) {
+    private int[] planned(long gap, EtcdState state, GapPlan.MissingChange missing) {
         List<GapCandidate> found = new ArrayList<>();
         IndeterminateWrites writes = writesOfKey.get(missing.key());
         if (writes != null) {
@@ -188,11 +188,11 @@ final class GapCandidates {
     }
 
     /** Starts with another key at each gap, so that no key runs out of writes early. */
-    private CandidateSelection unconstrained(int gap, EtcdState state) {
+    private CandidateSelection unconstrained(long gap, EtcdState state) {
         List<GapCandidate> found = new ArrayList<>();
         int examined = 0;
         for (int turn = 0; turn < keysWritten.size(); turn++) {
-            String key = keysWritten.get((gap + turn) % keysWritten.size());
+            String key = keysWritten.get(Math.floorMod(gap + turn, keysWritten.size()));
             addPossibleWrites(gap, state, key, Objects.requireNonNull(writesOfKey.get(key)), found);
             for (; examined < found.size(); examined++) {
                 if (found.get(examined).latestRevision == GapEvidence.ChangeConstraint.UNCONSTRAINED.latestRevision()) {
@@ -204,7 +204,7 @@ final class GapCandidates {
     }
 
     /** Returns all candidates in order of preference, for the state just before the gap. */
-    int[] all(int gap, EtcdState state) {
+    int[] all(long gap, EtcdState state) {
         List<GapCandidate> found = new ArrayList<>();
         for (int revoke : revokesAt(gap)) {
             addIfPossible(gap, state, revoke, found);
@@ -224,7 +224,7 @@ final class GapCandidates {
         return sortedIds(found);
     }
 
-    private int[] withOtherWriters(int gap, EtcdState state, List<GapCandidate> found) {
+    private int[] withOtherWriters(long gap, EtcdState state, List<GapCandidate> found) {
         for (int operation : otherWrites) {
             addIfPossible(gap, state, operation, found);
         }
@@ -238,13 +238,13 @@ final class GapCandidates {
     }
 
     private static int[] sortedIds(List<GapCandidate> found) {
-        found.sort(Comparator.comparingInt(GapCandidate::latestRevision));
+        found.sort(Comparator.comparingLong(GapCandidate::latestRevision));
         return found.stream().mapToInt(GapCandidate::id).toArray();
     }
 
     /** Writes that compare the revision of the key come first, because they fail after its next change. */
     private void addPossibleWrites(
-            int gap, EtcdState state, String key, IndeterminateWrites writes, List<GapCandidate> found) {
+            long gap, EtcdState state, String key, IndeterminateWrites writes, List<GapCandidate> found) {
         if (!evidence.isObserved(gap) && evidence.isUnchanged(key, gap)) {
             return;
         }
@@ -262,9 +262,9 @@ final class GapCandidates {
      * A possible writer, and the latest revision at which its change can have happened; those without a limit come
      * last.
      */
-    private record GapCandidate(int id, int latestRevision) {}
+    private record GapCandidate(int id, long latestRevision) {}
 
-    private OptionalInt firstUnused(int gap, List<Integer> group) {
+    private OptionalInt firstUnused(long gap, List<Integer> group) {
         for (int operation : group) {
             if (operations.callNs(operation) > claims.deadlineNs(gap)) {
                 break;
@@ -276,7 +276,7 @@ final class GapCandidates {
         return OptionalInt.empty();
     }
 
-    private void addIfPossible(int gap, EtcdState state, int candidate, List<GapCandidate> found) {
+    private void addIfPossible(long gap, EtcdState state, int candidate, List<GapCandidate> found) {
         operations.budget().requireTime();
         boolean isAvailable =
                 candidate < 0 || (!isUsed[candidate] && operations.callNs(candidate) <= claims.deadlineNs(gap));
@@ -298,17 +298,17 @@ final class GapCandidates {
     }
 
     /** A required transaction that compares a revision succeeds only until the next change of the key. */
-    private int expiry(int gap, int candidate, GapEvidence.ChangeConstraint constraint) {
+    private long expiry(long gap, int candidate, GapEvidence.ChangeConstraint constraint) {
         boolean isRequired = constraint.need() == GapEvidence.ChangeNeed.REQUIRED && candidate >= 0;
         if (isRequired
                 && operations.request(candidate) instanceof Txn txn
                 && !txn.compares().isEmpty()) {
             return evidence.nextKnownChange(txn.compares().get(0).key(), gap);
         }
-        return Integer.MAX_VALUE;
+        return Long.MAX_VALUE;
     }
 
-    private boolean leasesMayExist(int gap, List<KeyChange> changes) {
+    private boolean leasesMayExist(long gap, List<KeyChange> changes) {
         for (KeyChange change : changes) {
             KeyValue after = change.after();
             if (after != null && after.lease() != 0) {
@@ -321,7 +321,7 @@ final class GapCandidates {
         return true;
     }
 
-    private boolean explains(int gap, List<KeyChange> changes) {
+    private boolean explains(long gap, List<KeyChange> changes) {
         if (!evidence.canChange(gap, changes.size())) {
             return false;
         }
@@ -349,9 +349,9 @@ final class GapCandidates {
     }
 
     /** Returns the strictest constraint on any of the changes. */
-    private GapEvidence.ChangeConstraint strictestConstraint(int gap, List<KeyChange> changes) {
+    private GapEvidence.ChangeConstraint strictestConstraint(long gap, List<KeyChange> changes) {
         GapEvidence.ChangeConstraint strictest =
-                new GapEvidence.ChangeConstraint(GapEvidence.ChangeNeed.UNKNOWN, Integer.MAX_VALUE);
+                new GapEvidence.ChangeConstraint(GapEvidence.ChangeNeed.UNKNOWN, Long.MAX_VALUE);
         for (KeyChange change : changes) {
             GapEvidence.ChangeConstraint constraint = evidence.constraint(change, gap);
             if (constraint.need() == GapEvidence.ChangeNeed.IMPOSSIBLE && !evidence.isObserved(gap)) {
@@ -362,7 +362,7 @@ final class GapCandidates {
         return strictest;
     }
 
-    String describe(int gap) {
+    String describe(long gap) {
         List<KeyValue> observed = evidence.observedAt(gap);
         return observed.isEmpty() ? "" : " Responses show these keys from that revision: " + observed + ".";
     }

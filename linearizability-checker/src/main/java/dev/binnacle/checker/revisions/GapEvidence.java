@@ -24,17 +24,17 @@ import org.jspecify.annotations.Nullable;
  * key. With both, nearly every gap has only one possible writer.
  */
 final class GapEvidence {
-    private final Map<Integer, List<KeyValue>> observedAtGap = new HashMap<>();
-    private final Map<Integer, List<String>> deletedAtGap = new HashMap<>();
-    private final Map<Integer, String> putAtGap = new HashMap<>();
-    private final Map<Integer, Set<String>> allChangedKeysAtGap = new HashMap<>(); // from watches of all keys
-    private final Map<String, Set<Integer>> gapsOfValue = new HashMap<>(); // by key, zero character and value
+    private final Map<Long, List<KeyValue>> observedAtGap = new HashMap<>();
+    private final Map<Long, List<String>> deletedAtGap = new HashMap<>();
+    private final Map<Long, String> putAtGap = new HashMap<>();
+    private final Map<Long, Set<String>> allChangedKeysAtGap = new HashMap<>(); // from watches of all keys
+    private final Map<String, Set<Long>> gapsOfValue = new HashMap<>(); // by key, zero character and value
     private final Map<String, KeyChanges> changesOfKey = new HashMap<>(); // by key
     private final String[] keyOfVersion; // by revision: the key whose version is known
     private final long[] versionAt; // by revision
     private final long[] createAt; // by revision
     private final String[] unchangedKey; // by revision: a key that changed there
-    private final int[] unchangedUntil; // by revision: that key did not change again up to here
+    private final long[] unchangedUntil; // by revision: that key did not change again up to here
     private final AbsenceObservations absences = new AbsenceObservations();
     private final SortedRevisions rangeDeleteRevisions = new SortedRevisions();
     private final List<Delete> rangeDeletes = new ArrayList<>(); // deletes of several keys, at rangeDeleteRevisions
@@ -48,7 +48,7 @@ final class GapEvidence {
         versionAt = new long[revisions];
         createAt = new long[revisions];
         unchangedKey = new String[revisions];
-        unchangedUntil = new int[revisions];
+        unchangedUntil = new long[revisions];
         Arrays.fill(keyOfVersion, "");
         Arrays.fill(unchangedKey, "");
     }
@@ -75,7 +75,7 @@ final class GapEvidence {
         EtcdResponse response = Objects.requireNonNull(operations.response(operation));
         // The response to a write shows the state before it.
         boolean isWrite = operations.kind(operation) == EtcdOperations.OperationKind.WRITE;
-        int before = (int) operations.stateRevision(operation) - (isWrite ? 1 : 0);
+        long before = operations.stateRevision(operation) - (isWrite ? 1 : 0);
         boolean isSingle = request instanceof EtcdRequest.Range range
                 && range.end().equals(EtcdRequest.SINGLE)
                 && range.selection().equals(EtcdRequest.Selection.ALL);
@@ -98,7 +98,7 @@ final class GapEvidence {
         }
     }
 
-    private void addTransaction(Txn txn, boolean succeeded, boolean isWrite, int before) {
+    private void addTransaction(Txn txn, boolean succeeded, boolean isWrite, long before) {
         for (Step step : succeeded ? txn.success() : txn.failure()) {
             if (!isWrite && step instanceof Delete delete && delete.end().equals(EtcdRequest.SINGLE)) {
                 absences.add(delete.key(), before);
@@ -116,14 +116,14 @@ final class GapEvidence {
 
     /** A successful compare and a create revision show that the key was put at that revision, but not its value. */
     private void addPut(String key, long revision) {
-        boolean isGap = claims.isNew(revision) && claims.writer((int) revision) == RevisionClaims.NONE;
+        boolean isGap = claims.isNew(revision) && claims.writer(revision) == RevisionClaims.NONE;
         if (isGap) {
-            putAtGap.put((int) revision, key);
+            putAtGap.put(revision, key);
         }
     }
 
     /** Records that the key changed at {@code mod} and not again up to {@code until}. */
-    private void addUnchangedInterval(String key, long mod, int until) {
+    private void addUnchangedInterval(String key, long mod, long until) {
         if (claims.isNew(mod)
                 && (unchangedKey[claims.slot(mod)].isEmpty() || unchangedKey[claims.slot(mod)].equals(key))) {
             unchangedKey[claims.slot(mod)] = key;
@@ -141,11 +141,9 @@ final class GapEvidence {
                 if (previous != null) {
                     addKeyValue(previous);
                     addUnchangedInterval(
-                            previous.key(),
-                            previous.mod(),
-                            (int) event.keyValue().mod() - 1);
+                            previous.key(), previous.mod(), event.keyValue().mod() - 1);
                 }
-                int revision = gapRevision(event.keyValue());
+                long revision = gapRevision(event.keyValue());
                 if (revision > 0 && watch.coversAllKeys()) {
                     allChangedKeysAtGap
                             .computeIfAbsent(revision, each -> new HashSet<>())
@@ -176,7 +174,7 @@ final class GapEvidence {
             }
         }
         addPut(observed.key(), observed.create());
-        int revision = gapRevision(observed);
+        long revision = gapRevision(observed);
         if (revision > 0) {
             List<KeyValue> all = observedAtGap.computeIfAbsent(revision, each -> new ArrayList<>(1));
             gapsOfValue
@@ -195,9 +193,9 @@ final class GapEvidence {
     }
 
     /** Returns the revision of the change if it is a gap, otherwise 0. */
-    private int gapRevision(KeyValue observed) {
-        boolean isGap = claims.isNew(observed.mod()) && claims.writer((int) observed.mod()) == RevisionClaims.NONE;
-        return isGap ? (int) observed.mod() : 0;
+    private long gapRevision(KeyValue observed) {
+        boolean isGap = claims.isNew(observed.mod()) && claims.writer(observed.mod()) == RevisionClaims.NONE;
+        return isGap ? observed.mod() : 0;
     }
 
     private static boolean mayDelete(@Nullable EtcdRequest request) {
@@ -208,7 +206,7 @@ final class GapEvidence {
     }
 
     private void collectChanges(EtcdOperations operations) {
-        for (int revision = claims.first() + 1; revision <= claims.last(); revision++) {
+        for (long revision = claims.first() + 1; revision <= claims.last(); revision++) {
             int writer = claims.writer(revision);
             String singlePutKey = writer == RevisionClaims.NONE ? null : operations.singlePutKey(writer);
             if (singlePutKey != null) {
@@ -221,7 +219,7 @@ final class GapEvidence {
         }
     }
 
-    private void collectGapChanges(int revision) {
+    private void collectGapChanges(long revision) {
         for (KeyValue observed : observedAt(revision)) {
             addChange(observed.key(), revision, false);
         }
@@ -231,7 +229,7 @@ final class GapEvidence {
         deletedAt(revision).forEach(key -> addChange(key, revision, true));
     }
 
-    private void collectTransactionChanges(int revision, Txn txn, EtcdResponse response) {
+    private void collectTransactionChanges(long revision, Txn txn, EtcdResponse response) {
         List<Step> steps = response.succeeded() ? txn.success() : txn.failure();
         for (int index = 0; index < steps.size(); index++) {
             boolean hasDeleted = index < response.results().size()
@@ -250,15 +248,15 @@ final class GapEvidence {
         }
     }
 
-    private void addChange(String key, int revision, boolean isDelete) {
+    private void addChange(String key, long revision, boolean isDelete) {
         boolean isVersionKnown = keyOfVersion[claims.slot(revision)].equals(key);
         changesOfKey
                 .computeIfAbsent(key, each -> new KeyChanges())
                 .add(
                         revision,
                         isDelete,
-                        isVersionKnown ? (int) versionAt[claims.slot(revision)] : 0,
-                        (int) createAt[claims.slot(revision)],
+                        isVersionKnown ? versionAt[claims.slot(revision)] : 0,
+                        createAt[claims.slot(revision)],
                         unchangedKey[claims.slot(revision)].equals(key) ? unchangedUntil[claims.slot(revision)] : 0);
     }
 
@@ -273,7 +271,7 @@ final class GapEvidence {
     }
 
     /** Whether a delete of several keys covered the key after one revision and up to another. */
-    boolean mayBeRangeDeleted(String key, int after, int until) {
+    boolean mayBeRangeDeleted(String key, long after, long until) {
         for (int index = rangeDeleteRevisions.firstAfter(after);
                 index < rangeDeletes.size() && rangeDeleteRevisions.get(index) <= until;
                 index++) {
@@ -285,28 +283,28 @@ final class GapEvidence {
         return false;
     }
 
-    List<KeyValue> observedAt(int gap) {
+    List<KeyValue> observedAt(long gap) {
         return observedAtGap.getOrDefault(gap, List.of());
     }
 
     /** Whether a response shows a put at the gap. */
-    boolean isObserved(int gap) {
+    boolean isObserved(long gap) {
         return observedAtGap.containsKey(gap) || putAtGap.containsKey(gap);
     }
 
     /** Returns the key that was put at a gap, or an empty string if it is not known. */
-    String putAt(int gap) {
+    String putAt(long gap) {
         return putAtGap.getOrDefault(gap, "");
     }
 
-    List<String> deletedAt(int gap) {
+    List<String> deletedAt(long gap) {
         return deletedAtGap.getOrDefault(gap, List.of());
     }
 
     /**
      * Whether a change of {@code keyCount} keys can have created the gap. A watch of all keys shows the exact number.
      */
-    boolean canChange(int gap, int keyCount) {
+    boolean canChange(long gap, int keyCount) {
         Set<String> all = allChangedKeysAtGap.get(gap);
         return all == null || all.size() == keyCount;
     }
@@ -327,36 +325,36 @@ final class GapEvidence {
      * @param latestRevision for a required change: the latest revision at which it can have happened; for others a
      *     preference, smaller first
      */
-    record ChangeConstraint(ChangeNeed need, int latestRevision) {
-        static final ChangeConstraint UNCONSTRAINED = new ChangeConstraint(ChangeNeed.UNKNOWN, Integer.MAX_VALUE - 1);
-        private static final ChangeConstraint UNLIKELY = new ChangeConstraint(ChangeNeed.UNKNOWN, Integer.MAX_VALUE);
+    record ChangeConstraint(ChangeNeed need, long latestRevision) {
+        static final ChangeConstraint UNCONSTRAINED = new ChangeConstraint(ChangeNeed.UNKNOWN, Long.MAX_VALUE - 1);
+        private static final ChangeConstraint UNLIKELY = new ChangeConstraint(ChangeNeed.UNKNOWN, Long.MAX_VALUE);
         private static final ChangeConstraint IMPOSSIBLE_CHANGE =
-                new ChangeConstraint(ChangeNeed.IMPOSSIBLE, Integer.MAX_VALUE);
+                new ChangeConstraint(ChangeNeed.IMPOSSIBLE, Long.MAX_VALUE);
     }
 
     /** Whether the key certainly did not change at the gap. */
-    boolean isUnchanged(String key, int gap) {
+    boolean isUnchanged(String key, long gap) {
         KeyChanges changes = keyChanges(key);
         return changes.isUnchanged(changes.firstAfter(gap) - 1, gap);
     }
 
     /** Derives the constraint from the next put of the key whose version and create revision are known. */
-    ChangeConstraint constraint(EtcdState.KeyChange change, int gap) {
+    ChangeConstraint constraint(EtcdState.KeyChange change, long gap) {
         KeyChanges changes = keyChanges(change.key());
         int next = changes.firstAfter(gap);
         if (changes.isUnchanged(next - 1, gap)) {
             return ChangeConstraint.IMPOSSIBLE_CHANGE;
         }
-        int absent = absences.firstFrom(change.key(), gap);
+        long absent = absences.firstFrom(change.key(), gap);
         if (absent < changes.revision(next)) {
             // The key is absent before its next known change: a delete is required, a put unlikely.
             return change.after() == null
                     ? new ChangeConstraint(ChangeNeed.REQUIRED, absent)
                     : ChangeConstraint.UNLIKELY;
         }
-        int latestPossible = gap + 1; // after this revision the key is known to be unchanged
+        long latestPossible = gap + 1; // after this revision the key is known to be unchanged
         for (int index = next; index < changes.size() && !changes.isDelete(index); index++) {
-            int revision = changes.revision(index);
+            long revision = changes.revision(index);
             boolean isUnchanged = index > next && changes.isUnchanged(index - 1, revision - 1);
             latestPossible = isUnchanged ? latestPossible : revision;
             if (changes.version(index) > 0) {
@@ -374,7 +372,7 @@ final class GapEvidence {
 
     private ChangeConstraint putConstraint(EtcdState.KeyChange change, KeyChanges changes, int index, int known) {
         KeyValue after = Objects.requireNonNull(change.after());
-        int create = changes.create(index);
+        long create = changes.create(index);
         if (change.before() == null && create > after.create()) {
             return hasUnknownDelete
                     ? ChangeConstraint.UNLIKELY
@@ -389,7 +387,7 @@ final class GapEvidence {
                 : ChangeConstraint.IMPOSSIBLE_CHANGE;
     }
 
-    private static ChangeConstraint deleteConstraint(EtcdState.KeyChange change, int create, int gap) {
+    private static ChangeConstraint deleteConstraint(EtcdState.KeyChange change, long create, long gap) {
         if (create == KeyValue.UNSEEN) {
             return ChangeConstraint.UNCONSTRAINED;
         }
@@ -401,7 +399,7 @@ final class GapEvidence {
     }
 
     /** Returns the revision of the next known change of the key after the gap. */
-    int nextKnownChange(String key, int gap) {
+    long nextKnownChange(String key, long gap) {
         KeyChanges changes = keyChanges(key);
         return changes.revision(changes.firstAfter(gap));
     }
@@ -417,9 +415,9 @@ final class GapEvidence {
     }
 
     /** Returns the last revision up to {@code limit} at which the key is known to have changed, 0 if there is none. */
-    int lastKnownChange(String key, long limit) {
+    long lastKnownChange(String key, long limit) {
         KeyChanges changes = keyChanges(key);
-        int after = changes.firstAfter((int) Math.min(limit, Integer.MAX_VALUE));
+        int after = changes.firstAfter(limit);
         return after == 0 ? 0 : changes.revision(after - 1);
     }
 }

@@ -26,23 +26,23 @@ final class GapPlan {
     private static final int SPARE_GAPS = 200;
 
     private final GapEvidence evidence;
-    private final int[] gaps; // revisions without a writer and without information
-    private final BiPredicate<MissingChange, Integer> isPossible;
+    private final long[] gaps; // revisions without a writer and without information
+    private final BiPredicate<MissingChange, Long> isPossible;
     private final List<MissingChange> missingChanges = new ArrayList<>();
-    private final Map<Integer, MissingChange> byRevision = new HashMap<>();
+    private final Map<Long, MissingChange> byRevision = new HashMap<>();
 
     // The position in the changes of the current key.
     private String key = "";
     private boolean exists;
-    private int knownUntil = 1; // the revision of the latest known state of the key
-    private int create; // create and version are valid if the key exists
-    private int version;
+    private long knownUntil = 1; // the revision of the latest known state of the key
+    private long create; // create and version are valid if the key exists
+    private long version;
     private int puts; // known puts since knownUntil
-    private int lastPut;
-    private final List<int[]> unchangedIntervals =
+    private long lastPut;
+    private final List<long[]> unchangedIntervals =
             new ArrayList<>(); // intervals since knownUntil in which the key did not change
 
-    private GapPlan(GapEvidence evidence, int[] gaps, BiPredicate<MissingChange, Integer> isPossible) {
+    private GapPlan(GapEvidence evidence, long[] gaps, BiPredicate<MissingChange, Long> isPossible) {
         this.evidence = evidence;
         this.gaps = gaps;
         this.isPossible = isPossible;
@@ -56,7 +56,7 @@ final class GapPlan {
      * @param isPossible whether such a write may have created the revision
      */
     static GapPlan of(
-            List<String> keys, GapEvidence evidence, int[] gaps, BiPredicate<MissingChange, Integer> isPossible) {
+            List<String> keys, GapEvidence evidence, long[] gaps, BiPredicate<MissingChange, Long> isPossible) {
         GapPlan plan = new GapPlan(evidence, gaps, isPossible);
         for (String key : gaps.length == 0 ? List.<String>of() : keys) {
             plan.collectMissing(key, evidence.keyChanges(key), evidence.absences(key));
@@ -67,7 +67,7 @@ final class GapPlan {
 
     /** Returns the change assigned to a gap, {@code null} if there is none. */
     @Nullable
-    MissingChange at(int revision) {
+    MissingChange at(long revision) {
         return byRevision.get(revision);
     }
 
@@ -76,7 +76,7 @@ final class GapPlan {
         setKnownState(false, 1);
         int absence = 0;
         for (int change = 0; change <= changes.size(); change++) {
-            int revision = changes.revision(change);
+            long revision = changes.revision(change);
             while (absence < absences.size() && absences.get(absence) < revision) {
                 onAbsence(absences.get(absence++));
             }
@@ -88,7 +88,7 @@ final class GapPlan {
         }
     }
 
-    private void setKnownState(boolean isPresent, int until) {
+    private void setKnownState(boolean isPresent, long until) {
         exists = isPresent;
         knownUntil = until;
         puts = 0;
@@ -96,14 +96,14 @@ final class GapPlan {
         unchangedIntervals.clear();
     }
 
-    private void onAbsence(int revision) {
+    private void onAbsence(long revision) {
         if ((exists || puts > 0) && !evidence.mayBeRangeDeleted(key, lastPut, revision)) {
             addMissing(false, lastPut, revision, 1);
         }
         setKnownState(false, revision);
     }
 
-    private void onDelete(int revision) {
+    private void onDelete(long revision) {
         if (!exists && puts == 0) {
             addMissing(true, knownUntil, revision - 1, 1);
         }
@@ -111,11 +111,11 @@ final class GapPlan {
     }
 
     private void onPut(KeyChanges changes, int index) {
-        int revision = changes.revision(index);
+        long revision = changes.revision(index);
         if (changes.version(index) == 0 || changes.create(index) <= 0) {
             puts++;
             lastPut = revision;
-            unchangedIntervals.add(new int[] {revision, changes.unchangedUntil(index)});
+            unchangedIntervals.add(new long[] {revision, changes.unchangedUntil(index)});
             return;
         }
         if (changes.create(index) == revision) {
@@ -129,7 +129,7 @@ final class GapPlan {
     }
 
     /** Adds {@code count} missing changes after one revision and up to another. */
-    private void addMissing(boolean isPut, int after, int until, int count) {
+    private void addMissing(boolean isPut, long after, long until, long count) {
         if (count <= 0) {
             return;
         }
@@ -137,9 +137,9 @@ final class GapPlan {
         List<Integer> possible = new ArrayList<>();
         MissingChange kind = new MissingChange(key, isPut, new int[0]);
         for (int gap = start < 0 ? -start - 1 : start;
-                gap < gaps.length && gaps[gap] <= until && possible.size() < count + SPARE_GAPS;
+                gap < gaps.length && gaps[gap] <= until && possible.size() - SPARE_GAPS < count;
                 gap++) {
-            int revision = gaps[gap];
+            long revision = gaps[gap];
             boolean isUnchanged =
                     unchangedIntervals.stream().anyMatch(each -> revision > each[0] && revision <= each[1]);
             if (!isUnchanged && isPossible.test(kind, revision)) {

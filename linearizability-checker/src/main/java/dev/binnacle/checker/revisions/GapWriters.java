@@ -43,9 +43,9 @@ final class GapWriters {
     }
 
     /** Adds to a finding about the state of a revision the writers that the replay has chosen for the latest gaps. */
-    EtcdFinding withAssumptions(EtcdFinding finding, RevisionClaims claims, int revision) {
+    EtcdFinding withAssumptions(EtcdFinding finding, RevisionClaims claims, long revision) {
         List<String> lines = new ArrayList<>();
-        for (int each = revision; each > claims.first() && lines.size() <= SHOWN_MAX; each--) {
+        for (long each = revision; each > claims.first() && lines.size() <= SHOWN_MAX; each--) {
             if (claims.claimedWriter(each) == RevisionClaims.NONE) {
                 lines.add(
                         lines.size() == SHOWN_MAX

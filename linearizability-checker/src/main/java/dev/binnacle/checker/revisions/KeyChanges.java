@@ -13,7 +13,7 @@ final class KeyChanges {
     private static final int WIDTH = 4;
 
     private final SortedRevisions revisions = new SortedRevisions();
-    private int[] rows = new int[8 * WIDTH];
+    private long[] rows = new long[8 * WIDTH];
 
     /**
      * Adds the next change.
@@ -22,7 +22,7 @@ final class KeyChanges {
      * @param create the create revision; valid only with a version
      * @param unchangedUntil the key did not change again up to this revision; 0 if unknown
      */
-    void add(int revision, boolean isDelete, int version, int create, int unchangedUntil) {
+    void add(long revision, boolean isDelete, long version, long create, long unchangedUntil) {
         int offset = revisions.size() * WIDTH;
         if (offset == rows.length) {
             rows = Arrays.copyOf(rows, 2 * offset);
@@ -39,33 +39,33 @@ final class KeyChanges {
     }
 
     /** Returns the index of the first change after the revision, {@link #size} if there is none. */
-    int firstAfter(int revision) {
+    int firstAfter(long revision) {
         return revisions.firstAfter(revision);
     }
 
-    /** Returns {@code Integer.MAX_VALUE} for the index after the last change. */
-    int revision(int index) {
-        return index == size() ? Integer.MAX_VALUE : revisions.get(index);
+    /** Returns {@code Long.MAX_VALUE} for the index after the last change. */
+    long revision(int index) {
+        return index == size() ? Long.MAX_VALUE : revisions.get(index);
     }
 
     boolean isDelete(int index) {
         return rows[index * WIDTH] == 1;
     }
 
-    int version(int index) {
+    long version(int index) {
         return rows[index * WIDTH + 1];
     }
 
-    int create(int index) {
+    long create(int index) {
         return rows[index * WIDTH + 2];
     }
 
-    int unchangedUntil(int index) {
+    long unchangedUntil(int index) {
         return rows[index * WIDTH + 3];
     }
 
     /** Whether the key did not change after this change and up to the revision; false for index -1. */
-    boolean isUnchanged(int index, int until) {
+    boolean isUnchanged(int index, long until) {
         return index >= 0 && unchangedUntil(index) >= until;
     }
 }

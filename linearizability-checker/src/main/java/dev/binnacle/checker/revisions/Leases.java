@@ -38,12 +38,12 @@ final class Leases {
         }
 
         /** Whether a put at the revision can have attached a key. */
-        boolean mayAttachAt(int revision) {
+        boolean mayAttachAt(long revision) {
             return isGrantedOnce() ? grantedAt < revision && revision <= revokedAt : existsAtStart || !grants.isEmpty();
         }
 
         /** Whether the expiry of the lease can have created the revision. */
-        boolean mayExpireAt(int revision) {
+        boolean mayExpireAt(long revision) {
             return !isGrantedOnce() || (revokes.isEmpty() && lastPutAt < revision);
         }
     }

@@ -35,7 +35,7 @@ final class OrderedRequests {
     private final List<Runnable> undo = new ArrayList<>();
     private final List<Integer> order = new ArrayList<>(); // operations, also those without a response
     private final boolean[] isOrdered; // by operation
-    private int revision;
+    private long revision;
     private long compacted = -1;
     private long firstDigest;
     private long secondDigest;
@@ -73,7 +73,7 @@ final class OrderedRequests {
 
     OrderedRequests(EtcdOperations operations) {
         this.operations = operations;
-        this.revision = (int) operations.initial().revision();
+        this.revision = operations.initial().revision();
         existingLeases.addAll(operations.initial().leases());
         this.isOrdered = new boolean[operations.size()];
         this.operationOf = IntStream.range(0, operations.size())
@@ -153,12 +153,12 @@ final class OrderedRequests {
         return order;
     }
 
-    int revision() {
+    long revision() {
         return revision;
     }
 
     void nextRevision(int writer) {
-        long fact = (long) ++revision << Integer.SIZE ^ Integer.toUnsignedLong(writer);
+        long fact = ++revision << Integer.SIZE ^ Integer.toUnsignedLong(writer);
         toggle(WRITER, fact);
         onUndo(() -> {
             revision--;

@@ -110,12 +110,12 @@ final class RealTimeRules {
     private Optional<EtcdFinding> checkFutureError(int operation, Range range) {
         boolean existed = range.at() >= claims.first()
                 && range.at() <= claims.last()
-                && claims.deadlineNs((int) range.at()) < operations.callNs(operation);
+                && claims.deadlineNs(range.at()) < operations.callNs(operation);
         return existed && !range.isSerializable()
                 ? Optional.of(EtcdFinding.violation(
                         "REFUSED_AS_FUTURE",
                         operations.describe(operation) + " failed because the revision did not exist yet, but a"
-                                + " response had shown it by " + EventPlace.time(claims.deadlineNs((int) range.at()))
+                                + " response had shown it by " + EventPlace.time(claims.deadlineNs(range.at()))
                                 + ".",
                         operation))
                 : Optional.empty();

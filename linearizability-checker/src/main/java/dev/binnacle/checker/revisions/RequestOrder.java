@@ -61,7 +61,7 @@ final class RequestOrder {
     private final List<Integer> unansweredCompactions = new ArrayList<>();
     private final NavigableSet<Long> compactedRevisions = new TreeSet<>(); // of the compactions that succeeded
     private final Set<OrderedRequests.Fingerprint> deadEnds = new HashSet<>();
-    private int furthestRevision = 1;
+    private long furthestRevision = 1;
     private int longest = -1;
     private int blocked; // an operation that could not follow the longest order
 
@@ -100,10 +100,10 @@ final class RequestOrder {
     }
 
     /** Returns the last revision at which the entry can take effect, or 0 if its response sets no such limit. */
-    private int dueRevision(int entry) {
+    private long dueRevision(int entry) {
         int operation = ordered.operation(entry);
         return switch (operations.kind(operation)) {
-            case READ, NO_OP_WRITE, REVOKE, OTHER -> ordered.isHeader(entry) ? 0 : (int) operations.revision(operation);
+            case READ, NO_OP_WRITE, REVOKE, OTHER -> ordered.isHeader(entry) ? 0 : operations.revision(operation);
             default -> 0;
         };
     }
@@ -240,7 +240,7 @@ final class RequestOrder {
 
     /** Returns the moves in the order in which they must be made at the latest, which is nearly always right. */
     private Deque<Move> moves(List<Integer> candidates) {
-        int revision = ordered.revision();
+        long revision = ordered.revision();
         int writer = revision < claims.last() ? writerOf(revision + 1) : RevisionClaims.NONE;
         candidates.sort(Comparator.comparingLong(entry -> operations.returnNs(ordered.operation(entry))));
         Deque<Move> moves = new ArrayDeque<>(2);
@@ -283,7 +283,7 @@ final class RequestOrder {
         return IntStream.concat(Arrays.stream(writers.expiries()), unanswered);
     }
 
-    private int writerOf(int revision) {
+    private int writerOf(long revision) {
         return keys == null ? claims.claimedWriter(revision) : claims.writer(revision);
     }
 
@@ -307,7 +307,7 @@ final class RequestOrder {
 
     /** Returns false if the move is not possible; the caller then undoes what it has begun. */
     private boolean make(Move move) {
-        int next = ordered.revision() + 1;
+        long next = ordered.revision() + 1;
         if (move.entry == NO_ENTRY) {
             return write(move.writer);
         }
@@ -380,7 +380,7 @@ final class RequestOrder {
             return true;
         }
         return request instanceof EtcdRequest.Revoke revoke
-                && (shown == claims.first() || writerOf((int) shown) != operation)
+                && (shown == claims.first() || writerOf(shown) != operation)
                 && makeExist(revoke.lease())
                 && end(revoke.lease());
     }
@@ -429,7 +429,7 @@ final class RequestOrder {
     }
 
     /** Returns the highest revision that any order reached. The writers after the next one played no part. */
-    int furthestRevision() {
+    long furthestRevision() {
         return furthestRevision;
     }
 

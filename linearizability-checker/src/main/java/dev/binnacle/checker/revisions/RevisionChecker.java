@@ -27,6 +27,7 @@ public final class RevisionChecker {
      * The result.
      *
      * @param positions by operation: its position in the order found, or -1; empty unless linearizable
+     * @param revisions the highest revision of the history, or {@link Integer#MAX_VALUE} if that is lower
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record RevisionCheckResult(EtcdFinding finding, int[] positions, int revisions) {}
@@ -59,7 +60,7 @@ public final class RevisionChecker {
             finding = RevisionReplay.replay(operations, claims, leases, orderCheck);
         }
         if (finding.isPresent()) {
-            return new RevisionCheckResult(finding.get().withoutControlCharacters(), new int[0], claims.last());
+            return new RevisionCheckResult(finding.get().withoutControlCharacters(), new int[0], count(claims));
         }
         int[] positions = orderCheck
                 .order()
@@ -74,7 +75,11 @@ public final class RevisionChecker {
         List<String> sentences = List.of(
                 "All " + claims.slot(claims.last()) + " revisions were replayed, and every response is correct.");
         return new RevisionCheckResult(
-                new EtcdFinding(Verdict.LINEARIZABLE, "", sentences, List.of()), positions, claims.last());
+                new EtcdFinding(Verdict.LINEARIZABLE, "", sentences, List.of()), positions, count(claims));
+    }
+
+    private static int count(RevisionClaims claims) {
+        return (int) Math.min(claims.last(), Integer.MAX_VALUE);
     }
 
     private static int[] positions(EtcdOperations operations, List<Integer> order) {
@@ -96,7 +101,7 @@ public final class RevisionChecker {
         for (int operation = 0; operation < slotOf.length; operation++) {
             slotOf[operation] = claims.slot(readRevision(operations, claims, operation));
         }
-        for (int revision = claims.first() + 1; revision <= claims.last(); revision++) {
+        for (long revision = claims.first() + 1; revision <= claims.last(); revision++) {
             if (claims.writer(revision) >= 0) {
                 slotOf[claims.writer(revision)] = claims.slot(revision);
             }
@@ -111,7 +116,7 @@ public final class RevisionChecker {
         }
         int[] next = start.clone();
         int[] positions = new int[slotOf.length];
-        for (int revision = claims.first() + 1; revision <= claims.last(); revision++) {
+        for (long revision = claims.first() + 1; revision <= claims.last(); revision++) {
             if (claims.writer(revision) >= 0) {
                 positions[claims.writer(revision)] = next[claims.slot(revision)]++;
             }
@@ -127,10 +132,10 @@ public final class RevisionChecker {
         return positions;
     }
 
-    private static int readRevision(EtcdOperations operations, RevisionClaims claims, int operation) {
+    private static long readRevision(EtcdOperations operations, RevisionClaims claims, int operation) {
         long revision =
                 operations.kind(operation) == OperationKind.SERIALIZABLE_READ ? 0 : operations.revision(operation);
-        return revision <= claims.last() ? (int) revision : 0;
+        return revision <= claims.last() ? revision : 0;
     }
 
     /** Checks the order against real time independently: no operation precedes one that returned before its call. */

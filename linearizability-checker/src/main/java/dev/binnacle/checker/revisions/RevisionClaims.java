@@ -23,15 +23,18 @@ final class RevisionClaims {
     /** Each revision after the initial one has a slot in arrays; more of them must be an error in the file. */
     private static final long REVISIONS_MAX = 1L << 27;
 
+    /** Leaves room above the last revision, so that no sum overflows. */
+    private static final long INITIAL_REVISION_MAX = Long.MAX_VALUE - 2 * REVISIONS_MAX;
+
     private final EtcdOperations operations;
 
     /** The revision of the initial state. */
-    private final int first;
+    private final long first;
 
     private final long revisionMax;
 
     /** The highest revision in any response. */
-    private int last;
+    private long last;
 
     /** By revision: the operation that created it. */
     private int[] writer = new int[0];
@@ -47,9 +50,9 @@ final class RevisionClaims {
 
     RevisionClaims(EtcdOperations operations) {
         this.operations = operations;
-        this.first = (int) operations.initial().revision();
+        this.first = operations.initial().revision();
         this.last = first;
-        this.revisionMax = Math.min(Integer.MAX_VALUE - 2L, operations.initial().revision() + REVISIONS_MAX);
+        this.revisionMax = Math.min(first, INITIAL_REVISION_MAX) + REVISIONS_MAX;
     }
 
     /** Collects the claims. Returns the first contradiction. */
@@ -65,11 +68,11 @@ final class RevisionClaims {
                     return finding;
                 }
             }
-            last = (int) Math.max(last, revision);
+            last = Math.max(last, revision);
         }
         for (int operation : operations.others()) {
             Watch watch = operations.watch(operation);
-            last = watch == null ? last : (int) Math.max(last, Math.min(revisionMax, watch.lastRevision()));
+            last = watch == null ? last : Math.max(last, Math.min(revisionMax, watch.lastRevision()));
         }
         int size = slot(last) + 2; // a read of the last revision says something about the one after it
         writer = arrayOfNone(size);
@@ -77,7 +80,7 @@ final class RevisionClaims {
         earliestReturn = arrayOfNone(size);
         for (int operation = 0; operation < operations.size(); operation++) {
             if (operations.revision(operation) > 0) {
-                Optional<EtcdFinding> duplicate = claim(operation, (int) operations.revision(operation));
+                Optional<EtcdFinding> duplicate = claim(operation, operations.revision(operation));
                 if (duplicate.isPresent()) {
                     return duplicate;
                 }
@@ -93,8 +96,10 @@ final class RevisionClaims {
                 .reduce(Math.max(first, operations.stateRevision(operation)), Math::max);
     }
 
-    private static Optional<EtcdFinding> tooHigh(long revision) {
-        return Optional.of(EtcdFinding.undecided("revision " + revision + " exceeds the highest supported one"));
+    private Optional<EtcdFinding> tooHigh(long revision) {
+        return Optional.of(EtcdFinding.undecided("revision " + revision + " exceeds the highest supported one, "
+                + revisionMax + ": a history may have " + REVISIONS_MAX + " revisions after its initial one. If the"
+                + " store was not empty at the start, record its initial state"));
     }
 
     /** Whether a put of the request keeps the value or the lease of its key. */
@@ -148,7 +153,7 @@ final class RevisionClaims {
         return array;
     }
 
-    private Optional<EtcdFinding> claim(int operation, int revision) {
+    private Optional<EtcdFinding> claim(int operation, long revision) {
         OperationKind kind = operations.kind(operation);
         recordReturn(revision, operation);
         if (kind == OperationKind.WRITE) {
@@ -177,14 +182,14 @@ final class RevisionClaims {
         return Optional.empty();
     }
 
-    private void recordCall(int revision, int operation) {
+    private void recordCall(long revision, int operation) {
         int known = latestCall[slot(revision)];
         if (known == NONE || operations.callNs(known) < operations.callNs(operation)) {
             latestCall[slot(revision)] = operation;
         }
     }
 
-    private void recordReturn(int revision, int operation) {
+    private void recordReturn(long revision, int operation) {
         int known = earliestReturn[slot(revision)];
         if (known == NONE || operations.returnNs(known) > operations.returnNs(operation)) {
             earliestReturn[slot(revision)] = operation;
@@ -195,13 +200,13 @@ final class RevisionClaims {
         deadlineNs = new long[writer.length];
         deadlineNs[slot(last + 1)] = Long.MAX_VALUE;
 
-        for (int revision = last; revision >= first; revision--) {
+        for (long revision = last; revision >= first; revision--) {
             int earliest = earliestReturn[slot(revision)];
             long here = earliest == NONE ? Long.MAX_VALUE : operations.returnNs(earliest);
             deadlineNs[slot(revision)] = Math.min(here, deadlineNs[slot(revision + 1)]);
         }
         int latest = NONE;
-        for (int revision = first + 1; revision <= last; revision++) {
+        for (long revision = first + 1; revision <= last; revision++) {
             int here = latestCall[slot(revision)];
             if (here != NONE && (latest == NONE || operations.callNs(here) > operations.callNs(latest))) {
                 latest = here;
@@ -214,7 +219,7 @@ final class RevisionClaims {
         return Optional.empty();
     }
 
-    private EtcdFinding realTimeViolation(int later, int earlier, int revision) {
+    private EtcdFinding realTimeViolation(int later, int earlier, long revision) {
         EtcdResponse response = operations.response(later);
         long shown = response == null ? 0 : response.revision();
         boolean isRead = operations.request(later) instanceof Range;
@@ -227,13 +232,13 @@ final class RevisionClaims {
                 later);
     }
 
-    int first() {
+    long first() {
         return first;
     }
 
     /** Returns the index of a revision in arrays: 1 for the initial one, and 0 for all before it. */
     int slot(long revision) {
-        return (int) Math.max(0, revision - first + 1);
+        return revision < first ? 0 : (int) (revision - first + 1);
     }
 
     /** Whether the revision was created during the history. */
@@ -241,27 +246,27 @@ final class RevisionClaims {
         return revision > first && revision <= last;
     }
 
-    int last() {
+    long last() {
         return last;
     }
 
-    int writer(int revision) {
+    int writer(long revision) {
         return writer[slot(revision)];
     }
 
     /** Returns the write that claims the revision; {@link #NONE} at a gap, even if {@link #assign} has filled it. */
-    int claimedWriter(int revision) {
+    int claimedWriter(long revision) {
         int known = writer[slot(revision)];
         return known >= 0 && operations.kind(known) == OperationKind.WRITE ? known : NONE;
     }
 
     /** Returns the earliest time at which a response showed this revision or a later one. */
-    long deadlineNs(int revision) {
+    long deadlineNs(long revision) {
         return deadlineNs[slot(revision)];
     }
 
     /** Fills a gap, or empties it with {@link #NONE}. */
-    void assign(int revision, int operation) {
+    void assign(long revision, int operation) {
         writer[slot(revision)] = operation;
     }
 }

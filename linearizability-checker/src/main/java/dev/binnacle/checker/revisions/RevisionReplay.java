@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +47,7 @@ final class RevisionReplay {
 
     /** A gap with its candidates, the index of the next one to try, and whether there are less likely ones. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record GapChoice(int revision, int[] candidates, int next, boolean hasLessLikely) {
+    private record GapChoice(long revision, int[] candidates, int next, boolean hasLessLikely) {
         int[] remaining() {
             return Arrays.copyOfRange(candidates, next, candidates.length);
         }
@@ -62,9 +63,9 @@ final class RevisionReplay {
     private final Deque<GapChoice> choices = new ArrayDeque<>();
     private final List<List<KeyChange>> undo =
             new ArrayList<>(); // one for each revision, at least since the first choice
-    private int undoBase; // the revision of the first entry of undo
+    private long undoBase; // the revision of the first entry of undo
     private EtcdFinding furthestFinding = EtcdFinding.undecided("nothing was replayed");
-    private int furthestRevision = -1;
+    private long furthestRevision = -1;
     private int contradictions;
     private boolean isThorough;
     private boolean hasSkipped; // a choice that may have been relevant
@@ -135,7 +136,7 @@ final class RevisionReplay {
     private Optional<EtcdFinding> run() {
         stepsLeft = (long) STEPS_PER_REVISION_MAX * claims.slot(claims.last())
                 + (isThorough ? THOROUGH_STEPS_MIN : UNDO_MIN);
-        int revision = claims.first();
+        long revision = claims.first();
         Optional<Contradiction> contradiction = checkRevision(revision);
         while (contradiction.isPresent() || revision < claims.last()) {
             operations.budget().requireTime();
@@ -192,7 +193,7 @@ final class RevisionReplay {
         return EtcdFinding.undecided(TOO_MANY_ASSIGNMENTS + furthest);
     }
 
-    private Optional<Contradiction> step(int revision) {
+    private Optional<Contradiction> step(long revision) {
         int writer = claims.writer(revision);
         if (writer == RevisionClaims.NONE) {
             GapCandidates.CandidateSelection selection = gaps.select(revision, state);
@@ -230,14 +231,14 @@ final class RevisionReplay {
         return checkRevision(revision);
     }
 
-    private void assign(int revision, int candidate) {
+    private void assign(long revision, int candidate) {
         gaps.markUsed(candidate, true);
         gaps.writers().apply(candidate, state);
         claims.assign(revision, candidate);
         recordChanges(revision);
     }
 
-    private void recordChanges(int revision) {
+    private void recordChanges(long revision) {
         if (choices.isEmpty() && undo.size() > UNDO_MIN) {
             undo.clear();
         }
@@ -312,15 +313,15 @@ final class RevisionReplay {
         return relevant.stream().mapToInt(Integer::intValue).toArray();
     }
 
-    private void rewind(int revision) {
+    private void rewind(long revision) {
         while (undoBase + undo.size() > revision) {
             state.undo(undo.remove(undo.size() - 1));
         }
         unassign(revision, furthestRevision);
     }
 
-    private void unassign(int first, int last) {
-        for (int each = first; each <= last; each++) {
+    private void unassign(long first, long last) {
+        for (long each = first; each <= last; each++) {
             int writer = claims.writer(each);
             if (writer != RevisionClaims.NONE && claims.claimedWriter(each) == RevisionClaims.NONE) {
                 gaps.markUsed(writer, false);
@@ -330,7 +331,7 @@ final class RevisionReplay {
     }
 
     /** Checks all that responses say about the revision that was just applied, and after the last one the order. */
-    private Optional<Contradiction> checkRevision(int revision) {
+    private Optional<Contradiction> checkRevision(long revision) {
         Optional<Contradiction> contradiction = watches.check(revision, state.changes())
                 .map(each -> new Contradiction(
                         gaps.writers().withAssumptions(each.finding(), claims, revision), each.lastRelevant()));
@@ -348,14 +349,14 @@ final class RevisionReplay {
     }
 
     /** A revocation leaves its lease without keys, whether it created the revision or not. */
-    private Optional<Contradiction> checkRevokes(int revision) {
+    private Optional<Contradiction> checkRevokes(long revision) {
         for (int revoke : gaps.revokesAt(revision)) {
             List<KeyValue> left = state.keysOf(gaps.writers().endedLease(revoke));
             if (!left.isEmpty()) {
                 KeyValue key = left.get(0);
                 String sentence = operations.describe(revoke) + " returned revision " + revision + ", at which " + key
                         + " still exists.";
-                boolean isCertain = IntStream.rangeClosed((int) key.mod(), revision)
+                boolean isCertain = LongStream.rangeClosed(Math.max(claims.first(), key.mod()), revision)
                         .allMatch(each -> claims.claimedWriter(each) != RevisionClaims.NONE);
                 return Optional.of(Contradiction.of(
                         gaps.writers()
@@ -369,7 +370,7 @@ final class RevisionReplay {
         return Optional.empty();
     }
 
-    private Optional<EtcdFinding> checkResponses(int revision) {
+    private Optional<EtcdFinding> checkResponses(long revision) {
         for (int operation = firstResponse[claims.slot(revision)];
                 operation >= 0;
                 operation = nextResponse[operation]) {
@@ -407,7 +408,7 @@ final class RevisionReplay {
     }
 
     /** @param revision that of the state in which the request ran */
-    private EtcdFinding wrongResponse(int operation, int revision, EtcdResponse expected, EtcdResponse observed) {
+    private EtcdFinding wrongResponse(int operation, long revision, EtcdResponse expected, EtcdResponse observed) {
         String name = operations.request(operation) instanceof Range ? "WRONG_READ" : "WRONG_ANSWER";
         String sentence = operations.describe(operation) + " returned '" + observed + "', but in the state of revision "
                 + revision + " the correct response is '" + expected + "'.";
@@ -420,7 +421,7 @@ final class RevisionReplay {
     }
 
     /** Returns the latest write that the correct response shows, if the recorded one has no version as new as it. */
-    private int missedWriter(int revision, EtcdResponse expected, EtcdResponse observed) {
+    private int missedWriter(long revision, EtcdResponse expected, EtcdResponse observed) {
         List<KeyValue> shown = observed.results().stream()
                 .flatMap(result -> result.keyValues().stream())
                 .toList();
@@ -435,7 +436,7 @@ final class RevisionReplay {
                 mod = isShown || each.mod() > revision ? mod : Math.max(mod, each.mod());
             }
         }
-        int writer = claims.isNew(mod) ? claims.writer((int) mod) : RevisionClaims.NONE;
+        int writer = claims.isNew(mod) ? claims.writer(mod) : RevisionClaims.NONE;
         return Math.max(writer, -1);
     }
 }

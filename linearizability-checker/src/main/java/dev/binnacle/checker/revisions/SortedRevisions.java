@@ -7,11 +7,11 @@ import java.util.Arrays;
  * the last one.
  */
 final class SortedRevisions {
-    private int[] values = new int[8];
+    private long[] values = new long[8];
     private int size;
     private int lastIndex; // the last result
 
-    void add(int revision) {
+    void add(long revision) {
         if (size == values.length) {
             values = Arrays.copyOf(values, 2 * size);
         }
@@ -27,12 +27,12 @@ final class SortedRevisions {
         return size;
     }
 
-    int get(int index) {
+    long get(int index) {
         return values[index];
     }
 
     /** Returns the index of the first revision after {@code revision}, {@link #size} if there is none. */
-    int firstAfter(int revision) {
+    int firstAfter(long revision) {
         int low = lastIndex; // all entries before it are at most the revision
         int high = lastIndex; // this entry and all after it are greater than the revision
         for (int step = 1; low > 0 && values[low - 1] > revision; step *= 2) {

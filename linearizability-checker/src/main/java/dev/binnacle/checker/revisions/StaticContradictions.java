@@ -82,7 +82,7 @@ final class StaticContradictions {
         if (observed.mod() == KeyValue.UNSEEN) {
             return Optional.empty();
         }
-        int known = evidence.lastKnownChange(observed.key(), revision);
+        long known = evidence.lastKnownChange(observed.key(), revision);
         boolean isMissed = known > observed.mod();
         if (!isMissed && mayHavePut(observed)) {
             return Optional.empty();
@@ -113,7 +113,7 @@ final class StaticContradictions {
                     && initial.mod() == observed.mod()
                     && initial.value().equals(observed.value());
         }
-        int writer = claims.claimedWriter((int) observed.mod());
+        int writer = claims.claimedWriter(observed.mod());
         if (writer == RevisionClaims.NONE) {
             return unansweredPuts.contains(observed.key() + "\0" + observed.value());
         }
@@ -151,7 +151,7 @@ final class StaticContradictions {
         if (observed.lease() != KeyValue.UNSEEN) {
             return observed.lease();
         }
-        int writer = !claims.isNew(observed.mod()) ? RevisionClaims.NONE : claims.claimedWriter((int) observed.mod());
+        int writer = !claims.isNew(observed.mod()) ? RevisionClaims.NONE : claims.claimedWriter(observed.mod());
         for (Step step : writer == RevisionClaims.NONE ? List.<Step>of() : operations.stepsTaken(writer)) {
             if (step instanceof Put put && put.key().equals(observed.key())) {
                 return put.lease();

@@ -51,8 +51,9 @@ final class WatchChecker {
                 if (finding.isPresent()) {
                     return finding;
                 }
+                long firstBlock = Math.max(claims.first(), deliveries.firstDue()) / BLOCK_REVISIONS;
                 long lastBlock = Math.min(claims.last(), deliveries.lastDue()) / BLOCK_REVISIONS;
-                for (long block = deliveries.firstDue() / BLOCK_REVISIONS; block <= lastBlock; block++) {
+                for (long block = firstBlock; block <= lastBlock; block++) {
                     byBlock.computeIfAbsent(block, each -> new ArrayList<>()).add(deliveries);
                 }
             }
@@ -61,11 +62,11 @@ final class WatchChecker {
     }
 
     /** Checks the events of a revision against its changes. */
-    Optional<Contradiction> check(int revision, List<EtcdState.KeyChange> changes) {
+    Optional<Contradiction> check(long revision, List<EtcdState.KeyChange> changes) {
         if (byBlock.isEmpty()) {
             return Optional.empty();
         }
-        for (WatchDeliveries watch : byBlock.getOrDefault((long) revision / BLOCK_REVISIONS, List.of())) {
+        for (WatchDeliveries watch : byBlock.getOrDefault(revision / BLOCK_REVISIONS, List.of())) {
             boolean isDue = watch.firstDue() <= revision && revision <= watch.lastDue();
             Optional<Contradiction> contradiction = isDue ? check(watch, revision, changes) : Optional.empty();
             if (contradiction.isPresent()) {
@@ -75,7 +76,7 @@ final class WatchChecker {
         return Optional.empty();
     }
 
-    private Optional<Contradiction> check(WatchDeliveries watch, int revision, List<EtcdState.KeyChange> changes) {
+    private Optional<Contradiction> check(WatchDeliveries watch, long revision, List<EtcdState.KeyChange> changes) {
         int matched = 0;
         for (EtcdState.KeyChange change : changes) {
             Watch.Event event = watch.eventAt(revision, change.key());
@@ -157,7 +158,7 @@ final class WatchChecker {
      */
     private boolean mayBeCompacted(WatchDeliveries watch, long revision) {
         long returnNs = operations.returnNs(watch.operation);
-        int lastWriter = claims.claimedWriter((int) Math.min(claims.last(), watch.lastDue()));
+        int lastWriter = claims.claimedWriter(Math.min(claims.last(), watch.lastDue()));
         boolean isOpen = lastWriter != RevisionClaims.NONE && operations.callNs(lastWriter) > returnNs;
         return compactionCallsNs.tailMap(revision, true).values().stream()
                 .anyMatch(callNs -> isOpen || callNs <= returnNs);
@@ -171,7 +172,7 @@ final class WatchChecker {
     /** Whether a response claims the revision of the event, and none of its steps can cause such an event. */
     private boolean contradictsWriter(Watch.Event event) {
         KeyValue shown = event.keyValue();
-        int writer = claims.claimedWriter((int) shown.mod());
+        int writer = claims.claimedWriter(shown.mod());
         return writer != RevisionClaims.NONE
                 && operations.stepsTaken(writer).stream()
                         .noneMatch(step -> event.isPut()

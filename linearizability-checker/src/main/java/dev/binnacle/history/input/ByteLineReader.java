@@ -10,17 +10,25 @@ public final class ByteLineReader {
     private static final int BUFFER_BYTES = 1 << 13;
 
     private final InputStream in;
+    private final int bytesMax;
     private byte[] buffer = new byte[BUFFER_BYTES];
+    private long number; // of the current line
     private int limit;
     private int start;
     private int end = -1; // the index of the newline, or of the end of the input
 
     public ByteLineReader(InputStream in) {
+        this(in, LineLimit.BYTES_MAX);
+    }
+
+    ByteLineReader(InputStream in, int bytesMax) {
         this.in = in;
+        this.bytesMax = bytesMax;
     }
 
     /** Moves to the next line. Returns false at the end of the input. */
     public boolean next() throws IOException {
+        number++;
         start = end + 1;
         int position = start;
         while (true) {
@@ -42,9 +50,14 @@ public final class ByteLineReader {
 
     /** Reads more bytes and keeps the beginning of the current line. Returns false at the end of the input. */
     private boolean fill(int kept) throws IOException {
-        byte[] next = kept < buffer.length ? buffer : new byte[2 * buffer.length];
-        System.arraycopy(buffer, limit - kept, next, 0, kept);
-        buffer = next;
+        if (kept > bytesMax) {
+            throw LineLimit.exceeded("line " + number);
+        }
+        if (kept == buffer.length) {
+            buffer = Arrays.copyOf(buffer, 2 * kept < bytesMax ? 2 * kept : bytesMax + 1);
+        } else if (limit > kept) {
+            System.arraycopy(buffer, limit - kept, buffer, 0, kept);
+        }
         start = 0;
         limit = kept + Math.max(0, in.read(buffer, kept, buffer.length - kept));
         return limit > kept;

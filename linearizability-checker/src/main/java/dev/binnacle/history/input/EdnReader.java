@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,10 +36,12 @@ public final class EdnReader {
 
     private final Object nil;
     private final TextCache texts = new TextCache();
+    private final LineLimit lineLimit = new LineLimit();
     private InputStream in;
     private byte[] buffer;
     private int position;
     private int limit;
+    private int readBytes; // by the last call of fill
     private int current;
     private long line = 1;
     private long valueLine = 1;
@@ -89,6 +92,7 @@ public final class EdnReader {
     public @Nullable Object next() throws IOException {
         skipWhitespace();
         valueLine = line;
+        lineLimit.startOperation();
         return current == END || current == ']' || current == ')' ? null : value();
     }
 
@@ -374,11 +378,18 @@ public final class EdnReader {
 
     /** Reads more bytes and keeps the last {@code kept} ones. Returns false at the end of the input. */
     private boolean fill(int kept) throws IOException {
-        byte[] next = kept < buffer.length ? buffer : new byte[2 * buffer.length + 1];
-        System.arraycopy(buffer, position - kept, next, 0, kept);
-        buffer = next;
+        if (kept > LineLimit.BYTES_MAX) {
+            throw LineLimit.exceeded("the line");
+        }
+        if (kept == buffer.length) {
+            buffer = Arrays.copyOf(buffer, Math.min(2 * kept, LineLimit.BYTES_MAX) + 1);
+        } else if (position > kept) {
+            System.arraycopy(buffer, position - kept, buffer, 0, kept);
+        }
+        lineLimit.count(readBytes, line);
         position = kept;
-        limit = kept + Math.max(0, in.read(buffer, kept, buffer.length - kept));
+        readBytes = Math.max(0, in.read(buffer, kept, buffer.length - kept));
+        limit = kept + readBytes;
         return position < limit;
     }
 }

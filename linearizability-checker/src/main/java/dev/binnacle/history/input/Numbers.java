@@ -9,16 +9,22 @@ import org.jspecify.annotations.Nullable;
  * 12}, {@code 12N}, {@code 12.0} or {@code 0xC}, or a {@code BigInteger} if it does not fit.
  */
 public final class Numbers {
+    /** The time to parse a number grows with the square of its length, and is many seconds at this one. */
+    public static final int DIGITS_MAX = 2_000_000;
+
     private static final double EXACT_MAX = 1L << 53;
     private static final int DOUBLE_DIGITS = 15; // any decimal with so many digits has a double of its own
 
     private Numbers() {}
 
     /**
-     * Returns the number, or {@code null} if the token is none. A ratio is returned as text, because it has no type of
-     * its own.
+     * Returns the number, or {@code null} if the token is none or longer than {@link #DIGITS_MAX}. A ratio is returned
+     * as text, because it has no type of its own.
      */
     public static @Nullable Object parse(String token) {
+        if (token.length() > DIGITS_MAX) {
+            return null;
+        }
         try {
             int start = token.charAt(0) == '-' || token.charAt(0) == '+' ? 1 : 0;
             int end = token.length();

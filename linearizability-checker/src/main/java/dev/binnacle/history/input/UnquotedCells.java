@@ -1,10 +1,8 @@
 package dev.binnacle.history.input;
 
-import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -15,11 +13,13 @@ import java.nio.charset.StandardCharsets;
 public final class UnquotedCells extends InputStream {
     private static final String SEPARATORS = ",;\t";
 
-    private final BufferedReader lines;
+    private final InputStream in;
+    private final ByteLineReader lines;
     private ByteArrayInputStream line = new ByteArrayInputStream(new byte[0]);
 
     public UnquotedCells(InputStream in) {
-        lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
+        this.in = in;
+        lines = new ByteLineReader(in);
     }
 
     /**
@@ -48,9 +48,12 @@ public final class UnquotedCells extends InputStream {
 
     /** Is empty only at the end of the file. */
     private InputStream remainingLine() throws IOException {
-        String row = line.available() == 0 ? lines.readLine() : null;
-        if (row != null) {
-            line = new ByteArrayInputStream((unquote(row) + "\n").getBytes(StandardCharsets.UTF_8));
+        if (line.available() == 0 && lines.next()) {
+            StringBuilder rows = new StringBuilder(); // several if they end with a carriage return alone
+            new String(lines.text(), StandardCharsets.UTF_8)
+                    .lines()
+                    .forEach(row -> rows.append(unquote(row)).append('\n'));
+            line = new ByteArrayInputStream(rows.toString().getBytes(StandardCharsets.UTF_8));
         }
         return line;
     }
@@ -84,6 +87,6 @@ public final class UnquotedCells extends InputStream {
 
     @Override
     public void close() throws IOException {
-        lines.close();
+        in.close();
     }
 }

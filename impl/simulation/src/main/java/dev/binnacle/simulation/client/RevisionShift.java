@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lowers every revision in a history by the same offset, because the checker judges only revisions below 2^31. The
+ * Lowers every revision in a history by the same offset, so that an aged cluster seems to begin empty. The
  * clients of the simulation filter no range by revisions, so these filters stay as they are.
  */
 record RevisionShift(long offset) {
