@@ -29,6 +29,8 @@ import java.util.Random;
  * Random values are drawn from the seed while parsing. The parsed scenario is therefore fixed, except for the targets.
  */
 public final class ScenarioParser {
+    private static final int FAULT_COUNT_MAX = 1_000_000;
+
     private final List<ScheduledFault> faults = new ArrayList<>();
     private final List<List<String>> repeatedLines = new ArrayList<>();
     private final List<String> memberFlags = new ArrayList<>();
@@ -65,7 +67,8 @@ public final class ScenarioParser {
         for (String line : text.lines().toList()) {
             number++;
             try {
-                parser.parseLine(line.replaceAll("#.*", "").strip());
+                parser.parseLine(
+                        line.replaceAll("#.*", "").replaceAll("\\h", " ").strip());
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException("line " + number + ", '" + line.strip() + "': " + e.getMessage(), e);
             }
@@ -85,9 +88,9 @@ public final class ScenarioParser {
                 seed = number(arguments);
                 random = new Random(seed);
             }
-            case "nodes" -> memberCount = (int) number(arguments);
+            case "nodes" -> memberCount = integer(arguments);
             case "run" -> durationNs = ScenarioDuration.parseNs(singleWord(arguments));
-            case "rate" -> stepsPerSecond = (int) number(arguments);
+            case "rate" -> stepsPerSecond = integer(arguments);
             case "workloads" -> {
                 requireWords(arguments, "the names of workloads");
                 arguments.forEach(Workloads::of);
@@ -104,6 +107,7 @@ public final class ScenarioParser {
                 requireWords(arguments, "a time and a fault");
                 faults.add(scheduledFault(
                         ScenarioDuration.parseNs(arguments.get(0)), arguments.subList(1, arguments.size())));
+                return; // the check below would sort all faults again
             }
             case "every" -> addRepeatedLine(arguments);
             case "disks-go-back" -> goneBack = new TargetSelector(singleWord(arguments)).expression();
@@ -157,6 +161,10 @@ public final class ScenarioParser {
     private void drawRepeatedFaults(List<String> line) {
         List<List<String>> alternatives = alternatives(line);
         for (long atNs = duration(line.get(0)); atNs < durationNs; atNs += Math.max(1, duration(line.get(0)))) {
+            if (faults.size() >= FAULT_COUNT_MAX) {
+                throw new IllegalArgumentException("'every " + line.get(0) + "' exceeds the limit of " + FAULT_COUNT_MAX
+                        + " faults; choose a longer interval or a shorter run");
+            }
             faults.add(scheduledFault(atNs, alternatives.get(random.nextInt(alternatives.size()))));
         }
     }
@@ -206,6 +214,10 @@ public final class ScenarioParser {
             throw new IllegalArgumentException("expected one word");
         }
         return words.get(0);
+    }
+
+    private static int integer(List<String> words) {
+        return (int) Math.max(0, Math.min(Integer.MAX_VALUE, number(words)));
     }
 
     private static long number(List<String> words) {

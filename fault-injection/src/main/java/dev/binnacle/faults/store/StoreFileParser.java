@@ -39,7 +39,8 @@ final class StoreFileParser {
             try {
                 parseLine(line.replace("\\\n", "").strip());
             } catch (IllegalArgumentException e) {
-                throw new IOException(path + ", line " + number + ": " + e.getMessage(), e);
+                String space = line.contains("\u00A0") ? " (the line has a non-breaking space, U+00A0)" : "";
+                throw new IOException(path + ", line " + number + ": " + e.getMessage() + space, e);
             }
             number += line.split("\n", -1).length;
         }

@@ -99,4 +99,18 @@ class ScenarioParserTest {
         assertThatThrownBy(() -> ScenarioParser.parse("workloads", defaults))
                 .hasMessageContaining("names of workloads");
     }
+
+    @Test
+    void a_non_breaking_space_separates_words() {
+        assertThat(ScenarioParser.parse("\u00a0nodes\u00a05", DEFAULTS).memberCount())
+                .isEqualTo(5);
+    }
+
+    @Test
+    void huge_numbers_are_refused_with_the_limit() {
+        assertThatThrownBy(() -> ScenarioParser.parse("nodes 4294967299", DEFAULTS))
+                .hasMessageContaining("1 to 7 nodes");
+        assertThatThrownBy(() -> ScenarioParser.parse("run 600m\nevery 1ms one of transfer", DEFAULTS))
+                .hasMessageContaining("the limit of 1000000 faults");
+    }
 }

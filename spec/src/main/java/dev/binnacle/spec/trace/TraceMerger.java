@@ -28,7 +28,8 @@ public final class TraceMerger {
         List<List<TraceLine>> traces = new ArrayList<>();
         for (Path file : files) {
             traces.add(parse(
-                    file.getFileName().toString(), SavedText.read(file).lines().toList()));
+                    file.getFileName().toString(),
+                    SavedText.readTrace(file).lines().toList()));
         }
         return merge(traces);
     }

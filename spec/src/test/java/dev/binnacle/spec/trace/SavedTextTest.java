@@ -1,9 +1,11 @@
 package dev.binnacle.spec.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.spec.script.Script;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,5 +37,22 @@ class SavedTextTest {
                 Files.writeString(folder.resolve("s"), "timeout m1 # caf\u00e9\nsettle", StandardCharsets.ISO_8859_1);
 
         assertThat(Script.parse(SavedText.read(file)).steps()).hasSize(2);
+    }
+
+    @Test
+    void a_non_breaking_space_separates_words(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("s"), "timeout\u00a0m1");
+
+        assertThat(SavedText.read(file)).isEqualTo("timeout m1");
+    }
+
+    @Test
+    void a_huge_script_is_refused_with_the_limit(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("s");
+        try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
+            sparse.setLength(1L << 30);
+        }
+
+        assertThatThrownBy(() -> SavedText.read(file)).hasMessage("it exceeds the limit of 256 MiB");
     }
 }

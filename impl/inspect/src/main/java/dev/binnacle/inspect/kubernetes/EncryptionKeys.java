@@ -18,13 +18,18 @@ import org.bouncycastle.crypto.engines.XSalsa20Engine;
 import org.bouncycastle.crypto.macs.Poly1305;
 import org.bouncycastle.crypto.params.KeyParameter;
 import org.bouncycastle.crypto.params.ParametersWithIV;
+import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.representer.Representer;
+import org.yaml.snakeyaml.resolver.Resolver;
 
 /** The keys of an {@code EncryptionConfiguration}, which the API server reads from the same file. */
 public final class EncryptionKeys {
+    private static final int SIZE_BYTES_MAX = 16 << 20;
     /** No keys: encrypted values stay closed. */
     public static final EncryptionKeys NONE = new EncryptionKeys();
 
@@ -45,10 +50,9 @@ public final class EncryptionKeys {
     public static EncryptionKeys read(Path file) throws IOException {
         EncryptionKeys result = new EncryptionKeys();
         try {
-            Object root = new Yaml(new SafeConstructor(new LoaderOptions())).load(Files.readString(file));
-            for (Object resource : list(root, "resources")) {
-                for (Object provider : list(resource, "providers")) {
-                    result.addProvider(provider);
+            for (Object document : textOnlyYaml().loadAll(readText(file))) {
+                for (Object resource : list(document, "resources")) {
+                    list(resource, "providers").forEach(result::addProvider);
                 }
             }
         } catch (YAMLException | IllegalArgumentException e) {
@@ -59,6 +63,26 @@ public final class EncryptionKeys {
                     + " aesgcm or secretbox");
         }
         return result;
+    }
+
+    private static String readText(Path file) throws IOException {
+        if (Files.size(file) > SIZE_BYTES_MAX) {
+            throw new IOException(file + " exceeds the limit of " + (SIZE_BYTES_MAX >> 20) + " MiB");
+        }
+        return Files.readString(file);
+    }
+
+    /** The name of a key counts as typed, also if it looks like a date or a number. */
+    private static Yaml textOnlyYaml() {
+        Resolver resolver = new Resolver() {
+            @Override
+            protected void addImplicitResolvers() {
+                addImplicitResolver(Tag.MERGE, MERGE, "<");
+            }
+        };
+        LoaderOptions options = new LoaderOptions();
+        DumperOptions unused = new DumperOptions();
+        return new Yaml(new SafeConstructor(options), new Representer(unused), unused, options, resolver);
     }
 
     private void addProvider(Object provider) {

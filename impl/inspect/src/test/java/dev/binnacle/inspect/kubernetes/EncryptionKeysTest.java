@@ -95,4 +95,16 @@ class EncryptionKeysTest {
 
         assertThatThrownBy(() -> EncryptionKeys.read(file)).hasMessageContaining("other.yaml has no keys");
     }
+
+    @Test
+    void the_name_of_a_key_counts_as_typed_and_the_file_may_end_with_a_separator() throws IOException {
+        Path file = Files.writeString(directory.resolve("dated.yaml"), """
+                resources:
+                - providers:
+                  - aescbc: {keys: [{name: 2027-01-03, secret: %s}]}
+                ---
+                """.formatted(SECRET));
+
+        assertThat(EncryptionKeys.read(file).has("aescbc", "2027-01-03")).isTrue();
+    }
 }

@@ -32,7 +32,11 @@ public final class ScenarioFields {
     }
 
     public static int integer(Map<String, String> fields, String name) {
-        return Math.toIntExact(number(name, required(fields, name)));
+        long number = number(name, required(fields, name));
+        if (number != (int) number) {
+            throw new IllegalArgumentException(name + "=" + number + " exceeds the limit of " + Integer.MAX_VALUE);
+        }
+        return (int) number;
     }
 
     static double decimal(Map<String, String> fields, String name) {

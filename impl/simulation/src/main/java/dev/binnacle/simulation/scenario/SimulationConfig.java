@@ -91,6 +91,16 @@ public record SimulationConfig(
             RaftConfig.Limits limits,
             boolean usesPreVote,
             boolean usesCheckQuorum) {
+        /** The messages of a run grow with the square of this number. */
+        static final int VOTER_COUNT_MAX = 1_000;
+
+        public MemberSettings {
+            if (voterCount > VOTER_COUNT_MAX) {
+                throw new IllegalArgumentException(
+                        "voters=" + voterCount + " exceeds the limit of " + VOTER_COUNT_MAX + " voters");
+            }
+        }
+
         public MemberSettings withVoterCount(int otherCount) {
             return new MemberSettings(otherCount, timing, limits, usesPreVote, usesCheckQuorum);
         }

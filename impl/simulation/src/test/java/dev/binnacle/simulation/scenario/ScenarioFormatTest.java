@@ -66,6 +66,14 @@ class ScenarioFormatTest {
     }
 
     @Test
+    void a_huge_number_of_voters_is_refused_with_the_limit() {
+        assertThatThrownBy(() -> parse(CONFIG.replaceFirst("voters=\\d+", "voters=1000000")))
+                .hasMessage("voters=1000000 exceeds the limit of 1000 voters");
+        assertThatThrownBy(() -> parse(CONFIG.replaceFirst("voters=\\d+", "voters=5000000000")))
+                .hasMessage("voters=5000000000 exceeds the limit of 2147483647");
+    }
+
+    @Test
     void actions_out_of_order_are_rejected() {
         assertThatThrownBy(() -> parse(CONFIG + "at 700 mend\nat 600 mend"))
                 .hasMessage("actions must be in the order of time: at 600 mend");
