@@ -64,10 +64,10 @@ public final class InitialRestore implements InitialData {
                 .flatMap(source -> source.decidedAt().map(time -> new OutdatedFiles(config, source.location(), time)));
     }
 
-    /** A restore from a survivor names the data that is meant, which may be on the same volume. */
+    /** A restore names the data that is meant, and the former files may be kept on the same volume. */
     @Override
     public Optional<String> otherData() {
-        return outdatedFiles().isPresent()
+        return config.cluster().restore().isPresent()
                 ? Optional.empty()
                 : OtherData.near(config.directories().dataDir()).map(Path::toString);
     }
