@@ -35,8 +35,8 @@ public record ReplicaConfig(
      * @param state what an empty member may do
      * @param token gives clusters with the same URLs different ids
      * @param checksReconfiguration whether changes of the members that could cost the quorum are refused
-     * @param formerTokens what an earlier release may have made of the token, first what it makes of it on this machine;
-     *     empty if it has read the token as this release does
+     * @param formerTokens what an earlier release may have made of the token, first on this machine; empty if it has
+     *     read the token as this release does
      */
     public record Cluster(
             String memberName,
