@@ -61,7 +61,7 @@ public final class EtcdServer implements AutoCloseable {
 
     /**
      * Listens on all configured addresses. Until {@link #acceptCalls} it serves only health checks, metrics and the
-     * version.
+     * version, and is not ready.
      *
      * @param registry receives the metrics of the server; {@code /metrics} serves everything registered in it
      * @throws IOException if the server cannot listen on an address; the message names the address and the remedy
@@ -79,7 +79,9 @@ public final class EtcdServer implements AutoCloseable {
                 config, metrics.byteCountingTracer(), () -> member.view().heapBytes());
         ServiceEnvironment environment = ServiceEnvironment.ofSystem(listeners.scheduler(), listeners.memory());
         EtcdServices services = new EtcdServices(config, authentication, member, registry, metrics, environment);
-        HttpService endpoints = new DebugEndpoints(monitoring.servesProfiles(), services.endpoints(true));
+        EtcdServer server = new EtcdServer(listeners, services);
+        BooleanSupplier acceptsCalls = () -> server.acceptsCalls;
+        HttpService endpoints = new DebugEndpoints(monitoring.servesProfiles(), services.endpoints(true, acceptsCalls));
         BooleanSupplier authenticatesByCertificate = () -> authentication.authenticatesByCertificate()
                 && member.view().authState().isEnabled();
         HttpService http = config.httpAccess().hasGateway()
@@ -88,7 +90,6 @@ public final class EtcdServer implements AutoCloseable {
                 : endpoints;
         ClientUsage usage = new ClientUsage(listeners.clientLimiter(), listeners.memory(), environment.clockNs());
         usage.register(registry, metrics::overloadCount);
-        EtcdServer server = new EtcdServer(listeners, services);
         try {
             listeners.listen(
                     services.definitionsWith(usage),
@@ -96,8 +97,8 @@ public final class EtcdServer implements AutoCloseable {
                             config.httpAccess(),
                             (request, exchange) -> (server.acceptsCalls ? http : new StartingGateway(endpoints))
                                     .serve(request, exchange)),
-                    services.endpoints(false),
-                    () -> server.acceptsCalls);
+                    services.endpoints(false, acceptsCalls),
+                    acceptsCalls);
         } catch (IOException e) {
             server.close();
             throw e;

@@ -1,5 +1,6 @@
 package dev.binnacle.etcd;
 
+import java.util.function.BooleanSupplier;
 import dev.binnacle.etcd.auth.AuthQueries;
 import dev.binnacle.etcd.auth.AuthService;
 import dev.binnacle.etcd.auth.PasswordHasher;
@@ -127,7 +128,8 @@ public final class EtcdServices implements AutoCloseable {
                                 member,
                                 new WatchSender(watchResponses, largeResponses),
                                 watchMetrics,
-                                environment.memory())
+                                environment.memory(),
+                                limits.streamsPerConnectionMax())
                         .definition(methods),
                 new LeaseService(
                                 context,
@@ -150,8 +152,8 @@ public final class EtcdServices implements AutoCloseable {
     }
 
     /** Health checks, metrics and, with {@code hasVersion}, the version. */
-    public HttpService endpoints(boolean hasVersion) {
-        return new MonitoringEndpoints(member, endpointMetrics, registry, readExecutor, hasVersion);
+    public HttpService endpoints(boolean hasVersion, BooleanSupplier acceptsCalls) {
+        return new MonitoringEndpoints(member, endpointMetrics, registry, readExecutor, hasVersion, acceptsCalls);
     }
 
     /** etcd's services, and the one that only a server with sockets has. */

@@ -1,5 +1,6 @@
 package dev.binnacle.etcd;
 
+import dev.binnacle.etcd.refusal.Refusal;
 import dev.binnacle.etcd.http.HttpExchange;
 import dev.binnacle.etcd.http.HttpRequest;
 import dev.binnacle.etcd.http.HttpResponse;
@@ -11,7 +12,7 @@ record StartingGateway(HttpService endpoints) implements HttpService {
     private static final HttpResponse STARTING = HttpResponse.of(
             503,
             "application/json",
-            "{\"code\":14,\"message\":\"this member has not joined its cluster yet\"}"
+            ("{\"code\":14,\"message\":\"" + Refusal.NOT_JOINED.getDescription() + "\"}")
                     .getBytes(StandardCharsets.UTF_8));
 
     @Override

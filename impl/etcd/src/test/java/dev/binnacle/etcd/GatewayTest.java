@@ -74,7 +74,8 @@ class GatewayTest {
         List<String> responseText = new ArrayList<>(List.of(Integer.toString(response.statusCode())));
         try (BufferedReader body = lines(response)) {
             while (responseText.size() < exchange.responseText().size()) {
-                responseText.add(withoutIdentity(String.valueOf(body.readLine())));
+                String line = withoutIdentity(String.valueOf(body.readLine()));
+                responseText.add(exchange.body().contains("start_revision") ? withoutRevisionOfCreation(line) : line);
             }
         }
         return responseText;
@@ -111,6 +112,11 @@ class GatewayTest {
                 .replaceAll("\"ID\":\"[0-9]{10,}\"", "\"ID\":\"*\"")
                 .replaceAll("\"name\":\"[^\"]*\"", "\"name\":\"*\"")
                 .replaceAll("\"(peer|client)URLs\":\\[[^]]*]", "\"$1URLs\":[\"*\"]");
+    }
+
+    /** The comparison of the wire judges this revision, and lists its difference. */
+    private static String withoutRevisionOfCreation(String json) {
+        return json.replaceAll("\"revision\":\"[0-9]+\"(.*\"created\":true)", "\"revision\":\"*\"$1");
     }
 
     @Test

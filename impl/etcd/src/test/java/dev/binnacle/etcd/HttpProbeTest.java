@@ -53,7 +53,7 @@ class HttpProbeTest {
     @Test
     void a_client_of_http_1_0_is_told_that_its_connection_stays_open() throws IOException {
         assertThat(responseTo("GET /health HTTP/1.0\r\nConnection: Keep-Alive\r\n\r\n"))
-                .contains("connection: keep-alive");
+                .contains("Connection: keep-alive");
     }
 
     @Test
@@ -65,7 +65,7 @@ class HttpProbeTest {
     void a_path_with_a_doubled_slash_is_redirected() throws IOException {
         assertThat(responseTo("GET //health?a=b HTTP/1.0\r\n\r\n"))
                 .startsWith("HTTP/1.0 307")
-                .contains("location: /health?a=b\r\n");
+                .contains("Location: /health?a=b\r\n");
     }
 
     /** A proxy could otherwise disagree with the member about where the next request begins. */

@@ -1,5 +1,7 @@
 package dev.binnacle.etcd;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.etcd.api.KVGrpc;
@@ -67,6 +69,30 @@ class StartingServerTest {
 
             assertThat(new String(http2.next(RawHttp2Client.DATA).payload(), StandardCharsets.UTF_8))
                     .isEqualTo("ok\n");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/readyz", "/readyz?exclude=linearizable_read", "/readyz/serializable_read", "/health"})
+    void is_ready_only_once_it_accepts_calls(String path) throws IOException {
+        assertThat(get(path)).startsWith("HTTP/1.1 503").contains("has not joined its cluster yet");
+
+        server.acceptCalls();
+
+        assertThat(get(path)).startsWith("HTTP/1.1 200");
+    }
+
+    /** Such a write could otherwise precede the password of root. */
+    @Test
+    void refuses_a_grpc_call_that_has_not_waited_for_its_settings() throws IOException {
+        try (RawHttp2Client http2 = new RawHttp2Client(address())) {
+            byte[] headers = RawHttp2Client.headers(
+                    ":method", "POST", ":scheme", "http", ":path", "/etcdserverpb.KV/Put", "content-type", "application/grpc");
+            http2.send(RawHttp2Client.HEADERS, RawHttp2Client.END_HEADERS, 1, headers);
+            http2.send(RawHttp2Client.DATA, RawHttp2Client.END_STREAM, 1, new byte[] {0, 0, 0, 0, 3, 10, 1, 'k'});
+
+            assertThat(http2.next(RawHttp2Client.HEADERS).flags() & RawHttp2Client.END_STREAM).isOne();
+            assertThat(member.view().revision()).isEqualTo(1);
         }
     }
 

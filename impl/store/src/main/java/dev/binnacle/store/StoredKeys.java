@@ -14,6 +14,9 @@ public interface StoredKeys {
     /** The size of an element as the message {@code mvccpb.KeyValue}; 0 for an event without a previous state. */
     int messageSizeBytes(int index);
 
+    /** The revision that has written an element. */
+    long modRevision(int index);
+
     /** Whether an element is the tombstone of a deleted key. */
     boolean isTombstone(int index);
 

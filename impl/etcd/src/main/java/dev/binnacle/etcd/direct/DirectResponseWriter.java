@@ -1,5 +1,6 @@
 package dev.binnacle.etcd.direct;
 
+import dev.binnacle.etcd.refusal.Refusal;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 import io.grpc.InternalMetadata;
@@ -36,7 +37,7 @@ public final class DirectResponseWriter {
     public static final int PREFIX_BYTES = 5;
 
     static final Http2Headers HEADERS = newHeaders();
-    static final Http2Headers SUCCESS = addStatus(new DefaultHttp2Headers(), Status.OK);
+    static final Http2Headers SUCCESS = addStatus(new DefaultHttp2Headers(), Refusal.SUCCESS);
 
     private final GrpcHttp2ConnectionHandler connection;
     private final Http2ConnectionEncoder encoder;

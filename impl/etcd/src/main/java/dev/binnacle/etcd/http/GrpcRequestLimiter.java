@@ -1,5 +1,6 @@
 package dev.binnacle.etcd.http;
 
+import java.util.function.BooleanSupplier;
 import dev.binnacle.etcd.direct.DirectResponseWriter;
 import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.MemoryAccount;
@@ -32,6 +33,7 @@ final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
     private final Http2Connection.PropertyKey call;
     private final ClientConnection connection;
     private final OpenCalls openCalls;
+    private final BooleanSupplier acceptsCalls;
 
     private record OpenCall(@Nullable CharSequence path, Runnable release) {}
 
@@ -39,8 +41,10 @@ final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
             GrpcHttp2ConnectionHandler handler,
             Http2FrameListener calls,
             MemoryAccount memory,
-            ClientConnection connection) {
+            ClientConnection connection,
+            BooleanSupplier acceptsCalls) {
         super(calls);
+        this.acceptsCalls = acceptsCalls;
         this.connection = connection;
         this.handler = handler;
         this.memory = memory;
@@ -83,6 +87,10 @@ final class GrpcRequestLimiter extends Http2FrameListenerDecorator {
             boolean endOfStream)
             throws Http2Exception {
         Http2Stream stream = handler.connection().stream(streamId);
+        if (!acceptsCalls.getAsBoolean()) { // the client has not waited for the settings of the server
+            refuse(context, stream, Refusal.NOT_JOINED);
+            return;
+        }
         if (stream.getProperty(call) == null && !tryCount(stream, headers)) {
             refuse(context, stream, OpenCalls.refusalOf(headers.path()));
             return;

@@ -138,7 +138,8 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
                 grpcHandler,
                 new DirectCallHandler(grpcHandler, callReset, directMethods, attributes),
                 memory,
-                connection);
+                connection,
+                acceptsCalls);
         var calls = new EmptyStreamDelay(grpcHandler, limiter, memory.of(Share.CALLS), connection);
         grpcHandler.decoder().frameListener(calls);
         if (protocols != SharedPortNegotiator.PortProtocols.GRPC) {
@@ -148,6 +149,7 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
                     .decoder()
                     .frameListener(new Http2RequestHandler(grpcHandler, calls, httpService, client, handlesAllStreams));
         }
+        MessageFraming.install(grpcHandler.connection());
         pipeline.addAfter(context.name(), null, grpcHandler);
         pipeline.addAfter(context.name(), null, new PingAckDelay());
         grpcHandler.handleProtocolNegotiationCompleted(attributes, null);
@@ -181,6 +183,7 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
                 context.name(),
                 null,
                 new Http1BodyLimiter(httpService.requestMemory().of(Share.REQUESTS)));
+        pipeline.addAfter(context.name(), null, new HeaderSpelling());
         pipeline.addAfter(
                 context.name(),
                 null,

@@ -1,5 +1,7 @@
 package dev.binnacle.etcd.monitoring;
 
+import dev.binnacle.etcd.refusal.Refusal;
+import java.util.function.BooleanSupplier;
 import dev.binnacle.etcd.http.HttpExchange;
 import dev.binnacle.etcd.http.HttpRequest;
 import dev.binnacle.etcd.http.HttpResponse;
@@ -54,19 +56,22 @@ public final class MonitoringEndpoints implements HttpService {
             .build();
     private final Map<String, List<HealthCheck>> checksByPath = new LinkedHashMap<>();
     private final boolean hasVersion;
+    private final BooleanSupplier acceptsCalls;
 
     public MonitoringEndpoints(
             MemberApi member,
             EndpointMetrics metrics,
             PrometheusRegistry registry,
             Executor scrapeExecutor,
-            boolean hasVersion) {
+            boolean hasVersion,
+            BooleanSupplier acceptsCalls) {
         this.member = member;
         this.healthChecks = new HealthChecks(member);
         this.metrics = metrics;
         this.registry = registry;
         this.scrapeExecutor = scrapeExecutor;
         this.hasVersion = hasVersion;
+        this.acceptsCalls = acceptsCalls;
         addChecks("/livez", LIVENESS_CHECKS);
         addChecks("/readyz", READINESS_CHECKS);
     }
@@ -143,13 +148,20 @@ public final class MonitoringEndpoints implements HttpService {
 
     private void health(HttpRequest request, Consumer<HttpResponse> callback) {
         boolean isSerializable = request.parameters("serializable").contains("true");
-        healthChecks.runOverall(request.parameters("exclude"), isSerializable, reason -> {
+        healthChecks.runOverall(request.parameters("exclude"), isSerializable, failure -> {
+            // Probes of liveness use the serializable form, and must not restart a member that waits for its cluster.
+            String reason = failure.isEmpty() && !isSerializable ? reasonToWait() : failure;
             boolean isHealthy = reason.isEmpty();
             metrics.countHealth(isHealthy);
             String body = "{\"health\":\"" + isHealthy + "\",\"reason\":\"" + reason + "\"}";
             // As in etcd, the content type is text, not JSON.
             callback.accept(isHealthy ? HttpResponse.text(200, body) : errorResponse(503, body));
         });
+    }
+
+    /** A member that passes all checks may still be starting. Empty if it serves the next call. */
+    private String reasonToWait() {
+        return acceptsCalls.getAsBoolean() ? "" : String.valueOf(Refusal.NOT_JOINED.getDescription());
     }
 
     /** Runs the checks of one request one after the other and collects the results. */
@@ -174,6 +186,11 @@ public final class MonitoringEndpoints implements HttpService {
         void runNext() {
             HealthCheck check = remaining.poll();
             if (check == null) {
+                String reason = isHealthy && type.equals("readyz") ? reasonToWait() : "";
+                if (!reason.isEmpty()) {
+                    isHealthy = false;
+                    lines.add("[-]started failed: " + reason + "\n");
+                }
                 callback.accept(response());
             } else {
                 healthChecks.run(check, reason -> {

@@ -72,12 +72,18 @@ public enum Refusal {
     /** jetcd logs in again if the text contains that of {@link #PERMISSION_DENIED}. */
     RIGHTS_CHANGED(
             UNAVAILABLE, "etcdserver: permission denied since users or roles have changed; log in and watch again"),
-    /** The stream has no watch, and its client can send no further request. jetcd leaves such streams behind. */
+    /** One of many streams that have no watch, and whose clients can send no further request. */
     WATCH_STREAM_UNUSED(OK),
     CONNECTION_CLOSED;
 
     /** The usual status of {@link #TOO_MANY_REQUESTS}. */
     public static final Status OVERLOAD = TOO_MANY_REQUESTS.status(UNKNOWN, "etcdserver: too many requests");
+
+    /** As in etcd, the trailers of every call have a message. Some clients match their whole list. */
+    public static final Status SUCCESS = Status.OK.withDescription("");
+
+    /** For a call before the member accepts any. */
+    public static final Status NOT_JOINED = TRY_AGAIN.status(UNAVAILABLE, "this member has not joined its cluster yet");
 
     private final List<Status.Code> codes;
     private final @Nullable Status status;
@@ -134,7 +140,7 @@ public enum Refusal {
      */
     public static Status forMethod(String fullMethodName, Status status) {
         if (status.isOk() || status.equals(NO_LEADER.status)) {
-            return status;
+            return status.isOk() ? SUCCESS : status;
         }
         boolean passes = switch (fullMethodName) {
             case "etcdserverpb.Auth/Authenticate" -> status.equals(OVERLOAD) || status.getCode() == UNAVAILABLE;

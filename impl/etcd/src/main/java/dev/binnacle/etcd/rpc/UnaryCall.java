@@ -191,7 +191,7 @@ public final class UnaryCall<R> {
 
     public void send(R response) {
         if (isResponseCounted || memory.tryAdd(((MessageLite) response).getSerializedSize())) {
-            onEventLoop(() -> close(response, Status.OK));
+            onEventLoop(() -> close(response, Refusal.SUCCESS));
         } else {
             fail(EtcdErrors.RESPONSE_MEMORY_FULL);
         }

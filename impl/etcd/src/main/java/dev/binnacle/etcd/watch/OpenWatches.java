@@ -24,8 +24,6 @@ final class OpenWatches {
 
     static final int STREAM_BYTES = 4 << 10;
 
-    private static final OpenWatch REJECTED = new OpenWatch(false, 0);
-
     private final Reservation memory;
     private final WatchMetrics metrics;
     private final Queue<OpenWatch> requested = new ArrayDeque<>(1); // responses keep the order of the requests
@@ -36,7 +34,7 @@ final class OpenWatches {
     private final Set<Long> withFragments = new HashSet<>();
     private volatile int count;
 
-    private record OpenWatch(boolean wantsFragments, int sizeBytes) {}
+    private record OpenWatch(long startRevision, boolean wantsFragments, int sizeBytes) {}
 
     private OpenWatches(Reservation memory, WatchMetrics metrics) {
         this.memory = memory;
@@ -52,6 +50,7 @@ final class OpenWatches {
     /** Must be called for each create request. Returns false if it is to be rejected for lack of memory. */
     boolean tryRequest(WatchCreateRequest request) {
         OpenWatch watch = new OpenWatch(
+                request.getStartRevision(),
                 request.getFragment(),
                 WATCH_BYTES
                         + request.getKey().size()
@@ -59,8 +58,27 @@ final class OpenWatches {
                         + (request.getStartRevision() > 0 ? START_REVISION_BYTES : 0)
                         + (request.getFragment() ? FRAGMENTS_BYTES : 0));
         boolean fits = !memory.isAbandoned() && memory.tryAdd(watch.sizeBytes);
-        requested.add(fits ? watch : REJECTED);
+        requested.add(fits ? watch : new OpenWatch(watch.startRevision, false, 0));
         return fits;
+    }
+
+    /**
+     * The response as the client gets it. Clients resume after the revision of the newest header, also if it only
+     * answers their create request. So that revision must precede the events that the request has asked for.
+     */
+    WatchResponse withResumableRevision(WatchResponse response) {
+        if (response instanceof WatchResponse.Created created) {
+            return new WatchResponse.Created(created.watchId(), beforeRequestedStart(created.revision()));
+        }
+        return response instanceof WatchResponse.Refused refused
+                ? new WatchResponse.Refused(refused.watchId(), beforeRequestedStart(refused.revision()), refused.reason())
+                : response;
+    }
+
+    /** The first revision of a store has no events, and JSON would omit the revision 0. */
+    private long beforeRequestedStart(long revision) {
+        long start = requested.element().startRevision;
+        return start <= 0 ? revision : Math.min(revision, Math.max(1, start - 1));
     }
 
     void onResponse(WatchResponse response) {

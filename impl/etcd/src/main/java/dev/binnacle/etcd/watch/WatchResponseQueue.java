@@ -4,7 +4,6 @@ import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.parts.StoredElements;
-import dev.binnacle.etcd.refusal.Refusal;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.StreamingCall;
 import dev.binnacle.store.watch.WatchResponse.Events;
@@ -58,6 +57,7 @@ final class WatchResponseQueue implements WatchSink {
 
     // Owned by the event loop.
     private final OpenWatches watches;
+    private Runnable onUnused = () -> {};
     private boolean isBehind;
     private boolean isHalfClosed;
     private boolean isSendingLarge;
@@ -91,6 +91,11 @@ final class WatchResponseQueue implements WatchSink {
     /** Runs {@code task} when there is room again after a refusal. */
     void onSpace(Runnable task) {
         onSpace = task;
+    }
+
+    /** Runs {@code task} once the stream has no watch, and can get none any more. */
+    void onUnused(Runnable task) {
+        onUnused = task;
     }
 
     @Override
@@ -220,14 +225,15 @@ final class WatchResponseQueue implements WatchSink {
         }
         isBehind = !isReady() && !queue.isEmpty();
         if (isHalfClosed && watches.isEmpty()) {
-            stream.close(Refusal.WATCH_STREAM_UNUSED.status());
+            isHalfClosed = false;
+            onUnused.run();
         }
         if (!isFull() && hasRefused.compareAndSet(true, false)) {
             onSpace.run();
         }
     }
 
-    /** The client sends no more requests. The stream lasts for as long as it has watches. */
+    /** The client sends no more requests. */
     void onHalfClose() {
         isHalfClosed = true;
         drain();
@@ -281,8 +287,9 @@ final class WatchResponseQueue implements WatchSink {
 
     private void send(dev.binnacle.store.watch.WatchResponse response) {
         long startNs = System.nanoTime();
+        dev.binnacle.store.watch.WatchResponse resumable = watches.withResumableRevision(response);
         watches.onResponse(response);
-        sender.send(stream, response, watches.wantsFragments(response.watchId()));
+        sender.send(stream, resumable, watches.wantsFragments(response.watchId()));
         metrics.sent(response, startNs);
     }
 

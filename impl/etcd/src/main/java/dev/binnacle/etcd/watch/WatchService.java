@@ -25,12 +25,14 @@ public final class WatchService {
     private final WatchSender sender;
     private final WatchMetrics metrics;
     private final MemoryAccount memory;
+    private final UnusedStreams unusedStreams;
 
-    public WatchService(MemberApi member, WatchSender sender, WatchMetrics metrics, MemoryAccount memory) {
+    public WatchService(MemberApi member, WatchSender sender, WatchMetrics metrics, MemoryAccount memory, int streamsPerConnectionMax) {
         this.member = member;
         this.sender = sender;
         this.metrics = metrics;
         this.memory = memory;
+        this.unusedStreams = new UnusedStreams(memory.of(Share.WATCHES), streamsPerConnectionMax);
     }
 
     public ServerServiceDefinition definition(MethodFactory methods) {
@@ -43,6 +45,7 @@ public final class WatchService {
         if (member.isStoreOverloaded()) {
             return stream.refuse(EtcdErrors.of(RequestFailure.TOO_MANY_REQUESTS));
         }
+        unusedStreams.beforeNewStream();
         OpenWatches watches =
                 OpenWatches.tryOpen(memory.of(Share.WATCHES).newReservation(stream.connection()), metrics);
         if (watches == null) {
@@ -57,6 +60,7 @@ public final class WatchService {
         WatchRequestListener requestListener =
                 new WatchRequestListener(member, stream, storeStream, responseQueue, watches);
         responseQueue.onSpace(requestListener::onSpace);
+        responseQueue.onUnused(() -> unusedStreams.add(stream));
         metrics.streamOpened();
         stream.onClose(() -> {
             metrics.streamClosed();

@@ -1,5 +1,7 @@
 package dev.binnacle.etcd.direct;
 
+import java.util.HashSet;
+import java.util.Set;
 import static dev.binnacle.etcd.fixture.RawHttp2Client.DATA;
 import static dev.binnacle.etcd.fixture.RawHttp2Client.END_HEADERS;
 import static dev.binnacle.etcd.fixture.RawHttp2Client.END_STREAM;
@@ -156,7 +158,7 @@ class DirectCallHandlerTest {
         List<String> headers = new ArrayList<>();
         try (RawHttp2Client client = new RawHttp2Client(server.address())) {
             sendRangesTogether(client, callCount, "k", 0);
-            for (int window = Http2CodecUtil.DEFAULT_WINDOW_SIZE; headers.size() < 3 * callCount; ) {
+            for (int window = Http2CodecUtil.DEFAULT_WINDOW_SIZE; headers.size() < 4 * callCount; ) {
                 var frame = client.next();
                 if (frame.type() == HEADERS) {
                     decoder.decodeHeaders(frame.streamId(), Unpooled.wrappedBuffer(frame.payload()))
@@ -177,7 +179,7 @@ class DirectCallHandlerTest {
                 }
             }
         }
-        assertThat(headers).containsOnly(":status=200 0", "content-type=application/grpc 0", "grpc-status=0 1");
+        assertThat(headers).containsOnly(":status=200 0", "content-type=application/grpc 0", "grpc-status=0 1", "grpc-message= 1");
         assertThat(bodies.values())
                 .hasSize(callCount)
                 .allSatisfy(body -> assertThat(body.toByteArray())
@@ -193,13 +195,13 @@ class DirectCallHandlerTest {
         try (RawHttp2Client client = new RawHttp2Client(server.address())) {
             sendRangesTogether(client, 20, "k", firstFrameBytes);
             sendRange(client, 41, "none", firstFrameBytes);
-            int answeredCount = 0;
-            while (client.next(HEADERS).streamId() != 41) {
-                answeredCount++;
+            Set<Integer> answered = new HashSet<>();
+            for (int id = client.next(HEADERS).streamId(); id != 41; id = client.next(HEADERS).streamId()) {
+                answered.add(id);
             }
 
-            assertThat(answeredCount)
-                    .as("frames of headers; the last calls wait for memory")
+            assertThat(answered.size())
+                    .as("calls with headers; the last ones wait for memory")
                     .isBetween(1, 19);
             assertThat(server.kv().range(TestServer.rangeRequest("k")).getKvsCount())
                     .isOne();

@@ -196,7 +196,7 @@ class MonitoringEndpointsTest {
                     .startsWith("HTTP/1.1 200")
                     .doesNotContain("allow-origin");
             assertThat(askRaw(restricted, "Host: good\r\nOrigin: http://good"))
-                    .contains("access-control-allow-origin: http://good\r\n");
+                    .contains("Access-Control-Allow-Origin: http://good\r\n");
             assertThat(askRaw(restricted, "Host: good\r\nOrigin: http://bad")).doesNotContain("allow-origin");
         }
     }

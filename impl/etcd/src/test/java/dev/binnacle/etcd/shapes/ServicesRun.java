@@ -85,9 +85,7 @@ final class ServicesRun {
                         .build());
                 stream.halfClose();
             }
-            if (!stream.outcome().equals("open")) {
-                release.run();
-            }
+            stream.whenClosed(release);
             return stream;
         }
 

@@ -1,5 +1,6 @@
 package dev.binnacle.etcd.watch;
 
+import dev.binnacle.etcd.api.KVGrpc;
 import static dev.binnacle.etcd.fixture.TestServer.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -50,6 +51,20 @@ class WatchRequestTest {
         client.cancel();
 
         assertThat(server.member.openWatchStreams).hasValue(0);
+    }
+
+    /** The range from "b" to "a" is empty, and is refused. */
+    @ParameterizedTest
+    @CsvSource({"'', 0, 4", "'', 1, 1", "'', 3, 2", "'', 5, 4", "'', 9, 4", "a, 3, 2"})
+    void the_header_of_a_creation_precedes_the_requested_events(String end, long startRevision, long revision) {
+        for (int i = 0; i < 3; i++) {
+            server.call(KVGrpc.getPutMethod(), TestServer.putRequest("b", "v"));
+        }
+        SteppedCall<WatchRequest, WatchResponse> client = open();
+
+        client.send(create("b", end, startRevision));
+
+        assertThat(client.responses().get(0).getHeader().getRevision()).isEqualTo(revision);
     }
 
     @Test
@@ -199,18 +214,5 @@ class WatchRequestTest {
 
         assertThat(client.responses()).isEmpty();
         assertThat(client.outcome()).startsWith("UNAVAILABLE");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"0, OK", "1, open"})
-    void a_half_closed_stream_lasts_for_as_long_as_it_has_a_watch(long cancelledId, String outcome) {
-        SteppedCall<WatchRequest, WatchResponse> client = open();
-        client.send(create("a", "", 0));
-        client.send(cancel(cancelledId));
-
-        client.halfClose();
-
-        assertThat(client.outcome()).isEqualTo(outcome);
-        assertThat(server.reservedBytes() == 0).isEqualTo(outcome.equals("OK"));
     }
 }

@@ -70,6 +70,19 @@ class WatchResponseMapperTest {
     }
 
     @Test
+    void the_header_of_a_fragment_names_no_revision_whose_events_are_still_to_come() {
+        List<WatchedEvent> events = new ArrayList<>();
+        for (long revision : new long[] {3, 3, 5, 7, 7}) {
+            events.add(new WatchedEvent(
+                    new Event(false, new MvccKeyValue(new byte[1], 2, revision, 1, new byte[0], 0)), null));
+        }
+
+        assertThat(map(new Events(7, 9, events), true, 1))
+                .extracting(fragment -> fragment.getHeader().getRevision())
+                .containsExactly(2L, 4L, 6L, 6L, 9L);
+    }
+
+    @Test
     void only_a_watch_that_is_cancelled_for_its_size_gets_a_reason() {
         WatchResponse oversized = map(new Canceled(7, 4, 5), false, 1).get(0);
         WatchResponse compacted = map(new Canceled(7, 0, 5), false, 1).get(0);

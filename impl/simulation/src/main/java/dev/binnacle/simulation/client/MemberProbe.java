@@ -107,7 +107,7 @@ final class MemberProbe {
         }
     }
 
-    /** A new watch continues where the last one has ended. */
+    /** A new watch continues after the newest revision in a header. */
     private void openWatch() {
         watch = Calls.stream(machine, WatchGrpc.getWatchMethod(), Caller.ROOT, this::onEvents, status -> watch = null);
         watch.send(WatchRequest.newBuilder()
@@ -117,8 +117,7 @@ final class MemberProbe {
     }
 
     private void onEvents(WatchResponse response) {
-        response.getEventsList()
-                .forEach(event -> watchedRevision = event.getKv().getModRevision());
+        watchedRevision = Math.max(watchedRevision, response.getHeader().getRevision());
         if (response.getCanceled()) {
             watchedRevision = Math.max(watchedRevision, response.getCompactRevision() - 1);
             stop();

@@ -86,11 +86,25 @@ final class WatchClient {
         if (isCreated) {
             ProtoReader.UTF_8.response(response).ifPresent(responses::add);
         }
+        if (startRevision > 0 && !(response.getCreated() && response.getCanceled())) {
+            addResumePoint(response);
+        }
         if (response.getCanceled()) {
             end();
         } else if (response.getCreated()) {
             isCreated = true;
             startRevision = startRevision == 0 ? revision + 1 : startRevision;
+        }
+    }
+
+    /** A client may resume after any header, so each promises as much as a progress notification. */
+    private void addResumePoint(WatchResponse response) {
+        long revision = response.getHeader().getRevision();
+        boolean isBeyondEvents = response.getEventsCount() == 0
+                ? response.getCreated() || response.getCanceled()
+                : response.getEvents(response.getEventsCount() - 1).getKv().getModRevision() < revision;
+        if (isBeyondEvents && revision >= startRevision) {
+            responses.add(new Watch.Response(revision, List.of(), true, 0));
         }
     }
 

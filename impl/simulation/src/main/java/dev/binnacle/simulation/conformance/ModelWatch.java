@@ -19,6 +19,7 @@ final class ModelWatch {
     private final long firstRevision;
     private int seenEventCount;
     private long progressCount;
+    private long resumeRevision;
 
     ModelWatch(ClientSession session, ModelKeySpace keySpace, WatchCreateRequest request) {
         this.session = session;
@@ -26,6 +27,7 @@ final class ModelWatch {
         this.request = request;
         this.keys = keysOf(request);
         this.firstRevision = request.getStartRevision() == 0 ? keySpace.revision() + 1 : request.getStartRevision();
+        this.resumeRevision = Math.min(firstRevision - 1, keySpace.revision());
     }
 
     static KeyInterval keysOf(WatchCreateRequest request) {
@@ -91,13 +93,23 @@ final class ModelWatch {
                     () -> describe() + " gets " + ClientSession.textOf(expected) + ", not "
                             + ClientSession.textOf(actual));
         }
+        requireResumable(response);
         boolean isTooLarge = response.getSerializedSize() > WatchSteps.MESSAGE_BYTES_MAX;
         session.require(
-                response.getHeader().getRevision() >= revision
-                        && (response.getFragment() ? request.getFragment() : hasAllThrough(revision))
+                (response.getFragment() ? request.getFragment() : response.getHeader().getRevision() >= revision)
                         && !(isTooLarge && request.getFragment()),
                 () -> describe() + " gets whole revisions, or the fragments that it has asked for, not "
                         + ClientSession.textOf(response));
+    }
+
+    /** A client may watch again after the revision of any header. */
+    void requireResumable(WatchResponse response) {
+        long revision = response.getHeader().getRevision();
+        session.require(
+                hasAllThrough(revision) && revision >= resumeRevision,
+                () -> describe() + " has all events through the revision in the header, which is at least "
+                        + resumeRevision + ", but gets " + ClientSession.textOf(response));
+        resumeRevision = revision;
     }
 
     void onProgress(long revision, boolean isForStream) {

@@ -70,6 +70,10 @@ final class WatchStreamCheck {
         WatchResponse actual = answers.remove();
         WatchResponse.Builder expected =
                 WatchResponse.newBuilder().setHeader(model.keySpace().header()).setCreated(true);
+        if (request.getStartRevision() > 0) {
+            long beforeStart = Math.max(1, request.getStartRevision() - 1);
+            expected.getHeaderBuilder().setRevision(Math.min(beforeStart, model.keySpace().revision()));
+        }
         Optional<String> error = ExpectedError.of(() -> requireValid(request));
         if (error.isPresent()) {
             String reason = actual.getCancelReason().contains(error.get()) ? actual.getCancelReason() : error.get();
@@ -127,8 +131,15 @@ final class WatchStreamCheck {
     private void awaitCancel(long id) {
         if (watches.containsKey(id)) {
             session.await("a watch is cancelled", ClientSession.DEADLINE_MS, this::hasAnswer);
-            watches.remove(id);
-            requireEqual(answerFor(id).setCanceled(true).build(), answers.remove());
+            WatchResponse actual = answers.remove();
+            WatchResponse.Builder expected = answerFor(id).setCanceled(true);
+            ModelWatch watch = watches.remove(id);
+            if (watch != null) {
+                watch.requireResumable(actual);
+                // A watch that still reads the history names the revision that it has reached.
+                expected.getHeaderBuilder().setRevision(Math.max(1, actual.getHeader().getRevision()));
+            }
+            requireEqual(expected.build(), actual);
         }
     }
 

@@ -121,6 +121,15 @@ final class EtcdDeviations {
                 : response.getEventsList();
     }
 
+    /** For an item of {@link #itemsOf}. */
+    static Message withoutRevision(Message item) {
+        return item instanceof WatchResponse response
+                ? response.toBuilder()
+                        .setHeader(response.getHeader().toBuilder().clearRevision())
+                        .build()
+                : item;
+    }
+
     /** The responses of a call, without what may differ. */
     static List<Message> comparable(Message request, List<Message> responses) {
         if (!responses.isEmpty() && responses.get(0) instanceof RangeStreamResponse) {

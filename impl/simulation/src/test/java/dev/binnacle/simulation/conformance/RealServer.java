@@ -1,5 +1,6 @@
 package dev.binnacle.simulation.conformance;
 
+import java.util.function.UnaryOperator;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.binnacle.etcd.api.CompactionRequest;
@@ -117,17 +118,27 @@ final class RealServer implements AutoCloseable {
     }
 
     void send(int stream, WatchRequest request) {
+        if (request.hasCreateRequest()) {
+            watchStream(stream).startRevisions.add(request.getCreateRequest().getStartRevision());
+        }
         watchStream(stream).call.sendMessage(request);
     }
 
     /** Only the order within each watch counts. */
     void expect(int stream, WatchResponse response) {
         RealCall call = watchStream(stream);
+        if (response.getCreated()) {
+            call.hasStartById.put(response.getWatchId(), call.startRevisions.remove() > 0);
+        }
+        // Until a watch has read the history, etcd names the store's revision, and Binnacle the one that it has reached.
+        boolean mayDiffer = call.hasStartById.getOrDefault(response.getWatchId(), false)
+                && (response.getCreated() ? !etcdRelease.isEmpty() : response.getCompactRevision() == 0);
+        UnaryOperator<Message> compared = mayDiffer ? EtcdDeviations::withoutRevision : UnaryOperator.identity();
         for (Message expected : EtcdDeviations.itemsOf(response)) {
             while (call.itemsOf(response.getWatchId()).isEmpty()) {
                 call.addItems(call.take(response));
             }
-            requireEqual(expected, call.itemsOf(response.getWatchId()).remove(), "watch " + response.getWatchId());
+            requireEqual(compared.apply(expected), compared.apply(call.itemsOf(response.getWatchId()).remove()), "watch " + response.getWatchId());
         }
         if (response.getCompactRevision() != 0) {
             // etcd keeps the id of a compacted watch until the client cancels it, and answers that request.
@@ -166,6 +177,8 @@ final class RealServer implements AutoCloseable {
     private final class RealCall extends ClientCall.Listener<Message> {
         private final BlockingQueue<Object> received = new LinkedBlockingQueue<>();
         private final Map<Long, Deque<Message>> itemsByWatch = new TreeMap<>();
+        private final Deque<Long> startRevisions = new ArrayDeque<>(); // of the create requests without an answer
+        private final Map<Long, Boolean> hasStartById = new HashMap<>();
         private final Set<Long> compactedIds = new HashSet<>();
         private final ClientCall<Message, Message> call;
 

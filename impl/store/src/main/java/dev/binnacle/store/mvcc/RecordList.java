@@ -107,6 +107,11 @@ final class RecordList implements StoredKeys {
     }
 
     @Override
+    public long modRevision(int index) {
+        return mainAt(index);
+    }
+
+    @Override
     public boolean isTombstone(int index) {
         return (subsAndSizes.get(index) & TOMBSTONE_BIT) != 0;
     }

@@ -103,8 +103,9 @@ final class StreamState implements WatchHub.Stream {
         public void onCancel(WatchRequest.Cancel cancel) {
             Watcher watcher = watchers.get(cancel.watchId());
             if (watcher != null) {
+                long delivered = Math.min(revision, deliveredRevision(watcher));
                 remove(watcher);
-                respond(new WatchResponse.Canceled(cancel.watchId(), revision, 0));
+                respond(new WatchResponse.Canceled(cancel.watchId(), delivered, 0));
             }
         }
 
@@ -182,8 +183,14 @@ final class StreamState implements WatchHub.Stream {
      * Cancels a watcher for whose events of {@code revision} there is no memory. Clients recover as from a compaction.
      */
     void cancelOversized(Watcher watcher, long revision) {
+        long delivered = deliveredRevision(watcher);
         remove(watcher);
-        respond(new WatchResponse.Canceled(watcher.watchId, revision, revision + 1));
+        respond(new WatchResponse.Canceled(watcher.watchId, delivered, revision + 1));
+    }
+
+    /** The watcher lacks no event through this revision. The first revision of a store has no events. */
+    private long deliveredRevision(Watcher watcher) {
+        return watcher.list instanceof WatcherGroup ? hub.publishedRevision() : Math.max(1, watcher.nextRevision - 1);
     }
 
     /** Sends progress to watchers that requested it and have received no events since the last call. */

@@ -57,9 +57,9 @@ final class WatchHistory {
 
         /** Null if the watcher has no events here. */
         @Nullable
-        WatchResponse responseFor(Watcher watcher, long revision) {
+        WatchResponse responseFor(Watcher watcher) {
             if (large != null) {
-                return new WatchResponse.LargeEvents(watcher.watchId, revision, large.changes(), large.previous());
+                return new WatchResponse.LargeEvents(watcher.watchId, through, large.changes(), large.previous());
             }
             int first = watcher.nextRevision == from ? 0 : events.size();
             while (first > 0 && events.get(first - 1).event().kv().modRevision() >= watcher.nextRevision) {
@@ -67,7 +67,7 @@ final class WatchHistory {
             }
             // A view of the list would keep the earlier events in memory.
             List<WatchedEvent> own = first == 0 ? events : List.copyOf(events.subList(first, events.size()));
-            return own.isEmpty() ? null : new WatchResponse.Events(watcher.watchId, revision, own);
+            return own.isEmpty() ? null : new WatchResponse.Events(watcher.watchId, through, own);
         }
     }
 
@@ -171,7 +171,7 @@ final class WatchHistory {
 
     /** A watcher whose response is refused stays the next one of its stream. */
     private long deliver(Batch batch, Watcher watcher) {
-        WatchResponse response = batch.responseFor(watcher, hub.publishedRevision());
+        WatchResponse response = batch.responseFor(watcher);
         if (response == null || watcher.stream.tryDeliver(watcher, response)) {
             hub.place(watcher, batch.through + 1);
         }

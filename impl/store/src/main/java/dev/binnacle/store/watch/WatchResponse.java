@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 public sealed interface WatchResponse {
     long watchId();
 
-    /** The store revision in the response header. */
+    /**
+     * The revision for the header. Clients resume after it, so no event of the watch through this revision is still to
+     * come. Only the answer to a create request has the store's revision, whatever the start revision is.
+     */
     long revision();
 
     record Created(long watchId, long revision) implements WatchResponse {}
@@ -72,7 +75,7 @@ public sealed interface WatchResponse {
             this(watchId, revision, compactRevision, false);
         }
 
-        /** The events of {@code revision} are too large for this member; the watch can start again after it. */
+        /** The events before {@code compactRevision} are too large for this member; the watch can start again there. */
         public boolean isOversized() {
             return revision != 0 && compactRevision != 0;
         }

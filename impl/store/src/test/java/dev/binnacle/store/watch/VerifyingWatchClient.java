@@ -97,6 +97,9 @@ final class VerifyingWatchClient implements WatchSink {
             assertThat(canceled.compactRevision() == 0 || watch.nextRevision < canceled.compactRevision())
                     .as("only a watch of compacted revisions is cancelled: %s at %s", canceled, watch.nextRevision)
                     .isTrue();
+            assertThat(canceled.compactRevision() == 0 ? expectedEvents(watch, canceled.revision()) : List.of())
+                    .as("the events that a client would miss if it resumed after %s", canceled)
+                    .isEmpty();
             watches.remove(canceled.watchId());
         }
     }
@@ -106,21 +109,21 @@ final class VerifyingWatchClient implements WatchSink {
     }
 
     /**
-     * The response must contain exactly the matching events from the position of the watch through its last revision.
+     * The response must contain exactly the matching events from the position of the watch through the revision in its header.
      */
     private void checkEvents(WatchPosition watch, WatchResponse.Events response) {
         assertThat(response.events()).isNotEmpty();
         long last =
                 response.events().get(response.events().size() - 1).event().kv().modRevision();
         assertThat(response.revision()).isGreaterThanOrEqualTo(last);
-        List<Event> expected = expectedEvents(watch, last);
+        List<Event> expected = expectedEvents(watch, response.revision());
         assertThat(ValueFormatter.of(response.events().stream()
                         .map(WatchResponse.WatchedEvent::event)
                         .toList()))
                 .as("from %s", watch.nextRevision)
                 .isEqualTo(ValueFormatter.of(expected));
         response.events().forEach(event -> assertPrevious(watch, event));
-        watch.nextRevision = last + 1;
+        watch.nextRevision = response.revision() + 1;
     }
 
     private void assertPrevious(WatchPosition watch, WatchResponse.WatchedEvent watched) {

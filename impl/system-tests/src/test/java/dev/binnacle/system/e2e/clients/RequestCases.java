@@ -104,6 +104,13 @@ final class RequestCases {
         programs.watch("second").cancel();
         var witness = trial.plainClient(0).open(WatchGrpc.getWatchMethod());
         witness.halfClose();
+        var others = trial.plainClient(0);
+        Waits.until("later unused streams end the first", () -> {
+            for (int i = 0; i < 100; i++) {
+                others.open(WatchGrpc.getWatchMethod()).halfClose();
+            }
+            return witness.hasEnded();
+        });
         witness.requireEnd(Refusal.WATCH_STREAM_UNUSED, "");
         held.expect(GOES_ON);
     }

@@ -1,0 +1,109 @@
+package dev.binnacle.etcd.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http2.DefaultHttp2Connection;
+import io.netty.handler.codec.http2.DefaultHttp2ConnectionDecoder;
+import io.netty.handler.codec.http2.DefaultHttp2ConnectionEncoder;
+import io.netty.handler.codec.http2.DefaultHttp2FrameReader;
+import io.netty.handler.codec.http2.DefaultHttp2FrameWriter;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2RemoteFlowController;
+import io.netty.handler.codec.http2.Http2Settings;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class MessageFramingTest {
+    private static final int FIRST_WINDOW_BYTES = 65_535;
+
+    private final Http2Connection connection = new DefaultHttp2Connection(true);
+    private final List<Write> writes = new ArrayList<>();
+    private final Http2ConnectionHandler handler;
+    private final EmbeddedChannel channel;
+    private final Http2RemoteFlowController windows;
+
+    private record Write(int streamId, int sizeBytes) {}
+
+    MessageFramingTest() {
+        var frames = new DefaultHttp2FrameWriter() {
+            @Override
+            public ChannelFuture writeData(
+                    ChannelHandlerContext context,
+                    int id,
+                    ByteBuf data,
+                    int padding,
+                    boolean isEnd,
+                    ChannelPromise promise) {
+                writes.add(new Write(id, data.readableBytes()));
+                data.release();
+                return promise.setSuccess();
+            }
+        };
+        var encoder = new DefaultHttp2ConnectionEncoder(connection, frames);
+        var decoder = new DefaultHttp2ConnectionDecoder(connection, encoder, new DefaultHttp2FrameReader());
+        handler = new Http2ConnectionHandler(decoder, encoder, new Http2Settings()) {};
+        MessageFraming.install(connection);
+        channel = new EmbeddedChannel(handler);
+        windows = encoder.flowController();
+    }
+
+    private void send(int streamId, int count, int sizeBytes) throws Http2Exception {
+        connection.remote().createStream(streamId, false);
+        ChannelHandlerContext context = channel.pipeline().context(handler);
+        for (int i = 0; i < count; i++) {
+            ByteBuf message = Unpooled.wrappedBuffer(new byte[sizeBytes]);
+            var unused = handler.encoder().writeData(context, streamId, message, 0, false, context.newPromise());
+        }
+    }
+
+    private void openWindows() throws Http2Exception {
+        windows.initialWindowSize(1 << 30);
+        windows.incrementWindowSize(connection.connectionStream(), 1 << 30);
+    }
+
+    @Test
+    void one_flush_writes_each_message_of_many_busy_streams_as_one_frame() throws Http2Exception {
+        openWindows();
+        for (int streamId = 1; streamId < 20; streamId += 2) {
+            send(streamId, 50, 3_001);
+        }
+
+        channel.flush();
+
+        assertThat(writes).extracting(Write::sizeBytes).isEqualTo(Collections.nCopies(500, 3_001));
+    }
+
+    @Test
+    void a_message_is_split_where_the_window_ends_and_its_rest_has_a_frame_of_its_own() throws Http2Exception {
+        send(1, 2, 20_000);
+        send(3, 2, 20_000);
+
+        channel.flush();
+        assertThat(writes).extracting(Write::sizeBytes).containsExactly(20_000, 20_000, 20_000, FIRST_WINDOW_BYTES - 60_000);
+        windows.incrementWindowSize(connection.connectionStream(), FIRST_WINDOW_BYTES);
+        channel.flush();
+
+        assertThat(writes.subList(4, writes.size())).containsExactly(new Write(3, 80_000 - FIRST_WINDOW_BYTES));
+    }
+
+    @Test
+    void a_large_message_does_not_hold_back_other_streams() throws Http2Exception {
+        openWindows();
+        send(1, 1, 1 << 20);
+        send(3, 1, 100);
+
+        channel.flush();
+
+        assertThat(writes).startsWith(new Write(1, 64 << 10), new Write(3, 100)).hasSize(17);
+    }
+}
