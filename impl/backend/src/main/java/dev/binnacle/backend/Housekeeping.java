@@ -61,7 +61,7 @@ final class Housekeeping implements AutoCloseable {
         this.reclaimer = new SpaceReclaimer(files, usedBytes);
         this.fileBytes = files.fileBytes();
         this.thread = thread;
-        this.pacer = new MergePacer(files);
+        this.pacer = new MergePacer(files, reclaimer::rewritesAllFiles);
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         schedule(this::checkNextFile, FileCheck.PAUSE_MS_MIN);
         schedule(this::tidyRegularly, TIDY_INTERVAL_MS);
@@ -75,7 +75,7 @@ final class Housekeeping implements AutoCloseable {
     }
 
     private void adjustPace() {
-        pacer.adjust();
+        pacer.adjust(System.nanoTime());
         copies.closeIdle(); // a paced merge can occupy the other thread for minutes
     }
 

@@ -245,6 +245,18 @@ final class RocksFiles {
         }
     }
 
+    /** What RocksDB expects its own merges to rewrite. Any merge that runs counts as at least one file. */
+    long waitingMergeBytes() {
+        try {
+            boolean isMerging = db.getLongProperty("rocksdb.num-running-compactions") > 0;
+            return Math.max(
+                    isMerging ? RocksOptions.FILE_SIZE_BYTES : 0,
+                    db.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes"));
+        } catch (RocksDBException e) {
+            throw failed("read", e);
+        }
+    }
+
     /** The size of the files with data. */
     long fileBytes() {
         try {

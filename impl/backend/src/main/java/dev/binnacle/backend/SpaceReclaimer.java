@@ -37,6 +37,8 @@ final class SpaceReclaimer implements AutoCloseable {
     /** Since the garbage was last measured. What was removed before the start is unknown. */
     private long removedBytes = Long.MAX_VALUE / 2;
 
+    private volatile boolean rewritesAllFiles;
+
     SpaceReclaimer(RocksFiles files, LongSupplier usedBytes) {
         this(files, usedBytes, files.directory().toFile()::getUsableSpace);
     }
@@ -73,9 +75,19 @@ final class SpaceReclaimer implements AutoCloseable {
                     false,
                     null);
         }
-        for (Family family : Family.values()) {
-            merge(family, null, null);
+        rewritesAllFiles = true;
+        try {
+            for (Family family : Family.values()) {
+                merge(family, null, null);
+            }
+        } finally {
+            rewritesAllFiles = false;
         }
+    }
+
+    /** Thread-safe. */
+    boolean rewritesAllFiles() {
+        return rewritesAllFiles;
     }
 
     /** A merge that fills the disk would stop the log. Its output is at most the files' share that is in use. */

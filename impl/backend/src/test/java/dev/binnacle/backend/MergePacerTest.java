@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,13 +23,15 @@ class MergePacerTest {
     private RocksFiles files;
     private RocksBackend backend;
     private MergePacer pacer;
+    private boolean rewritesAllFiles;
+    private long nowNs;
 
     @BeforeEach
     void open() throws RocksDBException {
         Database database = new Database(directory, BackendFixtures.commitOnFlush(), DurableFiles.DISK);
         backend = RocksBackend.open(BackendFixtures.commitOnFlush(), database);
         files = database.files();
-        pacer = new MergePacer(files);
+        pacer = new MergePacer(files, () -> rewritesAllFiles);
         files.db()
                 .setOptions(
                         files.family(RocksFiles.Family.RECORDS),
@@ -44,17 +47,29 @@ class MergePacerTest {
 
     private long mebibytesPerSecond(UpkeepPace pace) {
         pacer.follow(() -> pace);
-        pacer.adjust();
+        pacer.adjust(nowNs);
         return files.mergeLimiter().getBytesPerSecond() >> 20;
     }
 
     @Test
     void the_rate_follows_the_pace_unless_somebody_waits() {
-        assertThat(List.of(UpkeepPace.values())).map(this::mebibytesPerSecond).containsExactly(1024L, 8L, 1L);
+        assertThat(List.of(UpkeepPace.values())).map(this::mebibytesPerSecond).containsExactly(1024L, 1024L, 1L, 1L);
         pacer.addWaiter();
         assertThat(mebibytesPerSecond(UpkeepPace.OUT_OF_TURN)).isEqualTo(1024);
         pacer.removeWaiter();
         assertThat(mebibytesPerSecond(UpkeepPace.OUT_OF_TURN)).isOne();
+    }
+
+    @Test
+    void merges_that_have_missed_their_deadline_need_no_turn() {
+        BackendFixtures.applyEntry(backend, 1);
+        backend.flush();
+        rewritesAllFiles = true;
+        assertThat(mebibytesPerSecond(UpkeepPace.OUT_OF_TURN)).isOne();
+
+        nowNs += TimeUnit.SECONDS.toNanos(21);
+
+        assertThat(mebibytesPerSecond(UpkeepPace.OUT_OF_TURN)).isEqualTo(1024);
     }
 
     @Test

@@ -25,10 +25,11 @@ import org.slf4j.spi.LoggingEventBuilder;
 /**
  * Removes the records that a compaction made superfluous. It works in small slices with pauses between them, so that
  * writes do not wait for a large compaction (etcd {@code --compaction-batch-limit},
- * {@code --compaction-sleep-interval}). While no writes arrive, it does not pause.
+ * {@code --compaction-sleep-interval}). While no requests arrive, it does not pause.
  *
- * <p>The first slice runs at once, which is all that a small compaction needs. After that, while it is another member's
- * turn, this one only keeps up with the writes.
+ * <p>The first slice runs at once, which is all that a small compaction needs. After that, while requests arrive,
+ * a slice does only what keeps up with the {@link RemovalDeadline} and with the writes. Members do not take turns at
+ * this: it holds up only their own clients, and those wait least if the work is spread evenly.
  */
 public final class RevisionCompactor implements StoreObserver {
     private static final Logger LOG = LoggerFactory.getLogger(RevisionCompactor.class);
@@ -36,16 +37,14 @@ public final class RevisionCompactor implements StoreObserver {
     /** A slice looks at the clock after so many records. */
     private static final int RECORDS_PER_STEP = 100;
 
-    /** A slice ends after this part of the interval, because writes wait for it. */
+    /** A slice that nothing paces ends after this part of the interval, because writes wait for it. */
     private static final int INTERVAL_DIVISOR = 8;
 
-    /** While members take turns, slices are shorter by this factor, because requests need the processor. */
-    private static final int PACED_DIVISOR = 4;
+    /** A smaller slice would not be worth its cost. */
+    private static final int RECORDS_PER_SLICE_MIN = 25;
 
     /** A put adds one record, and the deletion of its key another. */
     private static final int RECORDS_PER_OPERATION = 2;
-
-    private static final Duration TURN_CHECK_INTERVAL = Duration.ofMillis(10);
 
     /** How long a compaction leaves its records to watches that are still reading them. */
     private static final Duration WAIT_MAX = Duration.ofSeconds(30);
@@ -61,10 +60,12 @@ public final class RevisionCompactor implements StoreObserver {
     private final Clock clock;
     private final Timers timers;
     private final CompactionMetrics metrics;
+    private final RemovalDeadline deadline;
     private final WaitingList<CompactionWaiter> waiters;
     private Supplier<UpkeepPace> pace = () -> UpkeepPace.FULL;
     private long startNs; // of the compaction that is running
     private boolean isRunning;
+    private boolean needsDeadline = true;
     private boolean isWaiting;
     private long waitStartNs;
     private long operationsSinceSlice;
@@ -79,6 +80,7 @@ public final class RevisionCompactor implements StoreObserver {
         this.timers = store.timers();
         this.recordsPerSlice = node.config().storage().compactionSliceCount();
         this.pause = Duration.ofMillis(node.config().storage().compactionPauseMs());
+        this.deadline = new RemovalDeadline(recordsPerSlice, pause);
         this.metrics = new CompactionMetrics(node.metrics());
         this.waiters = new WaitingList<>(
                 node.timers(), node.limits().queuedCountMax(), waiter -> waiter.callback.fail(RequestFailure.TIMEOUT));
@@ -116,12 +118,14 @@ public final class RevisionCompactor implements StoreObserver {
         operationsSinceSlice = isRunning ? operationsSinceSlice + count : count;
         if (command instanceof Command.Compact || command instanceof Command.RaiseRevision) {
             scheduleSlice(Duration.ZERO);
+            needsDeadline = true;
         }
     }
 
     @Override
     public void snapshotInstalled(View view) {
         scheduleSlice(Duration.ZERO); // the leader may have taken the snapshot during a compaction
+        needsDeadline = true;
     }
 
     private void scheduleSlice(Duration delay) {
@@ -133,28 +137,25 @@ public final class RevisionCompactor implements StoreObserver {
 
     private void runSlice() {
         isSliceScheduled = false;
-        UpkeepPace slicePace = isRunning && waiters.isEmpty() ? pace.get() : UpkeepPace.FULL;
-        boolean isOutOfTurn = slicePace == UpkeepPace.OUT_OF_TURN;
-        int divisor = slicePace == UpkeepPace.FULL ? 1 : PACED_DIVISOR;
-        int recordsPerStep = RECORDS_PER_STEP / divisor;
-        if (isOutOfTurn && RECORDS_PER_OPERATION * operationsSinceSlice < Math.min(recordsPerStep, recordsPerSlice)) {
-            scheduleSlice(TURN_CHECK_INTERVAL);
-            return;
-        }
+        UpkeepPace slicePace = pace.get();
         long nowNs = clock.nowNs();
-        if (waitsForWatches(nowNs)) {
+        if (waitsForWatches(slicePace, nowNs)) {
+            deadline.end(); // the time of the wait is not made up at once
+            needsDeadline = true;
             scheduleSlice(WAIT_INTERVAL);
             return;
         }
         KeySpace keySpace = store.keySpace();
         long finishedBefore = keySpace.finishedCompactRevision();
         long removedBefore = keySpace.removedRecordCount();
-        if (!isRunning) {
-            isRunning = true;
-            startNs = nowNs;
+        if (needsDeadline) {
+            needsDeadline = false;
+            deadline.begin(keySpace.compactionRecordCountMax(), nowNs);
         }
-        long endNs = isOutOfTurn ? nowNs - 1 : nowNs + pause.toNanos() / INTERVAL_DIVISOR / divisor;
-        boolean hasWork = compactUntil(endNs, recordsPerStep);
+        boolean givesWay = slicePace.givesWay() && waiters.isEmpty();
+        long endNs = givesWay && isRunning ? nowNs : nowNs + pause.toNanos() / INTERVAL_DIVISOR;
+        startNs = isRunning ? startNs : nowNs;
+        boolean hasWork = compact(neededCount(slicePace, nowNs), endNs);
         boolean isFinished = keySpace.finishedCompactRevision() != finishedBefore;
         if (hasWork || isFinished) {
             metrics.recordSlice(clock.nowNs() - nowNs, keySpace.removedRecordCount() - removedBefore);
@@ -166,7 +167,10 @@ public final class RevisionCompactor implements StoreObserver {
             logEnd(keySpace.finishedCompactRevision(), clock.nowNs() - startNs);
         }
         if (hasWork) {
-            scheduleSlice(operationsSinceSlice > 0 ? pause.minusNanos(clock.nowNs() - nowNs) : Duration.ZERO);
+            boolean pauses = (givesWay || operationsSinceSlice > 0) && deadline.dueCount(nowNs) <= 0;
+            scheduleSlice(pauses ? pause.minusNanos(clock.nowNs() - nowNs) : Duration.ZERO);
+        } else {
+            deadline.end();
         }
         operationsSinceSlice = 0;
         waiters.removeIf(
@@ -174,10 +178,21 @@ public final class RevisionCompactor implements StoreObserver {
                 waiter -> waiter.callback.succeed(true));
     }
 
-    private boolean waitsForWatches(long nowNs) {
+    /** The records that this slice must visit, however long that takes. */
+    private long neededCount(UpkeepPace slicePace, long nowNs) {
+        long dueCount = Math.max(deadline.dueCount(nowNs), RECORDS_PER_OPERATION * operationsSinceSlice);
+        return slicePace == UpkeepPace.URGENT ? recordsPerSlice : Math.max(RECORDS_PER_SLICE_MIN, dueCount);
+    }
+
+    private boolean waitsForWatches(UpkeepPace slicePace, long nowNs) {
         waitStartNs = isWaiting ? waitStartNs : nowNs;
         Duration limit = waiters.isEmpty() ? WAIT_MAX : PHYSICAL_WAIT_MAX;
         boolean isNeeded = store.hub().needsHistoryOf(store.keySpace());
+        if (isNeeded && slicePace == UpkeepPace.URGENT) {
+            LOG.warn("a compaction cancels the watches that are still behind it, because space is short");
+            isWaiting = false;
+            return false;
+        }
         if (isNeeded && !isWaiting) {
             LOG.info("a compaction waits for watches that are still reading its revisions");
         }
@@ -190,20 +205,23 @@ public final class RevisionCompactor implements StoreObserver {
         return isWaiting;
     }
 
-    /** Goes on beyond {@code endNs} until it has kept up with the writes. Returns whether work is left. */
-    private boolean compactUntil(long endNs, int recordsPerStep) {
+    /** Visits the needed records, and more until {@code endNs}. Returns whether work is left. */
+    private boolean compact(long neededCount, long endNs) {
         KeySpace keySpace = store.keySpace();
         long finishedBefore = keySpace.finishedCompactRevision();
         int visitedCount = 0;
-        do {
-            int count = Math.min(recordsPerStep, recordsPerSlice - visitedCount);
+        while (visitedCount < recordsPerSlice && keySpace.finishedCompactRevision() == finishedBefore) {
+            long wantedCount = clock.nowNs() - endNs < 0 ? RECORDS_PER_STEP : neededCount - visitedCount;
+            if (wantedCount <= 0) {
+                break;
+            }
+            int count = (int) Math.min(wantedCount, recordsPerSlice - visitedCount);
             if (!keySpace.compactStep(count)) {
                 return false;
             }
+            deadline.visited(count);
             visitedCount += count;
-        } while (visitedCount < recordsPerSlice
-                && keySpace.finishedCompactRevision() == finishedBefore
-                && (clock.nowNs() - endNs <= 0 || visitedCount < RECORDS_PER_OPERATION * operationsSinceSlice));
+        }
         return true;
     }
 

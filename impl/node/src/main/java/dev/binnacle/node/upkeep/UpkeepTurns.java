@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Lets the members take turns at their upkeep. They apply the same entries, so they would otherwise all be slow at the
+ * Lets the members take turns at their files. They apply the same entries, so they would otherwise all be slow at the
  * same moment, which no majority can hide. Each second of the wall clock belongs to one member, in the order of their
  * ids. That needs no message, and clocks that differ only make turns overlap. Thread-safe.
  */
@@ -42,7 +42,10 @@ public final class UpkeepTurns implements StoreObserver {
     }
 
     public UpkeepPace pace() {
-        if (isIdle() || isSpaceShort.getAsBoolean()) {
+        if (isSpaceShort.getAsBoolean()) {
+            return UpkeepPace.URGENT;
+        }
+        if (isIdle()) {
             return UpkeepPace.FULL;
         }
         long[] otherIds = node.store().view().members().stream()

@@ -2,6 +2,7 @@ package dev.binnacle.node.compaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.backend.UpkeepPace;
 import dev.binnacle.etcd.rpc.MemberApi.WatchStreamHandle;
 import dev.binnacle.node.BareNode;
 import dev.binnacle.node.watch.Watches;
@@ -81,6 +82,15 @@ class CompactionAndWatchesTest implements WatchSink {
         }
 
         readAfterMs(delayMs);
+
+        assertThat(received).containsExactly(new WatchResponse.Canceled(0, 0, 9));
+    }
+
+    @Test
+    void the_wait_ends_when_space_becomes_short() {
+        compactor.paceBy(() -> UpkeepPace.URGENT);
+
+        readAfterMs(20);
 
         assertThat(received).containsExactly(new WatchResponse.Canceled(0, 0, 9));
     }

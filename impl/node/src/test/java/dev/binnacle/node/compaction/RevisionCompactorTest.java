@@ -15,7 +15,10 @@ import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.storage.MemoryBackend;
 import dev.binnacle.store.storage.StorageBackend.Size;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A slice visits two records, and a pause takes 10 ms. The store has one key, with the revisions 2 to 9. */
 class RevisionCompactorTest {
@@ -80,8 +84,10 @@ class RevisionCompactorTest {
         "FULL, true, 1, 100",
         "FULL, true, 150, 300",
         "FULL, true, 600, 1000",
-        "IN_TURN, true, 1, 25",
-        "IN_TURN, true, 150, 300"
+        "URGENT, true, 1, 1000",
+        "IN_TURN, false, 1, 25",
+        "OUT_OF_TURN, false, 1, 25",
+        "OUT_OF_TURN, true, 150, 300"
     })
     void a_slow_slice_ends_early_once_it_has_kept_up_with_the_writes(
             UpkeepPace pace, boolean isSlow, int putCount, int expectedCount) {
@@ -205,45 +211,52 @@ class RevisionCompactorTest {
                 .isEqualTo(3);
     }
 
-    @Test
-    void after_its_first_slice_a_compaction_waits_for_the_turn_of_its_member() {
+    private static BareNode withCompactionOf(int recordCount, Consumer<RevisionCompactor> user) {
+        BareNode large = new BareNode();
+        RevisionCompactor compactor = new RevisionCompactor(large.context);
         compactor.paceBy(() -> UpkeepPace.OUT_OF_TURN);
-        node.apply(new Command.Compact(9));
-        node.clock.advanceMs(1_000);
-        assertThat(removedCount()).isEqualTo(2);
-
-        compactor.paceBy(() -> UpkeepPace.IN_TURN);
-        node.clock.advanceMs(10);
-
-        assertThat(removedCount()).isEqualTo(7);
+        large.start();
+        for (int first = 0; first < recordCount; first += 100) {
+            large.apply(IntStream.range(0, 100)
+                    .mapToObj(key -> BareNode.putOf("key" + key))
+                    .toArray(Command[]::new));
+        }
+        large.apply(new Command.Compact(recordCount));
+        user.accept(compactor);
+        return large;
     }
 
     @Test
-    void out_of_turn_a_compaction_visits_two_records_for_each_write() {
-        BareNode large = new BareNode();
-        new RevisionCompactor(large.context).paceBy(() -> UpkeepPace.OUT_OF_TURN);
-        large.start();
-        large.put(2_500);
-        large.apply(new Command.Compact(2_500));
+    void while_only_reads_arrive_a_compaction_pauses_too() {
+        BareNode large = withCompactionOf(2_500, compactor -> {});
 
-        for (int i = 0; i < 6; i++) {
-            large.put(12);
-            large.clock.advanceMs(10);
-            large.put(13);
-            large.clock.advanceMs(10);
+        large.clock.advanceMs(100);
+
+        assertThat(large.context.store().keySpace().removedRecordCount()).isEqualTo(1_000 + 10 * 25);
+    }
+
+    /** The deadline of so many records is 16.2 s. */
+    @ParameterizedTest
+    @ValueSource(ints = {100, 2_000})
+    void a_compaction_keeps_its_deadline_also_if_its_slices_are_late(int latenessMs) {
+        BareNode large = withCompactionOf(20_000, compactor -> {});
+        KeySpace keySpace = large.context.store().keySpace();
+        long endNs = large.clock.nowNs() + TimeUnit.SECONDS.toNanos(18);
+
+        while (large.clock.nowNs() < endNs) {
+            large.clock.skipMs(latenessMs);
+            large.clock.settle();
         }
 
-        assertThat(large.context.store().keySpace().removedRecordCount()).isEqualTo(1_000 + 300);
+        assertThat(keySpace.finishedCompactRevision()).isEqualTo(20_000);
     }
 
     @Test
-    void a_compaction_for_which_a_client_waits_needs_no_turn() {
-        compactor.paceBy(() -> UpkeepPace.OUT_OF_TURN);
-        node.apply(new Command.Compact(9));
-        Outcome<Boolean> compacted = await(9);
+    void a_compaction_for_which_a_client_waits_does_not_give_way() {
+        BareNode large = withCompactionOf(2_500, compactor -> compactor.await(2_500, (isDone, failure) -> {}));
 
-        node.clock.advanceMs(10);
+        large.clock.advanceMs(10);
 
-        assertThat(compacted.value()).isTrue();
+        assertThat(large.context.store().keySpace().finishedCompactRevision()).isEqualTo(2_500);
     }
 }

@@ -56,7 +56,7 @@ class UpkeepTurnsTest {
 
     @Test
     void a_member_that_is_short_of_space_waits_for_nobody() {
-        assertThat(pacesOfSixBusySeconds(among(1, 2, 3), true)).containsOnly(UpkeepPace.FULL);
+        assertThat(pacesOfSixBusySeconds(among(1, 2, 3), true)).containsOnly(UpkeepPace.URGENT);
     }
 
     @Test

@@ -45,7 +45,7 @@ public final class KeySpace {
     private List<View.HashKv> compactionHashes = List.of();
     private long appliedIndex;
     private long appliedTerm;
-    private long finishedCompactRevision = KeyReader.NEVER_COMPACTED;
+    private long finishedCompactRevision;
     private long keptRevision;
     private @Nullable RevisionCompaction compaction;
     private @Nullable RevisionCompaction nextCompaction;
@@ -53,7 +53,10 @@ public final class KeySpace {
 
     private KeySpace(StorageBackend backend, StoreConfig config) {
         this.backend = backend;
-        this.state = new KeySpaceState(backend);
+        byte[] finished = backend.get(Table.META, KeyReader.FINISHED_COMPACT);
+        this.finishedCompactRevision =
+                finished == null ? KeyReader.NEVER_COMPACTED : EtcdRecordCodec.mainRevision(finished);
+        this.state = new KeySpaceState(backend, finishedCompactRevision);
         this.membership = new ClusterMembership(backend);
         this.alarms = new Alarms(backend);
         this.responseLimits =
@@ -72,9 +75,7 @@ public final class KeySpace {
 
     /** Resumes an unfinished compaction. It computes no hash, because some of its records are already removed. */
     private void loadCompaction() {
-        byte[] finished = backend.get(Table.META, KeyReader.FINISHED_COMPACT);
         long scheduled = KeyReader.scheduledCompactRevision(backend);
-        finishedCompactRevision = finished == null ? KeyReader.NEVER_COMPACTED : EtcdRecordCodec.mainRevision(finished);
         state.compactRevision = Math.max(finishedCompactRevision, scheduled);
         keptRevision = state.compactRevision;
         state.revision = Math.max(state.revision, state.compactRevision);
@@ -164,6 +165,14 @@ public final class KeySpace {
         // Marks the last entry again, so that the removals become durable without another log entry.
         backend.markApplied(appliedIndex, appliedTerm);
         return compaction != null;
+    }
+
+    /**
+     * At least as many records as the compactions in progress have yet to visit, apart from those of one revision that
+     * each visits again. It also counts the records after their revisions. 0 if none is in progress.
+     */
+    public long compactionRecordCountMax() {
+        return compaction == null ? 0 : compaction.recordCountMax();
     }
 
     /** The memory that the index of the keys and the leases take, approximately. */

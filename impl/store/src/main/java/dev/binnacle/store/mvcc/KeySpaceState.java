@@ -13,14 +13,23 @@ final class KeySpaceState {
     final ReplicatedLeases leases;
     long revision = 1;
     long compactRevision = KeyReader.NEVER_COMPACTED;
+    long recordCount;
+
+    /** The records that no compaction has visited yet. */
+    long newRecordCount;
+
     private long keyHeapBytes;
 
     /** Rebuilds the state from the backend's records. */
-    KeySpaceState(StorageBackend backend) {
+    KeySpaceState(StorageBackend backend, long finishedCompactRevision) {
         this.backend = backend;
         this.leases = ReplicatedLeases.load(backend);
         IndexLoader loader = new IndexLoader();
-        backend.scanKeys(0, Long.MAX_VALUE, loader);
+        backend.scanKeys(0, Long.MAX_VALUE, (main, sub, head) -> {
+            recordCount++;
+            newRecordCount += main > finishedCompactRevision ? 1 : 0;
+            return loader.visit(main, sub, head);
+        });
         tree = loader.buildTree();
         revision = Math.max(revision, loader.lastMain());
         loader.attachKeys(leases);

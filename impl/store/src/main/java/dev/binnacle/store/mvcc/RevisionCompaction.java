@@ -49,6 +49,11 @@ final class RevisionCompaction {
         return removedCount;
     }
 
+    /** At least as many records as it has yet to visit, together with any compaction that follows it. */
+    long recordCountMax() {
+        return hash == null ? state.newRecordCount : state.recordCount + state.newRecordCount;
+    }
+
     /** Hash of the records before the compaction, available once it is finished; null if it is not computed. */
     View.@Nullable HashKv hash() {
         return hash == null ? null : new View.HashKv(hash.value(), compactRevision, revision, null);
@@ -71,6 +76,7 @@ final class RevisionCompaction {
     }
 
     private void visit(long main, int sub, byte[] key) {
+        state.newRecordCount -= main > compactRevision ? 1 : 0;
         KeyHistory history = key.length == 0 ? null : state.tree.get(key);
         if (hash != null) {
             MvccKeyValue record = Objects.requireNonNull(state.backend.read(main, sub), "a visited record exists");
@@ -96,6 +102,7 @@ final class RevisionCompaction {
 
     private void remove(long main, int sub) {
         state.backend.remove(main, sub);
+        state.recordCount--;
         removedCount++;
     }
 }

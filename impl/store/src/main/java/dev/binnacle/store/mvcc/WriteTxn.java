@@ -194,6 +194,8 @@ final class WriteTxn {
                 state.revision,
                 main);
         state.backend.append(main, events.size(), kv);
+        state.recordCount++;
+        state.newRecordCount++;
         state.revision = main;
     }
 }

@@ -42,6 +42,21 @@ class CompactionStepTest {
         assertThat(store.compactStep(100)).isFalse();
     }
 
+    @Test
+    void the_records_left_to_a_compaction_are_counted_also_after_a_restart() {
+        StoreConfig unhashed = new StoreConfig(Long.MAX_VALUE, -1);
+        compact(3);
+        apply(put("other", "v"));
+        store = KeySpace.open(backend, unhashed);
+        assertThat(store.compactionRecordCountMax()).isZero();
+
+        apply(put("other", "v"));
+        apply(new Command.Compact(7));
+        assertThat(store.compactionRecordCountMax()).as("the revisions 4 to 8").isEqualTo(5);
+        store.compactStep(3);
+        assertThat(store.compactionRecordCountMax()).as("the revisions 6 to 8").isEqualTo(3);
+    }
+
     private List<Long> storedRevisions() {
         List<Long> revisions = new ArrayList<>();
         backend.scan(0, Long.MAX_VALUE, (main, sub, record) -> revisions.add(main));
